@@ -130,7 +130,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         service.whenForked(servingStop::stopAndBlockRestart);
         restoreGuard =
                 new RestoreGuard(new RestoreDetector(options.metadataDirectory(), files), service);
-        announcer = new AddressAnnouncer(service, member::joining, timer, servingStop::stop);
+        announcer = new AddressAnnouncer(service, member::joining, this.tasks, servingStop::stop);
         steps = new TopologyChangeDriver(service, timer, nanoTime, options.cluster().timeouts());
         membership =
                 new Membership(

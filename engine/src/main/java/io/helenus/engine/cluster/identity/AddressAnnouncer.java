@@ -6,12 +6,13 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.cluster.agreement.Outcome;
-import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
 import io.helenus.gossip.Endpoint;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +27,8 @@ public final class AddressAnnouncer {
 
     private final ClusterMetadata cluster;
     private final Supplier<ClusterPlans.Joining> local;
-    private final Timer timer;
     private final Consumer<String> stopServing;
-    private final AtomicBoolean proposing = new AtomicBoolean();
+    private final BackgroundTask task;
 
     /// Whether this process has committed its address. No proposal of an earlier process can follow that.
     private volatile boolean committed;
@@ -38,21 +38,31 @@ public final class AddressAnnouncer {
     public AddressAnnouncer(
             ClusterMetadata cluster,
             Supplier<ClusterPlans.Joining> local,
-            Timer timer,
+            BackgroundTasks tasks,
             Consumer<String> stopServing) {
         this.cluster = cluster;
         this.local = local;
-        this.timer = timer;
         this.stopServing = stopServing;
+        task =
+                tasks.define("address_announcement", "Registering this node's address and release")
+                        .retryWith(Backoff.fixed(RETRY_NANOS))
+                        .build(this::propose);
     }
 
-    /// Starts a proposal if the log is out of date and none is in progress.
+    /// Starts a proposal if the log is out of date, after the one in progress.
     public void announce() {
+        if (needsProposal()) {
+            task.wake();
+        }
+    }
+
+    /// Stops this node if another one has registered with its host id.
+    private boolean needsProposal() {
         boolean hadCommitted = committed; // before the state, which is then at least as recent
         ClusterState state = cluster.current();
         ClusterNode known = state == null ? null : state.node(cluster.hostId());
         if (state == null || known == null) {
-            return;
+            return false;
         }
         ClusterPlans.Joining now = local.get();
         Endpoint registered = known.endpoint();
@@ -63,16 +73,21 @@ public final class AddressAnnouncer {
                     ("Another node with this node's host id, %s, has registered at %s; one of the two"
                                     + " data directories is a copy. Start only one of them")
                             .formatted(known.hostId(), registered));
-        } else if (nextStep(state, now) != null && proposing.compareAndSet(false, true)) {
-            Callbacks.whenComplete(
-                    cluster.propose(latest -> nextStep(latest, now)),
-                    (outcome, failure) -> {
-                        proposing.set(false);
-                        if (failure == null) { // else the node is shutting down
-                            onOutcome(outcome, now.endpoint());
-                        }
-                    });
+            return false;
         }
+        return nextStep(state, now) != null;
+    }
+
+    private Next propose() {
+        if (!needsProposal()) {
+            return Next.IDLE;
+        }
+        ClusterPlans.Joining now = local.get();
+        // The stage fails only when the node is shutting down.
+        return Next.when(
+                cluster.propose(latest -> nextStep(latest, now))
+                        .handle((outcome, failure) ->
+                                failure == null ? onOutcome(outcome, now.endpoint()) : Next.IDLE));
     }
 
     private static @Nullable ClusterTransformation nextStep(
@@ -87,7 +102,7 @@ public final class AddressAnnouncer {
                 holder.hostId(), placeholder, placeholder, holder.release());
     }
 
-    private void onOutcome(Outcome outcome, Endpoint self) {
+    private Next onOutcome(Outcome outcome, Endpoint self) {
         String failed = "Cannot register this node's address, " + self;
         switch (outcome) {
             case Outcome.Committed(long epoch, ClusterState after) -> {
@@ -98,14 +113,15 @@ public final class AddressAnnouncer {
                 }
                 announce();
             }
-            case Outcome.Unchanged _ -> timer.after(RETRY_NANOS, this::announce);
+            case Outcome.Unchanged _ -> task.schedule(RETRY_NANOS);
             case Outcome.Refused _ -> stopServing.accept(outcome.told(failed));
             case Outcome.Unavailable _, Outcome.Unknown _ -> {
                 if (cluster.halted() == null) {
                     LOG.warn("{}; retrying", outcome.told(failed));
-                    timer.after(RETRY_NANOS, this::announce);
+                    return Next.failed(outcome.told(failed));
                 }
             }
         }
+        return Next.IDLE;
     }
 }

@@ -36,7 +36,7 @@ public final class NodeViewBuilds implements NodeService {
                 new ViewBuilds(
                         new ViewBuildStore(node.metadataFiles(), node.random()),
                         writers,
-                        node.timer(),
+                        node.tasks(),
                         node.nanoTime());
         status =
                 new ViewBuildStatus(

@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.hints;
 
 import io.helenus.engine.cluster.messaging.LogLimiter;
+import io.helenus.engine.util.background.Backoff;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ public final class Hints {
     private static final int SCRATCH_BYTES = 64 << 10;
     private static final long RETURN_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final int FAILURES_MAX = 6; // of which each doubles the wait
+    private static final Backoff RETRY = Backoff.ofMillis(1_000, 64_000);
     private static final int LEAVING_FAILURES_MAX = 2; // somebody waits for it
     private static final long CLEANUP_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -527,12 +528,12 @@ public final class Hints {
         count(-1, 1);
         host.replay = null;
         host.publish();
-        host.failures = all ? 0 : Math.min(host.failures + 1, FAILURES_MAX);
+        host.failures = all ? 0 : host.failures + 1;
         if (host.log.isEmpty() && isStranger(host)) {
             hosts.remove(host.host);
         }
         int doublings = isLeaving ? Math.min(host.failures, LEAVING_FAILURES_MAX) : host.failures;
-        plan(host, all && !isLeaving ? PERIOD_NANOS : RETURN_NANOS << doublings);
+        plan(host, all && !isLeaving ? PERIOD_NANOS : RETRY.nanos(doublings));
         for (HostHints next : List.copyOf(waiting)) {
             if (deliveries.running() < options.deliveriesMax()) {
                 waiting.remove(next);

@@ -172,11 +172,6 @@ final class FollowedCluster implements ClusterEpochs, ClusterMetadata {
     }
 
     @Override
-    public CompletionStage<Outcome> propose(UUID proposalId, ClusterPlanner planner) {
-        throw new UnsupportedOperationException("Nothing is proposed again");
-    }
-
-    @Override
     public CompletionStage<ClusterState> reached(long epoch, long timeoutNanos) {
         CompletableFuture<ClusterState> end = new CompletableFuture<>();
         whenAt(

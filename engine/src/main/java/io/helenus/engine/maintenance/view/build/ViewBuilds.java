@@ -1,6 +1,5 @@
 package io.helenus.engine.maintenance.view.build;
 
-import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.DroppedColumn;
@@ -12,6 +11,10 @@ import io.helenus.engine.schema.ViewSchema;
 import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.metadatalog.ViewBuildStore;
 import io.helenus.engine.storage.metadatalog.ViewBuildStore.Build;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
 import io.helenus.sstable.model.RowKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,6 +26,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -52,8 +57,11 @@ public final class ViewBuilds implements AutoCloseable {
 
     private final ViewBuildStore store;
     private final Executor executor;
-    private final Timer timer;
+    private final BackgroundTask task;
     private final LongSupplier nanoTime;
+
+    private volatile boolean
+            isSettled; // whether the writes from before the current view have ended
 
     // Guarded by this.
     private final Map<UUID, Progress> all = new LinkedHashMap<>();
@@ -68,11 +76,16 @@ public final class ViewBuilds implements AutoCloseable {
     private boolean isClosed;
 
     /// @param executor runs what may wait for a disk
-    public ViewBuilds(ViewBuildStore store, Executor executor, Timer timer, LongSupplier nanoTime) {
+    public ViewBuilds(
+            ViewBuildStore store, Executor executor, BackgroundTasks tasks, LongSupplier nanoTime) {
         this.store = store;
         this.executor = executor;
-        this.timer = timer;
         this.nanoTime = nanoTime;
+        task =
+                tasks.define("view_build", "Building materialized views")
+                        .runOn(executor)
+                        .retryWith(Backoff.fixed(RETRY_NANOS))
+                        .build(this::step);
     }
 
     /// Goes on where the node was when it ended.
@@ -166,7 +179,7 @@ public final class ViewBuilds implements AutoCloseable {
             }
         }
         if (isAny) {
-            run(this::save);
+            saveLater();
             next();
         }
     }
@@ -188,21 +201,16 @@ public final class ViewBuilds implements AutoCloseable {
                 next = null;
                 isOutdated = false;
                 keptNanos = nanoTime.getAsLong();
-                run(this::begin);
+                isSettled = false;
+                task.wake();
                 return;
             }
         }
     }
 
-    private void run(Runnable work) {
+    private void saveLater() {
         try {
-            executor.execute(() -> {
-                try {
-                    work.run();
-                } catch (RuntimeException e) {
-                    failed(e, work);
-                }
-            });
+            executor.execute(Callbacks.logged(this::save));
         } catch (RejectedExecutionException e) {
             LOG.debug("The node is shutting down", e);
         }
@@ -222,38 +230,38 @@ public final class ViewBuilds implements AutoCloseable {
         return Objects.requireNonNull(source);
     }
 
-    /// Writes that began before the view was there do not tell it of their rows: so these have to be in the table before
-    /// that is looked through.
-    private void begin() {
+    private Next step() {
         Progress progress = current();
-        if (progress != null) {
-            Callbacks.whenComplete(
-                    source().settle(progress.view()), (_, failure) -> goOn(failure, this::begin));
+        if (progress == null) {
+            return Next.IDLE;
         }
+        return Next.when(
+                CompletableFuture.completedStage(progress)
+                        .thenCompose(this::buildPart)
+                        .handle((_, failure) -> afterStep(failure)));
     }
 
-    /// @param tried what is done again if it has failed
-    private void goOn(@Nullable Throwable failure, Runnable tried) {
+    /// Writes that began before the view existed do not update it, so the first step waits until they are in the base table.
+    private CompletionStage<Void> buildPart(Progress progress) {
+        if (!isSettled) {
+            return source().settle(progress.view()).thenRun(() -> isSettled = true);
+        }
+        return source().tell(progress.view(), place(progress), schemaEpoch())
+                .thenCompose(part -> passed(progress, part));
+    }
+
+    private Next afterStep(@Nullable Throwable failure) {
+        Progress progress = current();
+        if (progress == null) {
+            return Next.IDLE;
+        }
         if (failure == null) {
-            run(this::pass);
-        } else {
-            failed(failure, tried);
+            task.wake();
+            return Next.IDLE;
         }
-    }
-
-    private void pass() {
-        Progress progress = current();
-        if (progress != null) {
-            Callbacks.whenComplete(
-                    source().tell(progress.view(), place(progress), schemaEpoch()),
-                    (told, failure) -> {
-                        if (failure == null) {
-                            passed(progress, told);
-                        } else {
-                            failed(failure, this::pass);
-                        }
-                    });
-        }
+        Throwable cause = Callbacks.cause(failure);
+        LOG.warn("Building materialized view {} failed; retrying later", progress.view(), cause);
+        return Next.failed(cause.toString());
     }
 
     /// The first row that the view has not been told of.
@@ -294,7 +302,7 @@ public final class ViewBuilds implements AutoCloseable {
         return true;
     }
 
-    private void passed(Progress before, AttachedViews.Existing told) {
+    private CompletionStage<Void> passed(Progress before, AttachedViews.Existing told) {
         byte[] behind = told.next();
         Progress now =
                 new Progress(
@@ -305,18 +313,9 @@ public final class ViewBuilds implements AutoCloseable {
         boolean isKept = behind == null || nanoTime.getAsLong() - keptNanos() >= KEEP_NANOS;
         if (!isKept) {
             boolean _ = advance(now, behind, false);
-            run(this::pass);
-            return;
+            return CompletableFuture.completedStage(null);
         }
-        Callbacks.whenComplete(
-                source().keep(now.view()),
-                (_, failure) -> {
-                    if (failure == null) {
-                        run(() -> keep(now, behind));
-                    } else {
-                        failed(failure, this::pass);
-                    }
-                });
+        return source().keep(now.view()).thenRunAsync(() -> keep(now, behind), executor);
     }
 
     private synchronized long keptNanos() {
@@ -325,12 +324,10 @@ public final class ViewBuilds implements AutoCloseable {
 
     private void keep(Progress now, byte @Nullable [] behind) {
         if (!advance(now, behind, true)) {
-            pass();
             return;
         }
         save();
         if (!now.isBuilt()) {
-            pass();
             return;
         }
         LOG.info("Materialized view {} is built, from {} partitions", now.view(), now.partitions());
@@ -357,20 +354,9 @@ public final class ViewBuilds implements AutoCloseable {
         return List.copyOf(kept.values());
     }
 
-    /// @param tried what is done again later
-    private void failed(Throwable failure, Runnable tried) {
-        Progress progress = current();
-        if (progress != null) {
-            LOG.warn(
-                    "Building materialized view {} failed; retrying later",
-                    progress.view(),
-                    failure);
-            timer.after(RETRY_NANOS, () -> run(tried));
-        }
-    }
-
     @Override
     public synchronized void close() {
         isClosed = true;
+        task.stop();
     }
 }

@@ -9,10 +9,13 @@ import io.helenus.engine.schema.ddl.DdlSession;
 import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.metadatalog.NioMetadataFiles;
 import io.helenus.engine.storage.metadatalog.ViewBuildStore;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.TaskStatus;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -37,6 +40,8 @@ final class ViewBuildsTest implements BaseRowSource {
     private final Deque<Runnable> timers = new ArrayDeque<>();
     private final List<String> told = new ArrayList<>();
     private long nanos;
+    private final BackgroundTasks tasks =
+            new BackgroundTasks((_, action) -> timers.add(action), () -> nanos);
     private int failures;
     private CompletionStage<?> settled = CompletableFuture.completedStage(null);
 
@@ -62,8 +67,7 @@ final class ViewBuildsTest implements BaseRowSource {
 
     private ViewBuilds start() throws IOException {
         ViewBuildStore store = new ViewBuildStore(new NioMetadataFiles(directory), new Random(1));
-        ViewBuilds builds =
-                new ViewBuilds(store, work::add, (_, action) -> timers.add(action), () -> nanos);
+        ViewBuilds builds = new ViewBuilds(store, work::add, tasks, () -> nanos);
         builds.start(ddl.schema(), this);
         return builds;
     }
@@ -212,6 +216,9 @@ final class ViewBuildsTest implements BaseRowSource {
         failures = 1;
         work(Integer.MAX_VALUE);
         assertThat(told).containsExactly("a 10");
+        TaskStatus status = tasks.statuses(Instant.EPOCH).getFirst();
+        assertThat(status.state()).isEqualTo(TaskStatus.State.RETRYING);
+        assertThat(status.lastError()).contains("no disk");
         timers.remove().run();
         work(Integer.MAX_VALUE);
         assertThat(told).containsExactly("a 10", "a 20", "a 30", "a 40", "a is kept");
