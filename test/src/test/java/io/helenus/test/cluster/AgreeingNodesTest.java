@@ -364,7 +364,7 @@ final class AgreeingNodesTest {
         stop(two);
         one.awaitNews("down " + address(2) + " SHUT_DOWN");
         assertThat(remove(one, second))
-                .contains("2 of 2 metadata members have to agree: no answer within 3000 ms from")
+                .contains("2 of 2 metadata members have to agree: no response within 3000 ms from")
                 .contains(address(2).toString())
                 .contains("restart the members that are down, with their data");
         assertThat(one.state().nodes()).hasSize(2);

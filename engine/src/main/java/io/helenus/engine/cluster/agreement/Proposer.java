@@ -448,7 +448,7 @@ final class Proposer {
             return "contention with other proposals for %d ms".formatted(millis);
         }
         String text =
-                "no answer within %d ms from %s"
+                "no response within %d ms from %s"
                         .formatted(
                                 millis,
                                 silent.stream()

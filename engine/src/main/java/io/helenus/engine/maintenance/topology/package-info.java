@@ -86,7 +86,7 @@
 /// # Threads
 ///
 /// `Membership.enter` and `TopologyChangeDriver` block their caller. Decommission and removenode run on virtual
-/// threads, streaming and cleanup on the workers of `transfer`. Everything else returns at once, on any thread.
+/// threads, streaming and cleanup on the workers of `streaming`. Everything else returns at once, on any thread.
 @NullMarked
 package io.helenus.engine.maintenance.topology;
 

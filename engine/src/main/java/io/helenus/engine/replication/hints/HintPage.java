@@ -45,7 +45,7 @@ final class HintPage {
         outcomes = new Outcome[hints.size()];
         unanswered.set(hints.size());
         for (int i = 0; i < hints.size(); i++) {
-            Answers answers = new Answers(i, answered);
+            Acknowledgement answers = new Acknowledgement(i, answered);
             HintReader.Hint hint = hints.get(i);
             try {
                 delivery.deliver(host, hint.payload(), hint.madeMillis(), answers);
@@ -94,12 +94,12 @@ final class HintPage {
         return refusal;
     }
 
-    private final class Answers implements Hints.Answer {
+    private final class Acknowledgement implements Hints.Answer {
         private final int index;
         private final Runnable answered;
         private final AtomicBoolean given = new AtomicBoolean();
 
-        Answers(int index, Runnable answered) {
+        Acknowledgement(int index, Runnable answered) {
             this.index = index;
             this.answered = answered;
         }

@@ -92,11 +92,11 @@ public final class PaxosAcceptor {
             asker.failed(e);
             return;
         }
-        new Asked(question, table, asker).begin();
+        new ServedRequest(question, table, asker).begin();
     }
 
-    /// One question.
-    private final class Asked implements WriteCallback {
+    /// One prepare or propose request.
+    private final class ServedRequest implements WriteCallback {
         private final PaxosMessage question;
         private final TableStore table;
         private final ReplicaReader.Asker asker;
@@ -106,7 +106,7 @@ public final class PaxosAcceptor {
         private PromiseLimit.@Nullable Stored nextLimit; // forced with the promise
 
         @SuppressWarnings("NullAway.Init") // the turn comes
-        Asked(PaxosMessage question, TableStore table, ReplicaReader.Asker asker) {
+        ServedRequest(PaxosMessage question, TableStore table, ReplicaReader.Asker asker) {
             this.question = question;
             this.table = table;
             this.asker = asker;

@@ -25,7 +25,7 @@ record TracedRequest(Trace trace, Verb verb, long askedNanos, ResponseHandler ha
 
     @Override
     public void onResponse(Endpoint from, Message response) {
-        TraceEvents.Answer answer;
+        TraceEvents.Response answer;
         try {
             answer = TraceEvents.decode(response.payload());
         } catch (IllegalArgumentException e) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// A partition that a transaction reads or writes.
 ///
 /// @param partition token, length and key
-/// @param rows a read of this partition alone that the replicas answer together with the Paxos promise, which saves
+/// @param rows a read of this partition alone that the replicas serve together with the Paxos promise, which saves
 ///     [Snapshot#open] a round trip; must not be changed or reused; null for none
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Participant(ReplicatedTable table, byte[] partition, @Nullable ReadCommand rows) {

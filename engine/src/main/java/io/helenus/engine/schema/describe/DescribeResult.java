@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The answer to a DESCRIBE statement, a result like that of a SELECT.
+/// The result of a DESCRIBE statement, like that of a SELECT.
 ///
 /// @param rows wire bytes, in the order of the columns
 public record DescribeResult(List<Column> columns, List<byte[][]> rows) {
@@ -69,7 +69,7 @@ public record DescribeResult(List<Column> columns, List<byte[][]> rows) {
     /// @throws CqlException if there is no such thing
     public static DescribeResult of(
             Describe describe, Schema schema, @Nullable String currentKeyspace, Cluster cluster) {
-        return new Answering(schema, currentKeyspace, describe.internals())
+        return new Execution(schema, currentKeyspace, describe.internals())
                 .answer(describe.target(), cluster);
     }
 
@@ -82,8 +82,8 @@ public record DescribeResult(List<Column> columns, List<byte[][]> rows) {
         };
     }
 
-    /// One statement being answered.
-    private record Answering(Schema schema, @Nullable String currentKeyspace, boolean internals) {
+    /// The execution of one statement.
+    private record Execution(Schema schema, @Nullable String currentKeyspace, boolean internals) {
         DescribeResult answer(Describe.Target target, Cluster cluster) {
             return switch (target) {
                 case Describe.Listing.CLUSTER -> cluster(cluster);

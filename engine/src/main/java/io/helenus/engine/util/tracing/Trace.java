@@ -70,7 +70,7 @@ public final class Trace {
     /// known here.
     ///
     /// @param askedNanos when it was asked, since the trace began
-    public void add(Endpoint source, long askedNanos, TraceEvents.Answer theirs) {
+    public void add(Endpoint source, long askedNanos, TraceEvents.Response theirs) {
         long way = Math.max(0, elapsedNanos() - askedNanos - theirs.tookNanos()) / 2;
         for (TraceEvent each : theirs.events()) {
             long at = askedNanos + way + each.elapsedNanos();

@@ -23,9 +23,9 @@ public final class TraceEvents {
 
     private TraceEvents() {}
 
-    /// What another node has told.
-    public record Answer(long tookNanos, List<TraceEvent> events, ByteBuffer rest) {
-        public Answer {
+    /// The events in another node's response.
+    public record Response(long tookNanos, List<TraceEvent> events, ByteBuffer rest) {
+        public Response {
             events = List.copyOf(events);
         }
     }
@@ -64,7 +64,7 @@ public final class TraceEvents {
     }
 
     /// @throws IllegalArgumentException if this is none
-    public static Answer decode(ByteBuffer bytes) {
+    public static Response decode(ByteBuffer bytes) {
         ByteBuffer in = bytes.duplicate();
         try {
             long took = in.getLong();
@@ -75,7 +75,7 @@ public final class TraceEvents {
                 String activity = text(in);
                 events.add(new TraceEvent(null, elapsed, elapsed, activity, text(in)));
             }
-            return new Answer(took, events, in.slice());
+            return new Response(took, events, in.slice());
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("A traced response is truncated", e);
         }

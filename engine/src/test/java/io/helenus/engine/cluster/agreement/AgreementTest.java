@@ -180,7 +180,7 @@ final class AgreementTest {
                         unavailable -> {
                             assertThat(unavailable.why())
                                     .isEqualTo(
-                                            "2 of 3 metadata members have to agree: no answer within"
+                                            "2 of 3 metadata members have to agree: no response within"
                                                     + " 8000 ms from 127.0.0.1:7000,"
                                                     + " 127.0.0.3:7000");
                             assertThat(unavailable.silent())
@@ -442,7 +442,8 @@ final class AgreementTest {
                 .isInstanceOfSatisfying(
                         Outcome.Unknown.class,
                         unknown ->
-                                assertThat(unknown.why()).contains("no answer", "127.0.0.3:7000"));
+                                assertThat(unknown.why())
+                                        .contains("no response", "127.0.0.3:7000"));
         two.effects.clear();
         two.took(two.agreement.onDiskFailure("broken", 0));
         two.took(two.agreement.proposeAgain(PROPOSAL, ddl(CREATE), 0));

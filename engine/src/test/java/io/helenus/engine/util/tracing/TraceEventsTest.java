@@ -35,7 +35,7 @@ class TraceEventsTest {
         ByteBuffer answer = told("reads", "answers");
         nanos.addAndGet(50);
 
-        TraceEvents.Answer read = TraceEvents.decode(answer);
+        TraceEvents.Response read = TraceEvents.decode(answer);
         Endpoint source = Endpoint.of("127.0.0.2", 7000);
         trace.add(source, asked, read);
 
@@ -49,7 +49,7 @@ class TraceEventsTest {
 
     @Test
     void longTextsAreCut() {
-        TraceEvents.Answer read = TraceEvents.decode(told("x".repeat(100_000)));
+        TraceEvents.Response read = TraceEvents.decode(told("x".repeat(100_000)));
 
         assertThat(read.events().getFirst().activity()).hasSize(1_000);
         assertThat(read.rest()).isEqualTo(ANSWER);

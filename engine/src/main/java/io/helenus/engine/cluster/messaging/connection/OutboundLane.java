@@ -176,7 +176,7 @@ final class OutboundLane {
 
     private void handshakeTimedOut(int ofAttempt) {
         if (ofAttempt == attempt && state == State.CONNECTING) {
-            failed(ofAttempt, DropReason.UNREACHABLE, "it does not answer");
+            failed(ofAttempt, DropReason.UNREACHABLE, "it does not respond");
         }
     }
 

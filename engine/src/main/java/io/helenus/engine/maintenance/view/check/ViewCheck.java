@@ -222,9 +222,9 @@ public final class ViewCheck {
     /// What a view should have of a base row.
     ///
     /// @param place null if nothing
-    private record Wanted(@Nullable ViewKey place, BaseRow row) {}
+    private record ExpectedRow(@Nullable ViewKey place, BaseRow row) {}
 
-    private Wanted wanted(byte[] partition, BaseRow row) {
+    private ExpectedRow wanted(byte[] partition, BaseRow row) {
         baseKey.atPartition(partition);
         ViewWrites writes = new ViewWrites(0, false);
         rows.add(row, nowSeconds(), writes);
@@ -242,11 +242,12 @@ public final class ViewCheck {
             change.add(mutation);
             for (BaseRow each : change.rows()) {
                 if (content(each).isThere()) {
-                    return new Wanted(new ViewKey(change.partition, each.position, null), each);
+                    return new ExpectedRow(
+                            new ViewKey(change.partition, each.position, null), each);
                 }
             }
         }
-        return new Wanted(null, new BaseRow(row.position));
+        return new ExpectedRow(null, new BaseRow(row.position));
     }
 
     private long nowSeconds() {
@@ -258,7 +259,7 @@ public final class ViewCheck {
     }
 
     private boolean checkBase(ReadExecutor reads, byte[] partition, BaseRow row) {
-        Wanted wanted = wanted(partition, row);
+        ExpectedRow wanted = wanted(partition, row);
         ViewKey place = wanted.place();
         if (place != null) {
             expected++;
@@ -296,7 +297,8 @@ public final class ViewCheck {
 
     /// What the view should have there.
     private BaseRow wantedAt(ReadExecutor reads, Suspect suspect) {
-        Wanted wanted = wanted(suspect.base().partition(), read(reads, servedBase, suspect.base()));
+        ExpectedRow wanted =
+                wanted(suspect.base().partition(), read(reads, servedBase, suspect.base()));
         ViewKey place = wanted.place();
         return place != null && place.isSame(suspect.place())
                 ? wanted.row()

@@ -406,7 +406,7 @@ final class NettyTransportTest {
             Dropped dropped = a.nextDropped();
             assertThat(mute.isBound()).isTrue();
             assertThat(dropped.reason()).isEqualTo(DropReason.UNREACHABLE);
-            assertThat(dropped.text()).contains("it does not answer");
+            assertThat(dropped.text()).contains("it does not respond");
         }
     }
 
