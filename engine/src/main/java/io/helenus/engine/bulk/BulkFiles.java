@@ -1,8 +1,8 @@
 package io.helenus.engine.bulk;
 
-import io.helenus.engine.schema.FileOptions;
-import io.helenus.engine.schema.SchemaHeader;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.sstable.FileOptions;
+import io.helenus.engine.schema.sstable.SchemaHeader;
 import io.helenus.engine.storage.files.StorageFiles;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import io.helenus.engine.query.term.TermBinder;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.TypeNames;
+import io.helenus.engine.schema.resolution.TypeNames;
 import io.helenus.engine.types.CqlType;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.helenus.engine.bulk;
 
-import io.helenus.engine.schema.FileOptions;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.sstable.FileOptions;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;

@@ -1,8 +1,8 @@
 package io.helenus.engine.bulk;
 
 import io.helenus.engine.schema.ColumnSchema;
-import io.helenus.engine.schema.SchemaHeader;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.sstable.SchemaHeader;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;

@@ -4,11 +4,11 @@ package io.helenus.engine.schema;
 public final class InvalidSchemaBytesException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    InvalidSchemaBytesException(String message) {
+    public InvalidSchemaBytesException(String message) {
         super(message);
     }
 
-    InvalidSchemaBytesException(String message, Throwable cause) {
+    public InvalidSchemaBytesException(String message, Throwable cause) {
         super(message, cause);
     }
 }

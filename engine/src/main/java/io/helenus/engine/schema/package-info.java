@@ -9,11 +9,14 @@
 /// [io.helenus.engine.schema.TableOption], and the types of their values are in `options`.
 /// The following subpackages depend on the model, which does not depend on them:
 ///
-/// | package    | job                                                                  |
-/// |------------|----------------------------------------------------------------------|
-/// | `ddl`      | validates a DDL statement and turns it into a transformation         |
-/// | `describe` | formats a schema as the CQL that creates it                          |
-/// | `system`   | defines the system keyspaces and computes the rows of virtual tables |
+/// | package | job |
+/// |---|---|
+/// | `resolution` | resolves the type names of a statement |
+/// | `ddl` | validates a DDL statement and turns it into a transformation |
+/// | `describe` | formats a schema as the CQL that creates it |
+/// | `sstable` | derives the options and the schema header of a table's SSTables |
+/// | `view` | derives the row filter and the hidden cells of a materialized view |
+/// | `system` | defines the system keyspaces and computes the rows of virtual tables |
 ///
 /// Called by the query layer, storage and the metadata log, on any thread. It does no I/O, reads no clock and does
 /// not depend on its callers. Everything is immutable except builders, which are confined to one thread.

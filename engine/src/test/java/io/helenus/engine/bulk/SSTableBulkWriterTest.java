@@ -504,7 +504,7 @@ class SSTableBulkWriterTest {
                             .numberedAs(
                                     "ks",
                                     "items",
-                                    io.helenus.engine.schema.SchemaHeader.decode(header));
+                                    io.helenus.engine.schema.sstable.SchemaHeader.decode(header));
             try (SSTableBulkWriter writer =
                     SSTableBulkWriter.builder(environment)
                             .schema(schema)
@@ -524,7 +524,8 @@ class SSTableBulkWriterTest {
                                     .numberedAs(
                                             "ks",
                                             "items",
-                                            io.helenus.engine.schema.SchemaHeader.decode(header)))
+                                            io.helenus.engine.schema.sstable.SchemaHeader.decode(
+                                                    header)))
                     .hasMessageContaining("column a int");
         }
     }

@@ -3,6 +3,7 @@ package io.helenus.engine.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.engine.schema.sstable.SchemaHeader;
 import io.helenus.engine.types.NativeType;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

@@ -12,7 +12,7 @@ import io.helenus.engine.schema.FunctionSignature;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
-import io.helenus.engine.schema.TypeNames;
+import io.helenus.engine.schema.resolution.TypeNames;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

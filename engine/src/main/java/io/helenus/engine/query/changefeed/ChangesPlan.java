@@ -8,9 +8,9 @@ import io.helenus.engine.query.select.SelectAnalyzer;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.selector.Masks;
 import io.helenus.engine.query.term.TermBinder;
-import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.view.HiddenCells;
 import java.util.Objects;
 import java.util.function.Function;
 

@@ -1,7 +1,7 @@
 package io.helenus.engine.query.function;
 
 import io.helenus.engine.query.value.TimeUuids;
-import io.helenus.engine.schema.TypeLimits;
+import io.helenus.engine.schema.resolution.TypeLimits;
 import io.helenus.engine.types.CqlDuration;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ElementWriter;

@@ -23,7 +23,7 @@ import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.MaskSchema;
 import io.helenus.engine.schema.Schema;
-import io.helenus.engine.schema.TypeNames;
+import io.helenus.engine.schema.resolution.TypeNames;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.udf.FunctionRuntime;
 import java.nio.ByteBuffer;

@@ -2,8 +2,8 @@ package io.helenus.engine.query.selector;
 
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
-import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.view.HiddenCells;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.Projection;
 import io.helenus.sstable.model.RowReader;

@@ -2,11 +2,11 @@ package io.helenus.engine.replication.sync;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
-import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.view.HiddenCells;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.engine.storage.verification.ReplicatedRange;

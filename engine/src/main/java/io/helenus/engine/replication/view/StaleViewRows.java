@@ -1,6 +1,6 @@
 package io.helenus.engine.replication.view;
 
-import io.helenus.engine.schema.HiddenCells;
+import io.helenus.engine.schema.view.HiddenCells;
 import io.helenus.engine.storage.AttachedViews.ReplicaRole;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;

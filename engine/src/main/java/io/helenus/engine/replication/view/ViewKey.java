@@ -2,7 +2,7 @@ package io.helenus.engine.replication.view;
 
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.ViewFilter;
+import io.helenus.engine.schema.view.ViewFilter;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;

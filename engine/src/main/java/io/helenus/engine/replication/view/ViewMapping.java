@@ -2,10 +2,10 @@ package io.helenus.engine.replication.view;
 
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
-import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.ViewFilter;
 import io.helenus.engine.schema.ViewSchema;
+import io.helenus.engine.schema.view.HiddenCells;
+import io.helenus.engine.schema.view.ViewFilter;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

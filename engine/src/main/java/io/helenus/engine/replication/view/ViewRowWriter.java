@@ -1,7 +1,7 @@
 package io.helenus.engine.replication.view;
 
 import io.helenus.engine.replication.view.BaseRow.Element;
-import io.helenus.engine.schema.HiddenCells;
+import io.helenus.engine.schema.view.HiddenCells;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CellView;

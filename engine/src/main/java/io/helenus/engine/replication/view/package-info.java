@@ -22,7 +22,7 @@
 /// reconcile them by the same rules. After any subset of the updates, in any order and with duplicates, the view row
 /// therefore shows what the base row shows after the same subset of writes.
 ///
-/// Whether the view row is live depends on the view's primary key ([io.helenus.engine.schema.HiddenCells]):
+/// Whether the view row is live depends on the view's primary key ([io.helenus.engine.schema.view.HiddenCells]):
 ///
 /// - **Only base key columns.** A base row always maps to the same view row, which is live while the base row is, through
 ///   its liveness marker or any cell. The view therefore also stores the unselected cells, without their values.

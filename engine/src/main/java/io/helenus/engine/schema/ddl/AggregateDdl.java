@@ -12,7 +12,7 @@ import io.helenus.engine.schema.FunctionSignature;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaTransformation;
-import io.helenus.engine.schema.TypeNames;
+import io.helenus.engine.schema.resolution.TypeNames;
 import io.helenus.engine.types.CqlType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.TypeNames;
+import io.helenus.engine.schema.resolution.TypeNames;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.helenus.engine.server.bulkload;
 
 import io.helenus.engine.cluster.messaging.connection.Hello;
-import io.helenus.engine.schema.SchemaHeader;
+import io.helenus.engine.schema.sstable.SchemaHeader;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.SSTableFiles;
 import io.helenus.sstable.model.ByteWriter;

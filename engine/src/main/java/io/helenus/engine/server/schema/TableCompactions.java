@@ -9,9 +9,9 @@ import io.helenus.engine.compaction.StrategyOptions.Unified;
 import io.helenus.engine.compaction.TableCompaction;
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
 import io.helenus.engine.compaction.TableCompaction.Tombstones;
-import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.CompactionParams;
+import io.helenus.engine.schema.view.HiddenCells;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

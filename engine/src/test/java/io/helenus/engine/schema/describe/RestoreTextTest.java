@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
-import io.helenus.engine.schema.SchemaHeader;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.ddl.DdlSession;
+import io.helenus.engine.schema.sstable.SchemaHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -2,7 +2,7 @@ package io.helenus.tools.command.sstable;
 
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
-import io.helenus.engine.schema.SchemaHeader;
+import io.helenus.engine.schema.sstable.SchemaHeader;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.ListType;

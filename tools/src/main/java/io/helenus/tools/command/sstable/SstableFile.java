@@ -1,7 +1,7 @@
 package io.helenus.tools.command.sstable;
 
 import io.helenus.engine.schema.InvalidSchemaBytesException;
-import io.helenus.engine.schema.SchemaHeader;
+import io.helenus.engine.schema.sstable.SchemaHeader;
 import io.helenus.engine.storage.encryption.MissingKeyException;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.CorruptSSTableException;

@@ -1,6 +1,6 @@
 package io.helenus.tools.command.sstable;
 
-import io.helenus.engine.schema.SchemaHeader;
+import io.helenus.engine.schema.sstable.SchemaHeader;
 import io.helenus.sstable.file.SSTableMetadata;
 import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.file.SSTableVerifier;

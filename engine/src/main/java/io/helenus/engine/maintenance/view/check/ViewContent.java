@@ -2,7 +2,7 @@ package io.helenus.engine.maintenance.view.check;
 
 import io.helenus.engine.replication.view.BaseRow;
 import io.helenus.engine.replication.view.BaseRow.Element;
-import io.helenus.engine.schema.HiddenCells;
+import io.helenus.engine.schema.view.HiddenCells;
 import io.helenus.sstable.model.CellView;
 import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.RowCursor;

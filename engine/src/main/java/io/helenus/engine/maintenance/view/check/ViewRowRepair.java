@@ -3,7 +3,7 @@ package io.helenus.engine.maintenance.view.check;
 import io.helenus.engine.replication.view.BaseRow;
 import io.helenus.engine.replication.view.BaseRow.Element;
 import io.helenus.engine.replication.view.Deletion;
-import io.helenus.engine.schema.HiddenCells;
+import io.helenus.engine.schema.view.HiddenCells;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CellView;

@@ -1,5 +1,9 @@
-package io.helenus.engine.schema;
+package io.helenus.engine.schema.view;
 
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.ViewSchema;
 import io.helenus.sstable.model.RowReader;
 
 /// The hidden cells that the rows of a materialized view have in addition to their columns. Their ids combine the id of

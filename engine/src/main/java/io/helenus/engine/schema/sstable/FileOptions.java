@@ -1,5 +1,6 @@
-package io.helenus.engine.schema;
+package io.helenus.engine.schema.sstable;
 
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.CompressionParams;
 import io.helenus.sstable.file.Compression;
 import io.helenus.sstable.file.SSTableOptions;

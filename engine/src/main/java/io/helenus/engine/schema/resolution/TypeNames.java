@@ -1,7 +1,8 @@
-package io.helenus.engine.schema;
+package io.helenus.engine.schema.resolution;
 
 import io.helenus.cql.ast.TypeName;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.ListType;

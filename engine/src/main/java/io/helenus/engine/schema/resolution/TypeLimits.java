@@ -1,6 +1,10 @@
-package io.helenus.engine.schema;
+package io.helenus.engine.schema.resolution;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.FunctionSchema;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.definition.TypeSize;

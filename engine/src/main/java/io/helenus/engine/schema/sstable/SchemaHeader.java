@@ -1,5 +1,10 @@
-package io.helenus.engine.schema;
+package io.helenus.engine.schema.sstable;
 
+import io.helenus.engine.schema.ColumnKind;
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.DroppedColumn;
+import io.helenus.engine.schema.InvalidSchemaBytesException;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;

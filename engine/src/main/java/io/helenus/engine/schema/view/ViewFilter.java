@@ -1,5 +1,9 @@
-package io.helenus.engine.schema;
+package io.helenus.engine.schema.view;
 
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.ViewCondition;
+import io.helenus.engine.schema.ViewSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Elements;
 import io.helenus.engine.types.MapType;

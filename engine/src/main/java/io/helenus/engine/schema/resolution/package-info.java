@@ -1,0 +1,7 @@
+/// Resolves the type names of a statement in a keyspace (`TypeNames`), and limits the size of the resulting types
+/// (`TypeLimits`).
+/// Called by DDL validation and the query layer. An instance serves one statement, on one thread.
+@NullMarked
+package io.helenus.engine.schema.resolution;
+
+import org.jspecify.annotations.NullMarked;
