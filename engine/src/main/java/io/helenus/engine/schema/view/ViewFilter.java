@@ -83,7 +83,7 @@ public final class ViewFilter {
                                     first.type(),
                                     operator == ViewCondition.Operator.CONTAINS_KEY,
                                     value,
-                                    bytes(wanted.getFirst()));
+                                    Binary.copy(wanted.getFirst()));
         };
     }
 
@@ -91,7 +91,7 @@ public final class ViewFilter {
     private static int compare(Check check, Key key, List<ByteBuffer> wanted) {
         for (int i = 0; i < wanted.size(); i++) {
             ColumnSchema column = check.columns().get(i);
-            int order = column.type().compare(key.value(column), bytes(wanted.get(i)));
+            int order = column.type().compare(key.value(column), Binary.copy(wanted.get(i)));
             if (order != 0) {
                 return order;
             }
@@ -109,9 +109,5 @@ public final class ViewFilter {
             }
         }
         return false;
-    }
-
-    private static byte[] bytes(ByteBuffer value) {
-        return Binary.copy(value);
     }
 }
