@@ -407,4 +407,14 @@ public final class ClusterState {
         return "cluster %s at epoch %d, %d nodes, %d members"
                 .formatted(name, epoch, nodes.size(), members.size());
     }
+
+    /// Whether this is the state directly after another, and differs from it by a schema change that moves no data.
+    public boolean isSchemaChangeOf(ClusterState before) {
+        return epoch == before.epoch + 1
+                && schema.epoch() != before.schema.epoch()
+                && featureLevel == before.featureLevel
+                && nodes.equals(before.nodes)
+                && rows.equals(before.rows)
+                && operations.equals(before.operations);
+    }
 }

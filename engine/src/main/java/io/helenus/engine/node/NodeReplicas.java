@@ -3,7 +3,7 @@ package io.helenus.engine.node;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.gossip.GossipListener;
-import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cluster.metadata.MetadataService;
 import io.helenus.engine.cluster.placement.ClusterEpochs;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.PlacementUpdater;
@@ -27,7 +27,7 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
 
     private final ClusterReplicas replicas;
     private final PlacementUpdater agreed;
-    private final ClusterMetadata cluster;
+    private final MetadataService cluster;
     private final RequestThreads threads;
 
     private NodeReplicas(NodeMetadata metadata, NodeOptions options, RequestThreads threads) {
@@ -89,6 +89,16 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
     public boolean hasTable(UUID id) {
         ClusterState state = cluster.current();
         return state != null && state.schema().table(id) != null;
+    }
+
+    @Override
+    public boolean isUnchangedAt(long epoch, UUID table) {
+        return cluster.pendingSchemaChanges.leaveAlone(table, cluster.epoch(), epoch);
+    }
+
+    @Override
+    public void onPendingChange(Runnable listener) {
+        cluster.pendingSchemaChanges.listen(listener);
     }
 
     @Override

@@ -65,6 +65,7 @@ public final class MetadataService implements ClusterMetadata {
     /// Who is there to talk to.
     private record Network(Messenger messenger, Predicate<Endpoint> isUp) {}
 
+    public final PendingSchemaChanges pendingSchemaChanges = new PendingSchemaChanges();
     private final NodeIdentity identity;
     private final MetadataEnvironment environment;
     private final List<ClusterListener> listeners = new CopyOnWriteArrayList<>();
@@ -532,6 +533,7 @@ public final class MetadataService implements ClusterMetadata {
                 }
                 case AgreementEffect.Applied(ClusterState before, ClusterState after, _) -> {
                     durableEpoch = after.epoch();
+                    pendingSchemaChanges.committed(before, after);
                     toApplier(() -> apply(before, after));
                 }
                 case AgreementEffect.Answer(UUID id, Outcome outcome) -> answer(id, outcome);
@@ -589,6 +591,7 @@ public final class MetadataService implements ClusterMetadata {
             }
         }
         appliedEpoch = after.epoch();
+        pendingSchemaChanges.applied(after.epoch());
         if (!cleansUp) {
             settled = after;
         }

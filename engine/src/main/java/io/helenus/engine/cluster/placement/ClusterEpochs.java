@@ -43,4 +43,12 @@ public interface ClusterEpochs {
     /// Runs something when the node is at an epoch, or when it is clear that it does not get there in time.
     /// Not within this call.
     void whenAt(long epoch, Runnable then);
+
+    /// Whether a table and its replicas are known to be the same at a later epoch, which is durable here.
+    default boolean isUnchangedAt(long epoch, UUID table) {
+        return false;
+    }
+
+    /// Sets what runs when [#isUnchangedAt] may have become true. It must not block.
+    default void onPendingChange(Runnable listener) {}
 }

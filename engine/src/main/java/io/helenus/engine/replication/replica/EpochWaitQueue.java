@@ -19,9 +19,12 @@ final class EpochWaitQueue {
     /// The sender chooses the deadline. This limit keeps requests for an epoch that never comes from filling the budget.
     private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
-    /// A request that waits. Exactly one of its methods is called.
+    /// A request that waits. It is resumed, rejected or timed out exactly once.
     interface Request {
-        /// The node has reached the epoch.
+        /// Whether the epochs that this node has yet to apply make no difference to the request.
+        boolean isUnaffected();
+
+        /// The node has reached the epoch, or the request is unaffected.
         void resume();
 
         /// The budget is used up.
@@ -48,6 +51,7 @@ final class EpochWaitQueue {
                         nanoTime,
                         timer,
                         this::release);
+        epochs.onPendingChange(this::release);
     }
 
     void add(long epoch, long deadlineNanos, long payloadBytes, Request request) {
@@ -83,7 +87,10 @@ final class EpochWaitQueue {
         synchronized (this) {
             boolean _ =
                     waiters.removeIf(waiter ->
-                            (waiter.epoch <= epoch || waiter.isExpired()) && released.add(waiter));
+                            (waiter.epoch <= epoch
+                                            || waiter.isExpired()
+                                            || waiter.request.isUnaffected())
+                                    && released.add(waiter));
         }
         watch(epoch + 1);
         for (Waiter waiter : released) {
@@ -115,7 +122,7 @@ final class EpochWaitQueue {
                 waiters.add(this);
             }
             long present = epochs.epoch();
-            if (epoch <= present) { // reached since the caller looked
+            if (epoch <= present || request.isUnaffected()) { // reached since the caller looked
                 release();
             } else {
                 watch(present + 1);

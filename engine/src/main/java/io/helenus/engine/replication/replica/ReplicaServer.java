@@ -9,8 +9,10 @@ import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.ReadResponseDigest;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.replica.protocol.StoreHintRequest;
+import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /// Serves the requests of other coordinators. A request is handled on the event loop where it arrives; if it has to wait,
 /// it is charged to a budget of [ReplicaAdmission] before the transport releases its bytes.
@@ -104,7 +107,7 @@ public final class ReplicaServer {
                     BEHIND,
                     "Coordinator %s is at metadata epoch %d, and token ranges have moved since"
                             .formatted(from, message.epoch()));
-        } else if (message.epoch() > epochs.epoch()) {
+        } else if (message.epoch() > epochs.epoch() && !isUnaffected(message)) {
             admission
                     .epochQueue()
                     .add(
@@ -127,6 +130,26 @@ public final class ReplicaServer {
         }
     }
 
+    /// Whether a request from a later epoch can be served now. Not if it makes this node send mutations on, as view updates,
+    /// counters and Paxos do: their messages would carry an earlier epoch than the mutations.
+    private boolean isUnaffected(Message message) {
+        Predicate<UUID> isUnchanged = table -> epochs.isUnchangedAt(message.epoch(), table);
+        ByteBuffer payload = message.payload().duplicate();
+        return switch (message.verb()) {
+            case READ ->
+                    payload.remaining() >= 2 * Long.BYTES
+                            && isUnchanged.test(Binary.readUuid(payload));
+            case WRITE ->
+                    WritePayload.allTablesMatch(payload, isUnchanged.and(this::isWithoutViews));
+            default -> false;
+        };
+    }
+
+    private boolean isWithoutViews(UUID id) {
+        TableStore table = storage.table(id);
+        return table != null && table.followers() == null;
+    }
+
     /// A request from a later epoch.
     private final class Early implements EpochWaitQueue.Request {
         private final Messenger messenger;
@@ -137,6 +160,11 @@ public final class ReplicaServer {
             this.messenger = messenger;
             this.from = from;
             this.message = message;
+        }
+
+        @Override
+        public boolean isUnaffected() {
+            return ReplicaServer.this.isUnaffected(message);
         }
 
         @Override

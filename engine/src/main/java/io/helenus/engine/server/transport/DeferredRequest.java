@@ -135,10 +135,6 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
         return stream;
     }
 
-    void addBytes(int more) {
-        bytes += more;
-    }
-
     int bytes() {
         return bytes;
     }

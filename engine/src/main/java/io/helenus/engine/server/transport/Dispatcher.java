@@ -337,7 +337,7 @@ final class Dispatcher {
         }
         BatchKind kind = BATCH_KINDS[type];
         int count = in.readShort();
-        loop.spare().addBytes(count * BATCH_ENTRY_BYTES);
+        loop.spare().holds(count * BATCH_ENTRY_BYTES);
         List<BatchEntry> entries = new ArrayList<>();
         int textChars = 0;
         for (int i = 0; i < count; i++) {

@@ -35,6 +35,11 @@ final class EpochWaitQueueTest implements ClusterEpochs {
         int timedOut;
 
         @Override
+        public boolean isUnaffected() {
+            return false;
+        }
+
+        @Override
         public void resume() {
             resumed++;
         }

@@ -108,6 +108,21 @@ public final class WritePayload {
         }
     }
 
+    /// False also for a malformed payload.
+    public static boolean allTablesMatch(ByteBuffer payload, Predicate<UUID> test) {
+        int at = payload.position() + (isLate(payload) ? 1 + Long.BYTES : 1);
+        while (at <= payload.limit() - HEADER_BYTES
+                && test.test(new UUID(payload.getLong(at), payload.getLong(at + Long.BYTES)))) {
+            int length = payload.getInt(at + 2 * Long.BYTES);
+            at += HEADER_BYTES;
+            if (length < 0 || length >= payload.limit() - at) {
+                return length == payload.limit() - at;
+            }
+            at += length;
+        }
+        return false;
+    }
+
     /// A payload without the mutations of some tables.
     ///
     /// @return the same if there are none, null if nothing is left
