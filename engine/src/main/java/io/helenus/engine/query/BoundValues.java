@@ -1,9 +1,11 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.util.budget.Charge;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +16,13 @@ public final class BoundValues {
     public static final int UNSET = -2;
 
     private static final int SCANNED_NAMES_MAX = 32;
+    private static final int NAME_BYTES = 64;
 
     private byte[] array = new byte[0];
     private int count;
     private int[] offsets = new int[16];
     private int[] lengths = new int[16];
     private @Nullable String @Nullable [] names;
-    private @Nullable Map<String, Integer> indexOfName; // built by the first search among many
 
     /// Starts over with values that will lie in `array`.
     public void reset(byte[] array) {
@@ -53,7 +55,6 @@ public final class BoundValues {
         }
         all[count] = name;
         names = all;
-        indexOfName = null;
         add(offset, length);
     }
 
@@ -67,21 +68,31 @@ public final class BoundValues {
 
     /// Index of the value with this name, or -1.
     public int indexOf(String name) {
-        if (names != null && count > SCANNED_NAMES_MAX) {
-            if (indexOfName == null) {
-                indexOfName = HashMap.newHashMap(count);
-                for (int i = 0; i < count; i++) {
-                    indexOfName.putIfAbsent(names[i], i);
-                }
-            }
-            return indexOfName.getOrDefault(name, -1);
-        }
         for (int i = 0; i < count; i++) {
             if (name.equals(name(i))) {
                 return i;
             }
         }
         return -1;
+    }
+
+    /// Like [#indexOf], for many searches. Charges the request.
+    public ToIntFunction<String> indexByName() {
+        if (count <= SCANNED_NAMES_MAX) {
+            return this::indexOf;
+        }
+        Charge.peakOf("the names of values").accept((long) NAME_BYTES * count);
+        Charge.work((long) NAME_BYTES * count);
+        Map<String, Integer> indexes = HashMap.newHashMap(count);
+        for (int i = 0; i < count; i++) {
+            indexes.putIfAbsent(name(i), i);
+        }
+        return name -> indexes.getOrDefault(name, -1);
+    }
+
+    /// The memory of the decoded offsets and names, which can be many times their size in the message.
+    public int overheadBytes() {
+        return count * (named() ? NAME_BYTES : Long.BYTES);
     }
 
     /// Of all values together. Their array may be much larger: a pool's, which many buffers share.

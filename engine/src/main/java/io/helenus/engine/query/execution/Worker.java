@@ -18,6 +18,7 @@ import io.helenus.engine.util.budget.Charge;
 import io.helenus.engine.util.budget.LoopAccount;
 import io.helenus.sstable.model.ByteWriter;
 import java.net.InetSocketAddress;
+import java.util.function.ToIntFunction;
 
 /// The reusable buffers and executors of a request; see [WorkerPool]. One thread at a time.
 public final class Worker implements AutoCloseable {
@@ -37,6 +38,9 @@ public final class Worker implements AutoCloseable {
 
     /// Where it counts what requests cost.
     public final int slot;
+
+    /// What [WorkerPool] counts for it while it is idle.
+    long idleBytes;
 
     private final BoundValues reordered = new BoundValues();
 
@@ -69,10 +73,11 @@ public final class Worker implements AutoCloseable {
             return given;
         }
         Charge.work(NAME_WORK * count);
+        ToIntFunction<String> indexes = given.indexByName();
         BoundValues ordered = reordered;
         ordered.reset(given.array());
         for (ColumnSpec marker : bound.markers()) {
-            int found = given.indexOf(marker.name());
+            int found = indexes.applyAsInt(marker.name());
             if (found < 0) {
                 throw CqlException.invalid(
                         "Invalid amount of bind variables: no value for " + marker.name());

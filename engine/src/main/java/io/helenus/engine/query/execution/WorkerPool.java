@@ -1,8 +1,10 @@
 package io.helenus.engine.query.execution;
 
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.engine.util.metrics.Counts;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
 /// Lends a [Worker] to each running request. Any thread.
@@ -13,10 +15,16 @@ public final class WorkerPool {
     /// A worker whose buffers grew larger is discarded.
     private static final int WORKER_BYTES_KEPT = 1 << 20;
 
+    /// After a burst of requests, the idle workers together keep at most so much beyond their usual size.
+    private static final int IDLE_BYTES_MAX = 16 << 20;
+
+    private static final int USUAL_BYTES = 128 << 10;
+
     private final RequestMeter meter;
     private final IntFunction<Worker> newWorker;
     private final ThreadLocal<Worker> loopWorkers;
     private final Queue<Worker> idleWorkers = new ConcurrentLinkedQueue<>();
+    private final AtomicLong idleBytes = new AtomicLong();
 
     /// @param newWorker creates a worker for a metrics slot
     public WorkerPool(RequestMeter meter, IntFunction<Worker> newWorker) {
@@ -31,21 +39,33 @@ public final class WorkerPool {
             return loopWorkers.get();
         }
         Worker idle = idleWorkers.poll();
-        return idle == null ? newWorker.apply(Counts.SHARED_SLOT) : idle;
+        if (idle == null) {
+            return newWorker.apply(Counts.SHARED_SLOT);
+        }
+        idleBytes.addAndGet(-idle.idleBytes);
+        return idle;
     }
 
     /// @param ioAllowed as passed to [#take]
     public void giveBack(Worker worker, boolean ioAllowed) {
-        if (ioAllowed) { // no others call user-defined functions
-            worker.select.discardGroup();
-        }
-        if (worker.bytes() > WORKER_BYTES_KEPT) {
+        if (ioAllowed) {
+            keepIdle(worker);
+        } else if (worker.bytes() > WORKER_BYTES_KEPT) {
             worker.close();
-            if (!ioAllowed) {
-                meter.giveSlot(worker.slot);
-                loopWorkers.remove();
-            }
-        } else if (ioAllowed) {
+            meter.giveSlot(worker.slot);
+            loopWorkers.remove();
+        }
+    }
+
+    private void keepIdle(Worker worker) {
+        worker.select.discardGroup(); // event loops call no user-defined functions
+        // Besides its buffers, a worker still refers to the keys and the plan of its last request.
+        long bytes = Math.max(worker.bytes(), Charge.peak());
+        worker.idleBytes = Math.max(0, bytes - USUAL_BYTES);
+        if (bytes > WORKER_BYTES_KEPT || idleBytes.get() + worker.idleBytes > IDLE_BYTES_MAX) {
+            worker.close();
+        } else {
+            idleBytes.addAndGet(worker.idleBytes);
             idleWorkers.add(worker);
         }
     }

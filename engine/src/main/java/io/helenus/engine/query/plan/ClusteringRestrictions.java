@@ -297,6 +297,9 @@ public final class ClusteringRestrictions {
         List<PositionRange> all = new ArrayList<>();
         for (byte[] prefix : prefixes(evaluation)) {
             for (PositionRange range : within) {
+                if (!all.isEmpty()) {
+                    Combinations.charge(0);
+                }
                 add(
                         all,
                         new PositionRange(

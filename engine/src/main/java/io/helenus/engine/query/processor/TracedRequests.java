@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Traces the requests that ask for it, and a sample of the others if the operator has enabled sampling. Any thread.
@@ -178,9 +179,10 @@ public final class TracedRequests implements RequestHandler {
 
         /// Adds what was bound, as literals, in the order of the markers: `bound_var_0_id`.
         void addValues(List<ColumnSpec> markers, BoundValues values) {
+            ToIntFunction<String> indexes = values.indexByName();
             for (int i = 0; i < markers.size(); i++) {
                 ColumnSpec marker = markers.get(i);
-                int at = values.named() ? values.indexOf(marker.name()) : i;
+                int at = values.named() ? indexes.applyAsInt(marker.name()) : i;
                 if (at >= 0 && at < values.count()) {
                     parameters.put(
                             "bound_var_" + i + "_" + marker.name(), text(marker, values, at));

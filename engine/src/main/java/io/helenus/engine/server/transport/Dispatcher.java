@@ -394,8 +394,9 @@ final class Dispatcher {
         Request detached = request.detach();
         byte[] id = request.resultMetadataId;
         detached.resultMetadataId = id == null ? null : id.clone();
+        loop.spare().holds(detached.values.overheadBytes());
         if (detached.asked != null) {
-            loop.spare().holds(detached.asked.heldBytes());
+            loop.spare().holds(detached.asked.heldBytes() + loop.account.bytes());
         }
         DeferredRequest ticket = track(client);
         ticket.work(detached, work);

@@ -43,6 +43,11 @@ public final class Charge {
         };
     }
 
+    /// The most that the request on this thread has held at a time, roughly; 0 on an event loop.
+    public static long peak() {
+        return CURRENT.get() instanceof RequestAccount account ? account.granted() : 0;
+    }
+
     /// See [Account#refund].
     public static void refund(long bytes) {
         Account account = CURRENT.get();

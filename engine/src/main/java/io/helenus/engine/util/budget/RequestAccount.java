@@ -132,6 +132,10 @@ public final class RequestAccount implements Account, AutoCloseable {
         requireWanted.run();
     }
 
+    long granted() {
+        return granted;
+    }
+
     Object owner() {
         return owner;
     }
