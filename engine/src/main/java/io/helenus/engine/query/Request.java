@@ -8,6 +8,8 @@ import io.helenus.engine.udf.RequestCalls;
 import io.helenus.engine.util.budget.RequestAccount;
 import io.helenus.engine.util.budget.RequestBudget;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -224,7 +226,8 @@ public final class Request {
     }
 
     public void customPayload(Map<String, byte[]> payload) {
-        customPayload = Map.copyOf(payload);
+        // Not Map.copyOf, which takes quadratic time for keys with one hash code.
+        customPayload = Collections.unmodifiableMap(new HashMap<>(payload));
     }
 
     /// A copy that does not share bytes with the frame. It has no recipient: the transport reuses that for other

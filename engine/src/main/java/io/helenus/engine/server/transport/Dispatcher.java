@@ -43,8 +43,8 @@ final class Dispatcher {
 
     private static final BatchKind[] BATCH_KINDS = BatchKind.values();
 
-    /// The objects of a decoded entry, which can be many times its size in the message.
-    private static final int BATCH_ENTRY_BYTES = 128;
+    /// The objects of a decoded entry of a batch or a custom payload, which can be many times its size in the message.
+    private static final int ENTRY_BYTES = 128;
 
     private static final String[] LOOP_STATEMENTS = {"SELECT", "INSERT", "UPDATE", "DELETE", "USE"};
 
@@ -337,7 +337,7 @@ final class Dispatcher {
         }
         BatchKind kind = BATCH_KINDS[type];
         int count = in.readShort();
-        loop.spare().holds(count * BATCH_ENTRY_BYTES);
+        loop.spare().holds(count * ENTRY_BYTES);
         List<BatchEntry> entries = new ArrayList<>();
         int textChars = 0;
         for (int i = 0; i < count; i++) {
@@ -394,7 +394,10 @@ final class Dispatcher {
         Request detached = request.detach();
         byte[] id = request.resultMetadataId;
         detached.resultMetadataId = id == null ? null : id.clone();
-        loop.spare().holds(detached.values.overheadBytes());
+        loop.spare()
+                .holds(
+                        detached.values.overheadBytes()
+                                + ENTRY_BYTES * detached.customPayload().size());
         if (detached.asked != null) {
             loop.spare().holds(detached.asked.heldBytes() + loop.account.bytes());
         }

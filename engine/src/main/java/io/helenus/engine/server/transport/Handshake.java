@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// What a client and the server agree on before its first statement: the version of the protocol, compression and,
 /// through [LoginExchange], its role. Belongs to the connection's loop; others may call [#stage], [#version] and [#options].
 final class Handshake {
+    private static final int OPTIONS_MAX = 256;
+    private static final int OPTION_CHARS_MAX = 65_536;
+
     private final Connection connection;
     private final LoginExchange login;
     private volatile int version; // set by the loop alone
@@ -88,6 +91,16 @@ final class Handshake {
     /// STARTUP. All keys are checked before anything changes, so that a refused one can be repeated.
     /// NO_COMPACT has no effect, as in Cassandra 5.0: tables with compact storage look the same on every connection.
     void startup(int requestVersion, int stream, Map<String, String> given) {
+        // The connection keeps them for as long as it lives.
+        long chars =
+                given.entrySet().stream()
+                        .mapToLong(each -> each.getKey().length() + each.getValue().length())
+                        .sum();
+        if (given.size() > OPTIONS_MAX || chars > OPTION_CHARS_MAX) {
+            throw CqlException.protocol(
+                    "STARTUP has %d options of %d characters; the limits are %d and %d"
+                            .formatted(given.size(), chars, OPTIONS_MAX, OPTION_CHARS_MAX));
+        }
         Map<String, String> options = new TreeMap<>();
         given.forEach((key, value) -> options.put(key.toUpperCase(Locale.ROOT), value));
         checkCqlVersion(options.get("CQL_VERSION"));

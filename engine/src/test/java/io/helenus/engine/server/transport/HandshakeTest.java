@@ -127,6 +127,18 @@ class HandshakeTest {
                 new Refused(4, Map.of(cql, "x"), "Invalid version value: x"),
                 new Refused(
                         4,
+                        Map.of(
+                                cql,
+                                "3.0.0",
+                                "A",
+                                "x".repeat(30_000),
+                                "B",
+                                "x".repeat(30_000),
+                                "C",
+                                "x".repeat(30_000)),
+                        "STARTUP has 4 options of 90019 characters; the limits are 256 and 65536"),
+                new Refused(
+                        4,
                         Map.of(cql, "3.0.0", compression, "foo"),
                         "Unknown compression algorithm: foo"),
                 new Refused(
