@@ -16,6 +16,9 @@ public final class AdminRequest {
     private static final Pattern KEYS_VALUE =
             Pattern.compile("(" + KEYS + "\"?\\s*[:=]\\s*)(\\[[^\\]]*]?|\"[^\"]*\"?|[^&\\s]*)");
 
+    /// Characters of a client's text that an error quotes.
+    private static final int QUOTED_MAX = 100;
+
     private final Json.Members parameters;
 
     public AdminRequest(Json.Members parameters) {
@@ -77,7 +80,8 @@ public final class AdminRequest {
                                 ? "this path takes none"
                                 : "this path takes "
                                         + String.join(", ", known.stream().sorted().toList());
-                throw AdminException.invalid("unknown parameter '%s': %s".formatted(name, wanted));
+                throw AdminException.invalid(
+                        "unknown parameter '%s': %s".formatted(abbreviated(name), wanted));
             }
         }
     }
@@ -184,7 +188,14 @@ public final class AdminRequest {
     }
 
     private static AdminException wrong(String name, String wanted, Json given) {
+        String shown = name.equals(KEYS) ? "***" : abbreviated(given.text());
         return AdminException.invalid(
-                "parameter '%s' is %s, must be %s".formatted(name, given.text(), wanted));
+                "parameter '%s' is %s, must be %s".formatted(name, shown, wanted));
+    }
+
+    private static String abbreviated(String text) {
+        return text.codePointCount(0, text.length()) <= QUOTED_MAX
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, QUOTED_MAX)) + "...";
     }
 }
