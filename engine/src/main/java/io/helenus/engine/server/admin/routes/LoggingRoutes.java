@@ -6,28 +6,10 @@ import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.LogLevels;
 import io.helenus.engine.util.json.Json;
 import java.util.List;
-import java.util.Map;
 import java.util.ServiceLoader;
 
 /// The routes that show and change log levels.
 final class LoggingRoutes {
-    private static final String OURS = "io.helenus.";
-
-    /// What Cassandra's nodetool calls components.
-    private static final Map<String, List<String>> COMPONENTS =
-            Map.of(
-                    "bootstrap",
-                    List.of(OURS + "engine.cluster", OURS + "engine.streaming"),
-                    "compaction",
-                    List.of(OURS + "engine.compaction", OURS + "engine.node.CompactionLog"),
-                    "repair",
-                    List.of(OURS + "engine.streaming"),
-                    "streaming",
-                    List.of(OURS + "engine.streaming"),
-                    "cql",
-                    List.of(OURS + "engine.query", OURS + "engine.transport"),
-                    "ring",
-                    List.of(OURS + "gossip", OURS + "engine.cluster"));
 
     List<AdminRoute> routes() {
         return List.of(
@@ -62,7 +44,7 @@ final class LoggingRoutes {
             return levels(log);
         }
         try {
-            for (String name : COMPONENTS.getOrDefault(logger, List.of(logger))) {
+            for (String name : LoggerNames.resolve(logger)) {
                 log.set(name, level.isEmpty() ? null : level);
             }
         } catch (IllegalArgumentException e) {

@@ -1,0 +1,60 @@
+package io.helenus.tools.command.nodetool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+class LoggingCommandsTest {
+    private static AdministeredNode node;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        node = new AdministeredNode(directory);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "compaction, node.log.CompactionLog",
+        "repair, maintenance.repair.RepairService",
+        "repair, replication.sync.ReplicaSync",
+        "streaming, maintenance.streaming.RangeFetch",
+        "streaming, server.bulkload.StreamReceiver",
+        "bootstrap, maintenance.topology.RangeStreamer",
+        "ring, cluster.gossip.GossipService",
+        "cql, server.transport.NativeServer",
+        "io.helenus.engine.hints, replication.hints.Hints",
+        "io.helenus.engine.hints.Hints, replication.hints.Hints",
+        "io.helenus.engine.replication.hints, replication.hints.Hints",
+        "io.helenus.engine.transport, server.transport.NativeServer",
+        "io.helenus.engine.repair, maintenance.repair.RepairService",
+        "io.helenus.engine.repair, replication.sync.ReplicaSync",
+        "io.helenus.engine.repair.service, maintenance.repair.AutoRepair",
+        "io.helenus.engine.view, maintenance.view.build.ViewBuilds",
+        "io.helenus.engine.coordinator, replication.write.ReplayWriter",
+        "io.helenus.engine.streaming, server.bulkload.StreamReceiver",
+        "io.helenus.engine.transfer, maintenance.streaming.RangeFetch",
+        "io.helenus.engine.authentication, server.authentication.SuperuserSetup",
+        "io.helenus.engine.cold.files, backup.cold.files.ChunkCache"
+    })
+    void componentsAndReleasedNamesReachTheirClasses(String name, String className)
+            throws ClassNotFoundException {
+        Logger logger = LoggerFactory.getLogger(Class.forName("io.helenus.engine." + className));
+        node.run(0, "setlogginglevel", name, "TRACE");
+        assertThat(logger.isTraceEnabled()).isTrue();
+        node.run(0, "setlogginglevel", name);
+        assertThat(logger.isTraceEnabled()).isFalse();
+    }
+}
