@@ -508,3 +508,6 @@
 # Disk space for commit log segments and SSTables that wait for their upload. Beyond it, or beyond half of the
 # free space, the node releases them and records a gap in the archive.
 # archive_max_backlog: 8GiB
+
+# How often the node deletes snapshots whose TTL has passed. "nodetool expiresnapshots" does it at once.
+# snapshot_expiry_interval: 10s

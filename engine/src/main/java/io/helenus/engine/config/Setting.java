@@ -30,8 +30,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The declaration of a setting: its name, its syntax and limits, and its default. [Settings#get] returns its value.
 ///
-/// To add a setting, declare it here and document it at the same position in `conf/helenus.yaml`; a test compares the
-/// names, their order and the defaults. A default may depend on the machine and on settings that are declared earlier.
+/// Declare a setting here or in a [Feature], and document it at the same position in `conf/helenus.yaml`; a test
+/// compares the names, their order and the defaults.
+///
+/// A default may depend on the machine and on settings that are declared earlier.
 public final class Setting<T> {
     private static final String CLASS_NAME = ".class_name";
     private static final int PORT_MAX = 65_535;
@@ -40,9 +42,8 @@ public final class Setting<T> {
     private static final long GIB = 1L << 30;
     private static final long TIB = 1L << 40;
 
-    // Both are filled by the declarations below, and do not change after this class is initialized.
+    // Filled by the declarations below; does not change after this class is initialized.
     private static final List<Setting<?>> DECLARED = new ArrayList<>();
-    private static final NavigableMap<String, Setting<?>> BY_NAME = new TreeMap<>();
 
     public static final Setting<String> CLUSTER_NAME =
             of("cluster_name", ValueKind.texts(), "Helenus");
@@ -392,6 +393,11 @@ public final class Setting<T> {
         this.byDefault = byDefault;
     }
 
+    /// Creates a setting for [Feature#settings].
+    public static <T> Setting<T> ofFeature(String name, ValueKind<T> kind, T byDefault) {
+        return new Setting<>(name, kind, _ -> byDefault);
+    }
+
     /// Declares a setting with a constant default.
     static <T> Setting<T> of(String name, ValueKind<T> kind, T byDefault) {
         return derived(name, kind, _ -> byDefault);
@@ -401,9 +407,6 @@ public final class Setting<T> {
     static <T> Setting<T> derived(
             String name, ValueKind<T> kind, Function<SettingValues, T> byDefault) {
         Setting<T> setting = new Setting<>(name, kind, byDefault);
-        if (BY_NAME.putIfAbsent(name, setting) != null) {
-            throw new IllegalStateException("Setting " + name + " is declared twice");
-        }
         DECLARED.add(setting);
         return setting;
     }
@@ -445,16 +448,16 @@ public final class Setting<T> {
     }
 
     static List<Setting<?>> all() {
-        return Collections.unmodifiableList(DECLARED);
+        return Collections.unmodifiableList(Index.ALL);
     }
 
     /// Cassandra accepts both `x: Name` and `x: {class_name: Name}`, so either finds the setting.
     static @Nullable Setting<?> named(String name) {
-        Setting<?> exact = BY_NAME.get(name);
+        Setting<?> exact = Index.BY_NAME.get(name);
         if (exact != null) {
             return exact;
         }
-        return BY_NAME.get(
+        return Index.BY_NAME.get(
                 name.endsWith(CLASS_NAME)
                         ? name.substring(0, name.length() - CLASS_NAME.length())
                         : name + CLASS_NAME);
@@ -462,8 +465,8 @@ public final class Setting<T> {
 
     /// Whether a file may give a map under this name: it is a setting, or a prefix of settings.
     static boolean isSection(String name) {
-        String next = BY_NAME.ceilingKey(name + ".");
-        return BY_NAME.containsKey(name) || (next != null && next.startsWith(name + "."));
+        String next = Index.BY_NAME.ceilingKey(name + ".");
+        return Index.BY_NAME.containsKey(name) || (next != null && next.startsWith(name + "."));
     }
 
     /// A free port if the admin port is one, or if another port of the node has taken the usual number.
@@ -473,5 +476,23 @@ public final class Setting<T> {
         List<Integer> taken =
                 List.of(admin, values.get(NATIVE_TRANSPORT_PORT), values.get(STORAGE_PORT));
         return admin == 0 || taken.contains(usual) ? 0 : usual;
+    }
+
+    /// All settings. It is initialized after `Setting`, which the initializers of the features use.
+    private static final class Index {
+        static final List<Setting<?>> ALL = new ArrayList<>(DECLARED);
+        static final NavigableMap<String, Setting<?>> BY_NAME = new TreeMap<>();
+
+        static {
+            for (Feature feature : Feature.all()) {
+                ALL.addAll(feature.settings());
+            }
+            for (Setting<?> setting : ALL) {
+                if (BY_NAME.putIfAbsent(setting.name, setting) != null) {
+                    throw new IllegalStateException(
+                            "Setting " + setting.name + " is declared twice");
+                }
+            }
+        }
     }
 }

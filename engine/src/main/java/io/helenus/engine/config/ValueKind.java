@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
 /// @param writer value to the text that reads as the same value
 /// @param list whether the setting is a list: its text is then the elements, separated by commas
 /// @param trait how the text is treated before it is read, and in errors
-record ValueKind<T>(Reader<T> reader, Function<T, String> writer, boolean list, Trait trait) {
+public record ValueKind<T>(
+        Reader<T> reader, Function<T, String> writer, boolean list, Trait trait) {
     /// Shown in place of a secret, as in Cassandra.
     static final String REDACTED = "<REDACTED>";
 
@@ -130,7 +131,7 @@ record ValueKind<T>(Reader<T> reader, Function<T, String> writer, boolean list, 
                 true);
     }
 
-    static ValueKind<Integer> integers(int min, int max) {
+    public static ValueKind<Integer> integers(int min, int max) {
         String wanted = "a whole number from %d to %d".formatted(min, max);
         return new ValueKind<>(
                 (text, _) -> {
@@ -190,7 +191,7 @@ record ValueKind<T>(Reader<T> reader, Function<T, String> writer, boolean list, 
                 false);
     }
 
-    static ValueKind<Boolean> booleans() {
+    public static ValueKind<Boolean> booleans() {
         return new ValueKind<>(
                 (text, _) ->
                         switch (text) {
@@ -203,7 +204,7 @@ record ValueKind<T>(Reader<T> reader, Function<T, String> writer, boolean list, 
     }
 
     /// Bytes within limits, a multiple of something.
-    static ValueKind<Long> sizes(long min, long max, long multiple) {
+    public static ValueKind<Long> sizes(long min, long max, long multiple) {
         String multiples = multiple == 1 ? "" : ", a multiple of " + sizeText(multiple);
         String wanted =
                 "a size from %s to %s%s, such as 64MiB"
@@ -219,7 +220,7 @@ record ValueKind<T>(Reader<T> reader, Function<T, String> writer, boolean list, 
     }
 
     /// Bytes per second within limits, a multiple of something: a size and `/s`.
-    static ValueKind<Long> rates(long min, long max, long multiple) {
+    public static ValueKind<Long> rates(long min, long max, long multiple) {
         String wanted =
                 "a rate from %s/s to %s/s, a multiple of %s/s"
                         .formatted(sizeText(min), sizeText(max), sizeText(multiple));
@@ -287,7 +288,7 @@ record ValueKind<T>(Reader<T> reader, Function<T, String> writer, boolean list, 
                 .orElse("0");
     }
 
-    static ValueKind<Duration> durations(Duration min, Duration max) {
+    public static ValueKind<Duration> durations(Duration min, Duration max) {
         String wanted =
                 "a duration from %s to %s, such as 10s".formatted(timeText(min), timeText(max));
         return new ValueKind<>(
@@ -339,7 +340,7 @@ record ValueKind<T>(Reader<T> reader, Function<T, String> writer, boolean list, 
     }
 
     /// What stands for itself: a cluster's name.
-    static ValueKind<String> texts() {
+    public static ValueKind<String> texts() {
         return new ValueKind<>(
                 (text, _) -> {
                     check(!text.isBlank(), "a text that is not blank");

@@ -10,6 +10,7 @@ import io.helenus.engine.node.backup.NodeColdStorage;
 import io.helenus.engine.node.backup.NodeRestore;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.environment.NodeFiles;
+import io.helenus.engine.node.expiry.SnapshotExpiry;
 import io.helenus.engine.node.maintenance.NodeActivation;
 import io.helenus.engine.node.maintenance.NodeRepair;
 import io.helenus.engine.node.maintenance.NodeTaskStatus;
@@ -156,6 +157,7 @@ public final class Node implements AutoCloseable {
                         "administration",
                         new NodeAdmin(opened, node, parts, peers, statistics, queries));
         services.add("activation", new NodeActivation(node, peers::transfers));
+        services.add("snapshot expiry", new SnapshotExpiry(node));
         services.add("task status", new NodeTaskStatus(node));
         peers.wire(
                 node,

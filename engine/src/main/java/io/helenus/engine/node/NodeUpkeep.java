@@ -9,7 +9,6 @@ import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
 import io.helenus.engine.util.metrics.NodeMetrics;
-import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +21,6 @@ final class NodeUpkeep {
     /// Fast writers fill the reserve of a disk in a few seconds.
     private static final long FREE_SPACE_MILLIS = 200;
 
-    private static final long EXPIRY_MILLIS = 10_000;
     private static final long METRICS_MILLIS = 5_000;
 
     private final NodeThreads threads;
@@ -51,11 +49,6 @@ final class NodeUpkeep {
                 "Starting the compactions that are due",
                 compaction::tick);
         repeat(FREE_SPACE_MILLIS, "disk_space_check", "Checking free disk space", guard::look);
-        repeat(
-                EXPIRY_MILLIS,
-                "snapshot_expiry",
-                "Deleting expired snapshots",
-                () -> threads.storage().execute(() -> deleteExpired(engine)));
     }
 
     void finishBatches(Coordinator coordinator) {
@@ -99,16 +92,5 @@ final class NodeUpkeep {
                     }
                 })
                 .schedule(nanos);
-    }
-
-    private static void deleteExpired(StorageEngine engine) {
-        try {
-            int deleted = engine.snapshots().deleteExpired();
-            if (deleted > 0) {
-                LOG.info("Deleted {} expired snapshots", deleted);
-            }
-        } catch (IOException | RuntimeException e) {
-            LOG.error("Deleting expired snapshots failed", e);
-        }
     }
 }

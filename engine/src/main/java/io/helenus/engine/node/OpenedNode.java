@@ -232,6 +232,7 @@ record OpenedNode(
                 timer(),
                 tasks,
                 executors,
+                threads.storage(),
                 metadataFiles,
                 agreed.service(),
                 definitions,

@@ -12,6 +12,7 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.gossip.Endpoint;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -24,6 +25,7 @@ import java.util.random.RandomGenerator;
 /// @param timer runs its actions on the node's one tick thread, so they must not block
 /// @param tasks schedules a service's background work, and shows it in `nodetool tasks`
 /// @param executors a service shuts down the executors that it creates
+/// @param storageThreads shared, for short file operations
 /// @param metadataFiles the node's directory for small persistent state
 /// @param isUp whether the failure detector considers another node up
 public record NodeContext(
@@ -34,6 +36,7 @@ public record NodeContext(
         Timer timer,
         BackgroundTasks tasks,
         ExecutorFactory executors,
+        Executor storageThreads,
         MetadataFiles metadataFiles,
         ClusterMetadata cluster,
         SchemaService schemas,

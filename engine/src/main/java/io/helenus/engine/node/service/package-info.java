@@ -10,11 +10,17 @@
 ///
 /// # Adding a background job
 ///
-/// 1. Write the job and its `NodeService` in a new package. Its loop is a `BackgroundTask` from `NodeContext.tasks`,
-///    which gives it scheduling, backoff, leader selection, pausing and a row in `nodetool tasks`.
-/// 2. Add it to the list in `Node`'s constructor. Its position decides when it starts and stops.
-/// 3. Declare its setting in `config.Setting`, and read it from `NodeContext.settings`.
-/// 4. Return the route of its `nodetool` command from `routes`; the command itself is in the module `tools`.
+/// A job is one package and three lines elsewhere. `node.expiry.SnapshotExpiry` is a short example.
+///
+/// 1. Write a `NodeService` in a new package. Its loop is a `BackgroundTask` from `NodeContext.tasks`, which gives it
+///    scheduling, backoff, leader selection, pausing and a row in `nodetool tasks`. `collect` adds its metrics, and
+///    `routes` returns its admin routes.
+/// 2. In the same package, write a `config.Feature`. It declares the job's settings, which the job reads from
+///    `NodeContext.settings`, and its `nodetool` commands, each as an `AdminCommand` for one of the routes.
+/// 3. Import the service in `Node`, and add it to the list there. Its position decides when it starts and stops.
+/// 4. Name the feature in `META-INF/services/io.helenus.engine.config.Feature`.
+///
+/// Document the settings at the end of `conf/helenus.yaml` and the metrics in `MONITORING.md`; tests check both.
 ///
 /// A table in `system_views` also needs its definition in `NodeVirtualTables.systemViews`, because the schema is read
 /// before any service exists.

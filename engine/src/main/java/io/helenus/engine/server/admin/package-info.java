@@ -94,7 +94,8 @@
 /// | GET    | `/v1/histograms`               |                           | latencies of all requests                  |
 /// | GET    | `/v1/metrics`                  | prefix                    | the metric registry, as on `/metrics`      |
 /// | GET    | `/v1/pools`                    |                           | thread pools and their pending tasks       |
-/// | GET    | `/v1/tasks`                    |                           | the status of the background tasks         |
+/// | POST | `/v1/snapshots/expire` | | deletes the expired snapshots |
+/// | GET | `/v1/tasks`                    |                           | the status of the background tasks         |
 /// | GET    | `/v1/hotpartitions`            | top                       | the most requested partitions lately       |
 /// | GET    | `/v1/toppartitions`            | keyspace, table, top,     | sample for the given duration, then        |
 /// |        |                                | duration_ms, capacity,    | return the most active partitions          |

@@ -15,7 +15,16 @@ final class AuditCommands {
 
     private AuditCommands() {}
 
-    /// `enableauditlog`
+    static void addTo(CommandList commands) {
+        commands.add(EnableAuditLog.class);
+        commands.post(
+                "disableauditlog",
+                PATH + "/disable",
+                "Disable the audit log until the next restart.");
+        commands.get("getauditlog", PATH, "Print the options of the audit log.")
+                .prints(AuditCommands::printOptions);
+    }
+
     @Command(
             name = "enableauditlog",
             description =
@@ -93,62 +102,29 @@ final class AuditCommands {
         private String logger = "FileAuditLogger";
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             if (!logger.matches("(org\\.apache\\.cassandra\\.audit\\.)?(File|Bin)AuditLogger")) {
                 throw usage(
                         "--logger is '%s', must be FileAuditLogger or BinAuditLogger"
                                 .formatted(logger));
             }
-            put("included_keyspaces", includedKeyspaces);
-            put("excluded_keyspaces", excludedKeyspaces);
-            put("included_categories", includedCategories);
-            put("excluded_categories", excludedCategories);
-            put("included_users", includedUsers);
-            put("excluded_users", excludedUsers);
-            put("roll_cycle", rollCycle);
-            put("block", blocking);
-            put("max_queue_weight", queueWeight);
-            put("max_log_size", logSize);
+            putIfGiven("included_keyspaces", includedKeyspaces, parameters);
+            putIfGiven("excluded_keyspaces", excludedKeyspaces, parameters);
+            putIfGiven("included_categories", includedCategories, parameters);
+            putIfGiven("excluded_categories", excludedCategories, parameters);
+            putIfGiven("included_users", includedUsers, parameters);
+            putIfGiven("excluded_users", excludedUsers, parameters);
+            putIfGiven("roll_cycle", rollCycle, parameters);
+            putIfGiven("block", blocking, parameters);
+            putIfGiven("max_queue_weight", queueWeight, parameters);
+            putIfGiven("max_log_size", logSize, parameters);
             return node.post(PATH + "/enable", parameters);
         }
-
-        private void put(String name, @Nullable String value) {
-            if (value != null) {
-                parameters.put(name, value);
-            }
-        }
     }
 
-    /// `disableauditlog`
-    @Command(
-            name = "disableauditlog",
-            description = "Disable the audit log until the next restart.")
-    static final class DisableAuditLog extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(PATH + "/disable", Json.object());
-        }
-    }
-
-    /// `getauditlog`
-    @Command(name = "getauditlog", description = "Print the options of the audit log.")
-    static final class GetAuditLog extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get(PATH);
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            TextTable table = new TextTable(" ");
-            answer.values()
-                    .forEach((name, value) ->
-                            table.row(
-                                    name,
-                                    value instanceof Json.Items
-                                            ? String.join(",", answer.texts(name))
-                                            : answer.text(name)));
-            table.print(out);
-        }
+    private static void printOptions(Json.Members response, PrintWriter out) {
+        TextTable table = new TextTable(" ");
+        NodeAction.query(response).forEach(table::row);
+        table.print(out);
     }
 }

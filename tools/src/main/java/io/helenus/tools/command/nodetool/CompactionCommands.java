@@ -22,12 +22,55 @@ import picocli.CommandLine.Parameters;
 final class CompactionCommands {
     private CompactionCommands() {}
 
+    static void addTo(CommandList commands) {
+        commands.add(Compact.class);
+        commands.add(GarbageCollect.class);
+        commands.post(
+                        "cleanup",
+                        "/v1/cleanup",
+                        "Delete data outside the token ranges that this node replicates.")
+                .ofTables()
+                .prints(CompactionCommands::printLeftOut)
+                .exitsWith(CompactionCommands::exitCodeOf);
+        commands.add(CompactionStats.class);
+        commands.add(CompactionHistory.class);
+        commands.add(Stop.class);
+        commands.post(
+                        "enableautocompaction",
+                        "/v1/autocompaction/enable",
+                        "Enable automatic compaction.")
+                .ofTables();
+        commands.post(
+                        "disableautocompaction",
+                        "/v1/autocompaction/disable",
+                        "Disable automatic compaction.")
+                .ofTables();
+        commands.add(StatusAutoCompaction.class);
+        commands.add(GetCompactionThroughput.class);
+        commands.post(
+                        "setcompactionthroughput",
+                        "/v1/compactions/throughput",
+                        "Set the compaction throughput limit until the next restart.")
+                .required("mib_per_second", "MIB_PER_SECOND", int.class, "0 disables throttling.");
+        commands.get(
+                        "getconcurrentcompactors",
+                        "/v1/compactions/concurrency",
+                        "Print the number of concurrent compactors.")
+                .printsLine("Current concurrent compactors in the system is: %n%s", "compactors");
+        commands.post(
+                        "setconcurrentcompactors",
+                        "/v1/compactions/concurrency",
+                        "Set the number of concurrent compactors until the next restart.")
+                .required("compactors", "N", int.class);
+        commands.add(GetCompactionThreshold.class);
+    }
+
     /// Says what was not done: which files of the tables took no part, and what was ended before its end.
-    static void printLeftOut(Json.Members answer, PrintWriter out) {
-        for (String file : answer.texts("damaged")) {
+    static void printLeftOut(Json.Members response, PrintWriter out) {
+        for (String file : response.texts("damaged")) {
             out.println("Skipped damaged SSTable: " + file);
         }
-        long stopped = answer.whole("stopped");
+        long stopped = response.whole("stopped");
         if (stopped > 0) {
             out.println(
                     "Not done: %d, stopped by an operator, by a shutdown, or because the table was truncated or dropped"
@@ -35,8 +78,8 @@ final class CompactionCommands {
         }
     }
 
-    static int exitCodeOf(Json.Members answer) {
-        return answer.whole("stopped") > 0 ? 1 : 0;
+    static int exitCodeOf(Json.Members response) {
+        return response.whole("stopped") > 0 ? 1 : 0;
     }
 
     /// A command about some tables.
@@ -52,19 +95,10 @@ final class CompactionCommands {
         private List<String> tables = new ArrayList<>();
 
         final Json.Members body() {
-            return Bodies.tables(keyspace, tables);
-        }
-
-        final @Nullable String keyspace() {
-            return keyspace;
-        }
-
-        final List<String> tables() {
-            return tables;
+            return selection(keyspace, tables);
         }
     }
 
-    /// `compact`
     @Command(
             name = "compact",
             description = "Run a major compaction of tables, or compact the given SSTables.")
@@ -101,7 +135,7 @@ final class CompactionCommands {
         private @Nullable String partition;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             boolean isPartial = startToken != null || endToken != null || partition != null;
             if (isPartial && (userDefined || split)) {
                 throw usage("-st, -et and --partition do not go with -s or --user-defined");
@@ -115,7 +149,7 @@ final class CompactionCommands {
             String keyspace = arguments.isEmpty() ? null : arguments.getFirst();
             List<String> tables =
                     arguments.isEmpty() ? List.of() : arguments.subList(1, arguments.size());
-            Json.Members body = Bodies.tables(keyspace, tables);
+            Json.Members body = selection(keyspace, tables);
             if (!isPartial) {
                 return node.post("/v1/compact", body.put("split_output", split));
             }
@@ -125,24 +159,17 @@ final class CompactionCommands {
             return node.post("/v1/compact/range", body);
         }
 
-        private static void putIfGiven(String name, @Nullable String value, Json.Members body) {
-            if (value != null) {
-                body.put(name, value);
-            }
+        @Override
+        void print(Json.Members response, PrintWriter out) {
+            printLeftOut(response, out);
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            printLeftOut(answer, out);
-        }
-
-        @Override
-        int exitCode(Json.Members answer) {
-            return exitCodeOf(answer);
+        int exitCode(Json.Members response) {
+            return exitCodeOf(response);
         }
     }
 
-    /// `garbagecollect`
     @Command(
             name = "garbagecollect",
             description =
@@ -156,7 +183,7 @@ final class CompactionCommands {
         private String granularity = "ROW";
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             if (!granularity.equals("ROW") && !granularity.equals("CELL")) {
                 throw usage("--granularity is '%s', must be ROW or CELL".formatted(granularity));
             }
@@ -164,38 +191,16 @@ final class CompactionCommands {
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            printLeftOut(answer, out);
+        void print(Json.Members response, PrintWriter out) {
+            printLeftOut(response, out);
         }
 
         @Override
-        int exitCode(Json.Members answer) {
-            return exitCodeOf(answer);
+        int exitCode(Json.Members response) {
+            return exitCodeOf(response);
         }
     }
 
-    /// `cleanup`
-    @Command(
-            name = "cleanup",
-            description = "Delete data outside the token ranges that this node replicates.")
-    static final class Cleanup extends OfTables {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/cleanup", body());
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            printLeftOut(answer, out);
-        }
-
-        @Override
-        int exitCode(Json.Members answer) {
-            return exitCodeOf(answer);
-        }
-    }
-
-    /// `compactionstats`
     @Command(
             name = "compactionstats",
             description = "Print running and pending compactions and index builds.")
@@ -206,33 +211,33 @@ final class CompactionCommands {
         private boolean human;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get("/v1/compactions");
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            Json.Members pending = answer.object("pending");
-            List<Json.Members> running = answer.objects("running");
-            running.addAll(answer.objects("index_builds"));
+        void print(Json.Members response, PrintWriter out) {
+            Json.Members pending = response.object("pending");
+            List<Json.Members> running = response.objects("running");
+            running.addAll(response.objects("index_builds"));
             long wanted =
                     pending.values().keySet().stream().mapToLong(pending::whole).sum()
                             + running.size();
             TextTable numbers = new TextTable(" ");
-            numbers.row("concurrent compactors", answer.text("concurrency"));
+            numbers.row("concurrent compactors", response.text("concurrency"));
             numbers.row("pending tasks", Long.toString(wanted));
             for (String name : pending.values().keySet()) {
                 int dot = name.indexOf('.');
                 numbers.row(name.substring(0, dot), name.substring(dot + 1), pending.text(name));
             }
-            numbers.row("compactions completed", answer.text("completed"));
-            numbers.row("data compacted", Sizes.text(answer.whole("bytes_compacted"), human));
-            numbers.row("compactions aborted", answer.text("aborted"));
-            numbers.row("compactions reduced", answer.text("reduced"));
-            numbers.row("sstables dropped from compaction", answer.text("left_out"));
-            numbers.row("15 minute rate", "%.2f/minute".formatted(answer.real("per_minute")));
-            numbers.row("mean rate", "%.2f/hour".formatted(answer.real("per_hour")));
-            long throughput = answer.whole("mib_per_second");
+            numbers.row("compactions completed", response.text("completed"));
+            numbers.row("data compacted", Sizes.text(response.whole("bytes_compacted"), human));
+            numbers.row("compactions aborted", response.text("aborted"));
+            numbers.row("compactions reduced", response.text("reduced"));
+            numbers.row("sstables dropped from compaction", response.text("left_out"));
+            numbers.row("15 minute rate", "%.2f/minute".formatted(response.real("per_minute")));
+            numbers.row("mean rate", "%.2f/hour".formatted(response.real("per_hour")));
+            long throughput = response.whole("mib_per_second");
             numbers.row(
                     "compaction throughput (MiB/s)",
                     throughput == 0
@@ -284,7 +289,6 @@ final class CompactionCommands {
         }
     }
 
-    /// `compactionhistory`
     @Command(
             name = "compactionhistory",
             description = "Print the history of completed compactions.")
@@ -306,14 +310,14 @@ final class CompactionCommands {
         private boolean human;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get("/v1/compactions/history");
         }
 
         @Override
-        Json.Members document(Json.Members answer) {
+        Json.Members document(Json.Members response) {
             List<Json> rows = new ArrayList<>();
-            for (Json.Members done : answer.objects("history")) {
+            for (Json.Members done : response.objects("history")) {
                 Json.Members row = Json.object();
                 String[] cells = cells(done);
                 for (int i = 0; i < cells.length; i++) {
@@ -329,8 +333,8 @@ final class CompactionCommands {
         }
 
         @Override
-        void printText(Json.Members answer, PrintWriter out) {
-            List<Json.Members> history = answer.objects("history");
+        void printText(Json.Members response, PrintWriter out) {
+            List<Json.Members> history = response.objects("history");
             if (history.isEmpty()) {
                 out.println("There is no compaction history");
                 return;
@@ -362,7 +366,6 @@ final class CompactionCommands {
         }
     }
 
-    /// `stop`
     @Command(name = "stop", description = "Stop running compactions.")
     static final class Stop extends NodeAction {
         private static final Map<String, String> KINDS =
@@ -397,7 +400,7 @@ final class CompactionCommands {
         private String type = "";
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             if (id.isEmpty() == type.isEmpty()) {
                 throw usage("either a TYPE or -id is needed");
             }
@@ -417,25 +420,6 @@ final class CompactionCommands {
         }
     }
 
-    /// `enableautocompaction`
-    @Command(name = "enableautocompaction", description = "Enable automatic compaction.")
-    static final class EnableAutoCompaction extends OfTables {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/autocompaction/enable", body());
-        }
-    }
-
-    /// `disableautocompaction`
-    @Command(name = "disableautocompaction", description = "Disable automatic compaction.")
-    static final class DisableAutoCompaction extends OfTables {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/autocompaction/disable", body());
-        }
-    }
-
-    /// `statusautocompaction`
     @Command(
             name = "statusautocompaction",
             description = "Print whether automatic compaction is enabled.")
@@ -446,16 +430,16 @@ final class CompactionCommands {
         private boolean all;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get("/v1/autocompaction", Bodies.query(keyspace(), tables()));
+        Json.Members send(AdminClient node) throws AdminFailure {
+            return node.get("/v1/autocompaction", query(body()));
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            Json.Members byTable = answer.object("tables");
+        void print(Json.Members response, PrintWriter out) {
+            Json.Members byTable = response.object("tables");
             if (!all) {
-                String partly = answer.bool("partly") ? "partially running" : "not running";
-                out.println(answer.bool("running") ? "running" : partly);
+                String partly = response.bool("partly") ? "partially running" : "not running";
+                out.println(response.bool("running") ? "running" : partly);
                 return;
             }
             TextTable table = new TextTable(" ");
@@ -471,7 +455,6 @@ final class CompactionCommands {
         }
     }
 
-    /// `getcompactionthroughput`
     @Command(
             name = "getcompactionthroughput",
             description = "Print the compaction throughput limit.")
@@ -482,13 +465,13 @@ final class CompactionCommands {
         private boolean precise;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get("/v1/compactions/throughput");
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            long throughput = answer.whole("mib_per_second");
+        void print(Json.Members response, PrintWriter out) {
+            long throughput = response.whole("mib_per_second");
             out.println(
                     precise
                             ? "Current compaction throughput: %.1f MiB/s"
@@ -497,54 +480,6 @@ final class CompactionCommands {
         }
     }
 
-    /// `setcompactionthroughput`
-    @Command(
-            name = "setcompactionthroughput",
-            description = "Set the compaction throughput limit until the next restart.")
-    static final class SetCompactionThroughput extends NodeAction {
-        @Parameters(paramLabel = "MIB_PER_SECOND", description = "0 disables throttling.")
-        private int throughput;
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(
-                    "/v1/compactions/throughput", Json.object().put("mib_per_second", throughput));
-        }
-    }
-
-    /// `getconcurrentcompactors`
-    @Command(
-            name = "getconcurrentcompactors",
-            description = "Print the number of concurrent compactors.")
-    static final class GetConcurrentCompactors extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get("/v1/compactions/concurrency");
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println("Current concurrent compactors in the system is: ");
-            out.println(answer.text("compactors"));
-        }
-    }
-
-    /// `setconcurrentcompactors`
-    @Command(
-            name = "setconcurrentcompactors",
-            description = "Set the number of concurrent compactors until the next restart.")
-    static final class SetConcurrentCompactors extends NodeAction {
-        @Parameters(paramLabel = "N")
-        private int compactors;
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(
-                    "/v1/compactions/concurrency", Json.object().put("compactors", compactors));
-        }
-    }
-
-    /// `getcompactionthreshold`
     @Command(
             name = "getcompactionthreshold",
             description =
@@ -557,16 +492,18 @@ final class CompactionCommands {
         private String table = "";
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get("/v1/tables/thresholds", Map.of("keyspace", keyspace, "table", table));
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             out.println("Current compaction thresholds for %s/%s: ".formatted(keyspace, table));
             out.println(
                     " min = %s,  max = %s"
-                            .formatted(answer.text("min_threshold"), answer.text("max_threshold")));
+                            .formatted(
+                                    response.text("min_threshold"),
+                                    response.text("max_threshold")));
         }
     }
 }

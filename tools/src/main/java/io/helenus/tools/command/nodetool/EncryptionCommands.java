@@ -1,146 +1,121 @@
 package io.helenus.tools.command.nodetool;
 
 import io.helenus.engine.util.json.Json;
-import io.helenus.tools.lib.admin.AdminClient;
-import io.helenus.tools.lib.admin.AdminFailure;
 import io.helenus.tools.lib.output.Sizes;
 import io.helenus.tools.lib.output.TextTable;
 import java.io.PrintWriter;
 import java.util.List;
-import picocli.CommandLine.Command;
 
 /// Commands about encryption at rest.
 final class EncryptionCommands {
     private EncryptionCommands() {}
 
-    /// `encryptionstatus`
-    @Command(
-            name = "encryptionstatus",
-            description =
-                    "Show what needs each encryption key: files, snapshots, backups, the archive and cold"
-                            + " objects.")
-    static final class Status extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get("/v1/encryption");
-        }
+    static void addTo(CommandList commands) {
+        commands.get(
+                        "encryptionstatus",
+                        "/v1/encryption",
+                        "Show what needs each encryption key: files, snapshots, backups, the archive and cold"
+                                + " objects.")
+                .prints(EncryptionCommands::printStatus);
+        commands.post(
+                        "reencrypt",
+                        "/v1/encryption/reencrypt",
+                        "Rewrite all files, snapshots included, with the current encryption key; in plain text"
+                                + " if encryption is disabled.")
+                .prints(EncryptionCommands::printReencrypt)
+                .exitsWith(response -> response.objects("remaining").isEmpty() ? 0 : 1);
+    }
 
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
+    private static void printStatus(Json.Members response, PrintWriter out) {
+        out.println("Encryption at rest is " + (response.bool("enabled") ? "enabled" : "disabled"));
+        TextTable table =
+                new TextTable("  ")
+                        .row(
+                                "Key",
+                                "State",
+                                "Tables",
+                                "Commit log",
+                                "Hints",
+                                "Metadata",
+                                "Snapshots",
+                                "Other",
+                                "Size",
+                                "Source");
+        List<Json.Members> keys = response.objects("keys");
+        keys.forEach(key -> row(table, key.text("id"), key.text("state"), key));
+        if (response.get("unencrypted") instanceof Json.Members plain && plain.whole("files") > 0) {
+            row(table, "none", "plain", plain);
+        }
+        table.print(out);
+        keys.stream()
+                .filter(key -> !key.text("state").equals("current"))
+                .forEach(key -> printNeed(key, out));
+        if (!response.text("location_error").isEmpty()) {
             out.println(
-                    "Encryption at rest is " + (answer.bool("enabled") ? "enabled" : "disabled"));
-            TextTable table =
-                    new TextTable("  ")
-                            .row(
-                                    "Key",
-                                    "State",
-                                    "Tables",
-                                    "Commit log",
-                                    "Hints",
-                                    "Metadata",
-                                    "Snapshots",
-                                    "Other",
-                                    "Size",
-                                    "Source");
-            List<Json.Members> keys = answer.objects("keys");
-            keys.forEach(key -> row(table, key.text("id"), key.text("state"), key));
-            if (answer.get("unencrypted") instanceof Json.Members plain
-                    && plain.whole("files") > 0) {
-                row(table, "none", "plain", plain);
-            }
-            table.print(out);
-            keys.stream()
-                    .filter(key -> !key.text("state").equals("current"))
-                    .forEach(key -> printNeed(key, out));
-            if (!answer.text("location_error").isEmpty()) {
-                out.println(
-                        "Cannot determine the keys in backup_location: "
-                                + answer.text("location_error"));
-            }
-            answer.texts("unreadable")
-                    .forEach(path -> out.println("Cannot determine the key of " + path));
-            long outdated = answer.whole("outdated_files");
-            if (answer.bool("reencrypting")) {
-                out.println("Re-encryption is running; %d files remain".formatted(outdated));
-            } else if (outdated > 0) {
-                out.println("Run 'nodetool reencrypt' to rewrite %d files".formatted(outdated));
-            }
+                    "Cannot determine the keys in backup_location: "
+                            + response.text("location_error"));
         }
-
-        private static void printNeed(Json.Members key, PrintWriter out) {
-            String id = key.text("id");
-            switch (key.text("needed")) {
-                case "no" -> out.println("Key %s is no longer needed on this node".formatted(id));
-                case "yes" -> {
-                    out.println("Key %s is needed by:".formatted(id));
-                    if (key.whole("files") > 0) {
-                        out.println(
-                                "  %d files on this node, until they are rewritten"
-                                        .formatted(key.whole("files")));
-                    }
-                    key.objects("needed_by").forEach(use -> out.println("  " + describe(use)));
-                }
-                // An earlier release does not examine backup_location.
-                default ->
-                        out.println("Whether key %s is needed is unknown; keep it".formatted(id));
-            }
-        }
-
-        private static String describe(Json.Members use) {
-            String name = use.text("name");
-            String until =
-                    use.text("until").isEmpty() ? "it is deleted" : "about " + use.text("until");
-            return switch (use.text("kind")) {
-                case "backup" -> "backup '%s', until %s".formatted(name, until);
-                case "archive" -> "the archive in archive/%s, until %s".formatted(name, until);
-                case "cold" ->
-                        "%d cold objects of node %s, until it has re-encrypted and released them"
-                                .formatted(use.whole("objects"), name);
-                default -> "the objects of references/%s, until %s".formatted(name, until);
-            };
-        }
-
-        private static void row(TextTable table, String id, String state, Json.Members counts) {
-            table.row(
-                    id,
-                    state,
-                    String.valueOf(counts.whole("tables")),
-                    String.valueOf(counts.whole("commit_log")),
-                    String.valueOf(counts.whole("hints")),
-                    String.valueOf(counts.whole("metadata")),
-                    String.valueOf(counts.whole("snapshots")),
-                    String.valueOf(counts.whole("other")),
-                    Sizes.text(counts.whole("bytes")),
-                    counts.text("source"));
+        response.texts("unreadable")
+                .forEach(path -> out.println("Cannot determine the key of " + path));
+        long outdated = response.whole("outdated_files");
+        if (response.bool("reencrypting")) {
+            out.println("Re-encryption is running; %d files remain".formatted(outdated));
+        } else if (outdated > 0) {
+            out.println("Run 'nodetool reencrypt' to rewrite %d files".formatted(outdated));
         }
     }
 
-    /// `reencrypt`
-    @Command(
-            name = "reencrypt",
-            description =
-                    "Rewrite all files, snapshots included, with the current encryption key; in plain text"
-                            + " if encryption is disabled.")
-    static final class Reencrypt extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/encryption/reencrypt", Json.object());
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println(
-                    "Rewrote %d files (%s)"
-                            .formatted(answer.whole("files"), Sizes.text(answer.whole("bytes"))));
-            for (Json.Members file : answer.objects("remaining")) {
-                out.println(
-                        "Not rewritten: %s: %s".formatted(file.text("file"), file.text("reason")));
+    private static void printNeed(Json.Members key, PrintWriter out) {
+        String id = key.text("id");
+        switch (key.text("needed")) {
+            case "no" -> out.println("Key %s is no longer needed on this node".formatted(id));
+            case "yes" -> {
+                out.println("Key %s is needed by:".formatted(id));
+                if (key.whole("files") > 0) {
+                    out.println(
+                            "  %d files on this node, until they are rewritten"
+                                    .formatted(key.whole("files")));
+                }
+                key.objects("needed_by").forEach(use -> out.println("  " + describe(use)));
             }
+            // An earlier release does not examine backup_location.
+            default -> out.println("Whether key %s is needed is unknown; keep it".formatted(id));
         }
+    }
 
-        @Override
-        int exitCode(Json.Members answer) {
-            return answer.objects("remaining").isEmpty() ? 0 : 1;
+    private static String describe(Json.Members use) {
+        String name = use.text("name");
+        String until = use.text("until").isEmpty() ? "it is deleted" : "about " + use.text("until");
+        return switch (use.text("kind")) {
+            case "backup" -> "backup '%s', until %s".formatted(name, until);
+            case "archive" -> "the archive in archive/%s, until %s".formatted(name, until);
+            case "cold" ->
+                    "%d cold objects of node %s, until it has re-encrypted and released them"
+                            .formatted(use.whole("objects"), name);
+            default -> "the objects of references/%s, until %s".formatted(name, until);
+        };
+    }
+
+    private static void row(TextTable table, String id, String state, Json.Members counts) {
+        table.row(
+                id,
+                state,
+                String.valueOf(counts.whole("tables")),
+                String.valueOf(counts.whole("commit_log")),
+                String.valueOf(counts.whole("hints")),
+                String.valueOf(counts.whole("metadata")),
+                String.valueOf(counts.whole("snapshots")),
+                String.valueOf(counts.whole("other")),
+                Sizes.text(counts.whole("bytes")),
+                counts.text("source"));
+    }
+
+    private static void printReencrypt(Json.Members response, PrintWriter out) {
+        out.println(
+                "Rewrote %d files (%s)"
+                        .formatted(response.whole("files"), Sizes.text(response.whole("bytes"))));
+        for (Json.Members file : response.objects("remaining")) {
+            out.println("Not rewritten: %s: %s".formatted(file.text("file"), file.text("reason")));
         }
     }
 }

@@ -26,20 +26,20 @@ abstract class FormattedAction extends NodeAction {
             description = "Print a document with the field names of Cassandra's nodetool.")
     private @Nullable Format format;
 
-    abstract Json.Members document(Json.Members answer);
+    abstract Json.Members document(Json.Members response);
 
-    abstract void printText(Json.Members answer, PrintWriter out);
+    abstract void printText(Json.Members response, PrintWriter out);
 
     @Override
-    final void print(Json.Members answer, PrintWriter out) {
+    final void print(Json.Members response, PrintWriter out) {
         if (format == null) {
-            printText(answer, out);
+            printText(response, out);
         } else if (format == Format.json) {
-            out.println(document(answer).prettyText());
+            out.println(document(response).prettyText());
         } else {
             DumpSettings settings =
                     DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build();
-            out.print(new Dump(settings).dumpToString(plain(document(answer))));
+            out.print(new Dump(settings).dumpToString(plain(document(response))));
         }
     }
 

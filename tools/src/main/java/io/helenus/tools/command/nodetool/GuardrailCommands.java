@@ -25,7 +25,6 @@ final class GuardrailCommands {
         return name.substring(0, name.length() - suffix.length());
     }
 
-    /// `getguardrailsconfig`
     @Command(name = "getguardrailsconfig", description = "Print the node's guardrails.")
     static final class Get extends NodeAction {
         @Option(
@@ -40,7 +39,7 @@ final class GuardrailCommands {
         private @Nullable String wanted;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             Json.Members settings = node.get(PATH);
             if (wanted == null) {
                 return expand ? settings : paired(settings);
@@ -74,15 +73,14 @@ final class GuardrailCommands {
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            for (String name : answer.values().keySet()) {
-                String value = answer.text(name);
+        void print(Json.Members response, PrintWriter out) {
+            for (String name : response.values().keySet()) {
+                String value = response.text(name);
                 out.println(wanted == null ? "%-44s %s".formatted(name, value) : value);
             }
         }
     }
 
-    /// `setguardrailsconfig`
     @Command(
             name = "setguardrailsconfig",
             description = "Change a guardrail until the node restarts.")
@@ -99,7 +97,7 @@ final class GuardrailCommands {
         private List<String> values = new ArrayList<>();
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             Json.Members change = Json.object();
             if (name.endsWith(PAIR) && !name.endsWith(WARN) && !name.endsWith(FAIL)) {
                 if (values.size() != 2) {

@@ -1,213 +1,113 @@
 package io.helenus.tools.command.nodetool;
 
 import io.helenus.engine.util.json.Json;
-import io.helenus.tools.lib.admin.AdminClient;
-import io.helenus.tools.lib.admin.AdminFailure;
 import io.helenus.tools.lib.output.TextTable;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
 
-/// Commands about hinted handoff: writes that are kept for nodes that are away.
+/// Commands about hinted handoff.
 final class HintCommands {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss,SSS").withZone(ZoneOffset.UTC);
     private static final String PATH = "/v1/hints";
 
     private HintCommands() {}
 
-    /// `statushandoff`
-    @Command(name = "statushandoff", description = "Print whether hinted handoff is enabled.")
-    static final class StatusHandoff extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get(PATH);
-        }
+    static void addTo(CommandList commands) {
+        commands.get("statushandoff", PATH, "Print whether hinted handoff is enabled.")
+                .prints(HintCommands::printStatus);
+        commands.post("enablehandoff", PATH + "/enable", "Enable storing hints.");
+        commands.post(
+                "disablehandoff",
+                PATH + "/disable",
+                "Disable storing hints; existing hints are still replayed.");
+        commands.post(
+                        "enablehintsfordc",
+                        PATH + "/enable",
+                        "Enable storing hints for a data center.")
+                .required("datacenter", "DATACENTER", String.class);
+        commands.post(
+                        "disablehintsfordc",
+                        PATH + "/disable",
+                        "Disable storing hints for a data center.")
+                .required("datacenter", "DATACENTER", String.class);
+        commands.post("pausehandoff", PATH + "/pause", "Pause hint replay.");
+        commands.post("resumehandoff", PATH + "/resume", "Resume hint replay.");
+        commands.post(
+                        "sethintedhandoffthrottlekb",
+                        PATH + "/throttle",
+                        "Set the hint replay rate per target node; 0 disables throttling.")
+                .required(
+                        "kib_per_second",
+                        "KIB_PER_SECOND",
+                        long.class,
+                        "The rate, which is divided among the other nodes of the cluster.");
+        commands.get(
+                        "getmaxhintwindow",
+                        PATH,
+                        "Print the max hint window: how long hints are stored for a node that is down.")
+                .printsLine("Current max hint window: %s ms", "window_millis");
+        commands.post(
+                        "setmaxhintwindow",
+                        PATH + "/window",
+                        "Set the max hint window: how long hints are stored for a node that is down.")
+                .required("millis", "MILLIS", long.class);
+        commands.add(
+                        "DELETE",
+                        "truncatehints",
+                        PATH,
+                        "Delete the hints for all nodes, or for the given ones.")
+                .optional(
+                        "endpoints",
+                        "ENDPOINT",
+                        List.class,
+                        "Addresses or host names of the nodes.");
+        commands.get("listpendinghints", PATH, "List the pending hints of each target node.")
+                .prints(HintCommands::printPending);
+    }
 
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println(
-                    "Hinted handoff is " + (answer.bool("enabled") ? "running" : "not running"));
-            for (String dataCenter : answer.texts("disabled_datacenters")) {
-                out.println("Data center %s is disabled".formatted(dataCenter));
-            }
+    private static void printStatus(Json.Members response, PrintWriter out) {
+        out.println("Hinted handoff is " + (response.bool("enabled") ? "running" : "not running"));
+        for (String dataCenter : response.texts("disabled_datacenters")) {
+            out.println("Data center %s is disabled".formatted(dataCenter));
         }
     }
 
-    /// `enablehandoff`
-    @Command(name = "enablehandoff", description = "Enable storing hints.")
-    static final class EnableHandoff extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(PATH + "/enable", Json.object());
+    private static void printPending(Json.Members response, PrintWriter out) {
+        List<Json.Members> pending = response.objects("pending");
+        if (pending.isEmpty()) {
+            out.println("This node does not have any pending hints");
+            return;
         }
+        TextTable table =
+                new TextTable(" ")
+                        .row(
+                                "Host ID",
+                                "Address",
+                                "Rack",
+                                "DC",
+                                "Status",
+                                "Total files",
+                                "Newest",
+                                "Oldest");
+        for (Json.Members host : pending) {
+            table.row(
+                    host.text("host_id"),
+                    host.text("address"),
+                    known(host.text("rack")),
+                    known(host.text("data_center")),
+                    known(host.text("status")),
+                    host.text("files"),
+                    TIME.format(Instant.ofEpochMilli(host.whole("newest_millis"))),
+                    TIME.format(Instant.ofEpochMilli(host.whole("oldest_millis"))));
+        }
+        table.print(out);
     }
 
-    /// `disablehandoff`
-    @Command(
-            name = "disablehandoff",
-            description = "Disable storing hints; existing hints are still replayed.")
-    static final class DisableHandoff extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(PATH + "/disable", Json.object());
-        }
-    }
-
-    /// `enablehintsfordc`
-    @Command(name = "enablehintsfordc", description = "Enable storing hints for a data center.")
-    static final class EnableHintsForDc extends NodeAction {
-        @Parameters(paramLabel = "DATACENTER")
-        private String dataCenter = "";
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(PATH + "/enable", Json.object().put("datacenter", dataCenter));
-        }
-    }
-
-    /// `disablehintsfordc`
-    @Command(name = "disablehintsfordc", description = "Disable storing hints for a data center.")
-    static final class DisableHintsForDc extends NodeAction {
-        @Parameters(paramLabel = "DATACENTER")
-        private String dataCenter = "";
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(PATH + "/disable", Json.object().put("datacenter", dataCenter));
-        }
-    }
-
-    /// `pausehandoff`
-    @Command(name = "pausehandoff", description = "Pause hint replay.")
-    static final class PauseHandoff extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(PATH + "/pause", Json.object());
-        }
-    }
-
-    /// `resumehandoff`
-    @Command(name = "resumehandoff", description = "Resume hint replay.")
-    static final class ResumeHandoff extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(PATH + "/resume", Json.object());
-        }
-    }
-
-    /// `sethintedhandoffthrottlekb`
-    @Command(
-            name = "sethintedhandoffthrottlekb",
-            description = "Set the hint replay rate per target node; 0 disables throttling.")
-    static final class SetThrottle extends NodeAction {
-        @Parameters(
-                paramLabel = "KIB_PER_SECOND",
-                description = "The rate, which is divided among the other nodes of the cluster.")
-        private long kib;
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(PATH + "/throttle", Json.object().put("kib_per_second", kib));
-        }
-    }
-
-    /// `getmaxhintwindow`
-    @Command(
-            name = "getmaxhintwindow",
-            description =
-                    "Print the max hint window: how long hints are stored for a node that is down.")
-    static final class GetWindow extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get(PATH);
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println("Current max hint window: %d ms".formatted(answer.whole("window_millis")));
-        }
-    }
-
-    /// `setmaxhintwindow`
-    @Command(
-            name = "setmaxhintwindow",
-            description =
-                    "Set the max hint window: how long hints are stored for a node that is down.")
-    static final class SetWindow extends NodeAction {
-        @Parameters(paramLabel = "MILLIS")
-        private long millis;
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(PATH + "/window", Json.object().put("millis", millis));
-        }
-    }
-
-    /// `truncatehints`
-    @Command(
-            name = "truncatehints",
-            description = "Delete the hints for all nodes, or for the given ones.")
-    static final class TruncateHints extends NodeAction {
-        @Parameters(
-                arity = "0..*",
-                paramLabel = "ENDPOINT",
-                description = "Addresses or host names of the nodes.")
-        private List<String> endpoints = List.of();
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.delete(PATH, Json.object().putTexts("endpoints", endpoints));
-        }
-    }
-
-    /// `listpendinghints`
-    @Command(name = "listpendinghints", description = "List the pending hints of each target node.")
-    static final class ListPendingHints extends NodeAction {
-        private static final DateTimeFormatter TIME =
-                DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss,SSS").withZone(ZoneOffset.UTC);
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get(PATH);
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            List<Json.Members> pending = answer.objects("pending");
-            if (pending.isEmpty()) {
-                out.println("This node does not have any pending hints");
-                return;
-            }
-            TextTable table =
-                    new TextTable(" ")
-                            .row(
-                                    "Host ID",
-                                    "Address",
-                                    "Rack",
-                                    "DC",
-                                    "Status",
-                                    "Total files",
-                                    "Newest",
-                                    "Oldest");
-            for (Json.Members host : pending) {
-                table.row(
-                        host.text("host_id"),
-                        host.text("address"),
-                        known(host.text("rack")),
-                        known(host.text("data_center")),
-                        known(host.text("status")),
-                        host.text("files"),
-                        TIME.format(Instant.ofEpochMilli(host.whole("newest_millis"))),
-                        TIME.format(Instant.ofEpochMilli(host.whole("oldest_millis"))));
-            }
-            table.print(out);
-        }
-
-        private static String known(String text) {
-            return text.isEmpty() ? "Unknown" : text;
-        }
+    private static String known(String text) {
+        return text.isEmpty() ? "Unknown" : text;
     }
 }

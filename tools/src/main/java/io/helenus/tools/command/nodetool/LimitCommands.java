@@ -4,7 +4,6 @@ import io.helenus.engine.util.json.Json;
 import io.helenus.tools.lib.admin.AdminClient;
 import io.helenus.tools.lib.admin.AdminFailure;
 import java.io.PrintWriter;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,41 +19,19 @@ final class LimitCommands {
 
     private LimitCommands() {}
 
-    /// `gettimeout`
-    @Command(name = "gettimeout", description = "Print a request timeout.")
-    static final class GetTimeout extends NodeAction {
-        @Parameters(paramLabel = "TYPE", description = TYPES)
-        private String type = "";
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get(TIMEOUTS, Map.of("type", type));
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println(
-                    "Current timeout for type %s: %d ms"
-                            .formatted(answer.text("type"), answer.whole("millis")));
-        }
-    }
-
-    /// `settimeout`
-    @Command(
-            name = "settimeout",
-            description =
-                    "Set a request timeout until the next restart. Those of writes cannot exceed their settings.")
-    static final class SetTimeout extends NodeAction {
-        @Parameters(index = "0", paramLabel = "TYPE", description = TYPES)
-        private String type = "";
-
-        @Parameters(index = "1", paramLabel = "MILLIS")
-        private long millis;
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(TIMEOUTS, Json.object().put("type", type).put("millis", millis));
-        }
+    static void addTo(CommandList commands) {
+        commands.get("gettimeout", TIMEOUTS, "Print a request timeout.")
+                .required("type", "TYPE", String.class, TYPES)
+                .printsLine("Current timeout for type %s: %s ms", "type", "millis");
+        commands.post(
+                        "settimeout",
+                        TIMEOUTS,
+                        "Set a request timeout until the next restart. Those of writes cannot exceed their settings.")
+                .required("type", "TYPE", String.class, TYPES)
+                .required("millis", "MILLIS", long.class);
+        commands.add(GetStreamThroughput.class);
+        commands.add(GetInterDcStreamThroughput.class);
+        commands.add(SetStreamThroughput.class);
     }
 
     /// The unit of a streaming throughput: megabits per second, unless an option says MiB.
@@ -74,7 +51,6 @@ final class LimitCommands {
         }
     }
 
-    /// `getstreamthroughput`
     @Command(
             name = "getstreamthroughput",
             description = "Print the limit on streaming to this node.")
@@ -89,18 +65,18 @@ final class LimitCommands {
         }
 
         @Override
-        final Json.Members ask(AdminClient node) throws AdminFailure {
+        final Json.Members send(AdminClient node) throws AdminFailure {
             return node.get(THROUGHPUT);
         }
 
         @Override
-        final void print(Json.Members answer, PrintWriter out) {
+        final void print(Json.Members response, PrintWriter out) {
             out.println(
                     "Current %s%s: %s"
                             .formatted(
                                     entire ? "entire SSTable " : "",
                                     subject(),
-                                    rate(answer.whole("bytes_per_second"))));
+                                    rate(response.whole("bytes_per_second"))));
         }
 
         private String rate(long bytes) {
@@ -114,7 +90,6 @@ final class LimitCommands {
         }
     }
 
-    /// `getinterdcstreamthroughput`
     @Command(
             name = "getinterdcstreamthroughput",
             description = "The same: one limit covers streaming from all data centers.")
@@ -125,7 +100,6 @@ final class LimitCommands {
         }
     }
 
-    /// `setstreamthroughput`
     @Command(
             name = "setstreamthroughput",
             description = "Set the limit on streaming to this node until the next restart.")
@@ -134,7 +108,7 @@ final class LimitCommands {
         private int rate;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             if (rate < 0) {
                 throw usage("the rate is %d, must be at least 0".formatted(rate));
             }
@@ -143,7 +117,7 @@ final class LimitCommands {
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             out.println(
                     "The limit applies to all streams that this node receives, not to those that it sends");
         }

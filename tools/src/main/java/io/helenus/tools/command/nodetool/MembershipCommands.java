@@ -9,13 +9,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Commands that change who is in the cluster.
+/// Commands that remove a node from the cluster.
 final class MembershipCommands {
     private static final String NO_REMOVAL = "RemovalStatus: No token removals in process.";
 
     private MembershipCommands() {}
 
-    /// `decommission`
     @Command(
             name = "decommission",
             description = "Stream this node's data to the new replicas and leave the cluster.")
@@ -27,12 +26,11 @@ final class MembershipCommands {
         private boolean isForced;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.post("/v1/decommission", Json.object().put("force", isForced));
         }
     }
 
-    /// `removenode`
     @Command(
             name = "removenode",
             description = "Remove a dead node from the cluster and re-replicate its token ranges.")
@@ -53,7 +51,7 @@ final class MembershipCommands {
         private @Nullable String aborted;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             if (aborted != null && !argument.equals("abort")) {
                 throw usage("only one node can be removed at a time");
             }
@@ -66,23 +64,23 @@ final class MembershipCommands {
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             switch (argument) {
-                case "status" -> out.println(status(answer));
+                case "status" -> out.println(status(response));
                 case "force" ->
                         out.println(
-                                answer.get("removed") instanceof Json.Text(String hostId)
+                                response.get("removed") instanceof Json.Text(String hostId)
                                         ? "Removed node %s. %s"
                                                 .formatted(hostId, TopologyCommands.REPAIR_ADVICE)
                                         : NO_REMOVAL);
                 case "abort" ->
-                        out.println("Aborted the removal of node " + answer.text("aborted"));
+                        out.println("Aborted the removal of node " + response.text("aborted"));
                 default -> {}
             }
         }
 
-        private static String status(Json.Members answer) {
-            for (Json.Members operation : answer.objects("operations")) {
+        private static String status(Json.Members response) {
+            for (Json.Members operation : response.objects("operations")) {
                 if (operation.text("operation").equals("removal")) {
                     return "RemovalStatus: Removing node %s (%s): %s. Waiting for replication confirmation from [%s]."
                             .formatted(

@@ -22,7 +22,7 @@ final class MessageCommands {
 
     /// Prints how many messages of each kind were dropped.
     ///
-    /// @param messages answer of `/v1/messages`
+    /// @param messages response of `/v1/messages`
     static void printDropped(Json.Members messages, PrintWriter out) {
         TextTable table = new TextTable(" ").row("Message type", "Dropped");
         dropped(messages).values().forEach((name, count) -> table.row(name, count.text()));
@@ -39,7 +39,6 @@ final class MessageCommands {
         return counts;
     }
 
-    /// `netstats`
     @Command(
             name = "netstats",
             description = "Print the progress of streaming, and internode message counts.")
@@ -55,20 +54,20 @@ final class MessageCommands {
                         "Gossip messages");
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return StreamReport.withLocal(node.get("/v1/messages"), node);
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println("Mode: " + answer.text("mode"));
-            StreamReport.printLocal(answer, out);
+        void print(Json.Members response, PrintWriter out) {
+            out.println("Mode: " + response.text("mode"));
+            StreamReport.printLocal(response, out);
             out.println(LINE.formatted("Pool Name", "Active", "Pending", "Completed", "Dropped"));
             for (String lane : new String[] {"large", "small", "urgent"}) {
                 long pending = 0;
                 long sent = 0;
                 long dropped = 0;
-                for (Json.Members peer : answer.objects("peers")) {
+                for (Json.Members peer : response.objects("peers")) {
                     for (Json.Members counted : peer.objects("lanes")) {
                         if (counted.text("name").equals(lane)) {
                             pending += counted.whole("queued");

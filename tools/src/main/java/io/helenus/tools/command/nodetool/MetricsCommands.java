@@ -17,10 +17,22 @@ import picocli.CommandLine.Parameters;
 
 /// Commands about what requests cost. Columns and units are those of Cassandra's nodetool.
 final class MetricsCommands {
+    private static final String TITLES = "%-10s%19s%19s%19s%19s%19s%19s";
+
     /// Names of lines, and the members of a histogram.
     private static final Map<String, String> LINES = lines();
 
     private MetricsCommands() {}
+
+    static void addTo(CommandList commands) {
+        commands.add(TableHistograms.class);
+        commands.get(
+                        "proxyhistograms",
+                        "/v1/histograms",
+                        "Print recent coordinator latency histograms.")
+                .prints(MetricsCommands::printProxyHistograms);
+        commands.add(TpStats.class);
+    }
 
     private static Map<String, String> lines() {
         Map<String, String> lines = new LinkedHashMap<>();
@@ -32,52 +44,39 @@ final class MetricsCommands {
         return lines;
     }
 
-    /// `proxyhistograms`
-    @Command(name = "proxyhistograms", description = "Print recent coordinator latency histograms.")
-    static final class ProxyHistograms extends NodeAction {
-        private static final String TITLES = "%-10s%19s%19s%19s%19s%19s%19s";
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get("/v1/histograms");
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println("proxy histograms");
-            out.println(
-                    TITLES.formatted(
-                            "Percentile",
-                            "Read Latency",
-                            "Write Latency",
-                            "Range Latency",
-                            "CAS Read Latency",
-                            "CAS Write Latency",
-                            "View Write Latency"));
-            String unit = "(micros)";
-            out.println(TITLES.formatted("", unit, unit, unit, unit, unit, unit));
-            // Serial reads are like others, and there are no materialized views.
-            LINES.forEach((line, member) ->
-                    out.println(
-                            String.format(
-                                    Locale.ROOT,
-                                    "%-10s%19.2f%19.2f%19.2f%19.2f%19.2f%19.2f",
-                                    line,
-                                    value(answer, "read_latency", member),
-                                    value(answer, "write_latency", member),
-                                    value(answer, "range_latency", member),
-                                    0.0,
-                                    value(answer, "cas_write_latency", member),
-                                    0.0)));
-            out.println();
-        }
+    private static void printProxyHistograms(Json.Members response, PrintWriter out) {
+        out.println("proxy histograms");
+        out.println(
+                TITLES.formatted(
+                        "Percentile",
+                        "Read Latency",
+                        "Write Latency",
+                        "Range Latency",
+                        "CAS Read Latency",
+                        "CAS Write Latency",
+                        "View Write Latency"));
+        String unit = "(micros)";
+        out.println(TITLES.formatted("", unit, unit, unit, unit, unit, unit));
+        // Serial reads are like others, and there are no materialized views.
+        LINES.forEach((line, member) ->
+                out.println(
+                        String.format(
+                                Locale.ROOT,
+                                "%-10s%19.2f%19.2f%19.2f%19.2f%19.2f%19.2f",
+                                line,
+                                value(response, "read_latency", member),
+                                value(response, "write_latency", member),
+                                value(response, "range_latency", member),
+                                0.0,
+                                value(response, "cas_write_latency", member),
+                                0.0)));
+        out.println();
     }
 
-    private static double value(Json.Members answer, String histogram, String member) {
-        return answer.object(histogram).whole(member);
+    private static double value(Json.Members response, String histogram, String member) {
+        return response.object(histogram).whole(member);
     }
 
-    /// `tablehistograms`
     @Command(
             name = "tablehistograms",
             aliases = "cfhistograms",
@@ -93,7 +92,7 @@ final class MetricsCommands {
         private List<String> names = List.of();
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             List<String> parts =
                     names.size() == 1 ? List.of(names.getFirst().split("\\.", 2)) : names;
             if (parts.size() != 2) {
@@ -105,10 +104,11 @@ final class MetricsCommands {
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             String titles = "%-10s%18s%18s%18s%18s%18s";
             out.println(
-                    "%s/%s histograms".formatted(answer.text("keyspace"), answer.text("table")));
+                    "%s/%s histograms"
+                            .formatted(response.text("keyspace"), response.text("table")));
             out.println(
                     titles.formatted(
                             "Percentile",
@@ -121,7 +121,7 @@ final class MetricsCommands {
             ToDoubleFunction<String> sizes =
                     member ->
                             member.equals("max")
-                                    ? answer.whole("partition_maximum_bytes")
+                                    ? response.whole("partition_maximum_bytes")
                                     : Double.NaN;
             LINES.forEach((line, member) ->
                     out.println(
@@ -129,27 +129,26 @@ final class MetricsCommands {
                                     Locale.ROOT,
                                     "%-10s%18.2f%18.2f%18.2f%18.2f%18.2f",
                                     line,
-                                    value(answer, "read_latency", member),
-                                    value(answer, "write_latency", member),
-                                    value(answer, "sstables_per_read", member),
+                                    value(response, "read_latency", member),
+                                    value(response, "write_latency", member),
+                                    value(response, "sstables_per_read", member),
                                     sizes.applyAsDouble(member),
                                     Double.NaN)));
             out.println();
         }
     }
 
-    /// `tpstats`
     @Command(name = "tpstats", description = "Print thread pool statistics and dropped messages.")
     static final class TpStats extends FormattedAction {
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get("/v1/pools").put("messages", node.get("/v1/messages"));
         }
 
         @Override
-        Json.Members document(Json.Members answer) {
+        Json.Members document(Json.Members response) {
             Json.Members pools = Json.object();
-            for (Json.Members pool : answer.objects("pools")) {
+            for (Json.Members pool : response.objects("pools")) {
                 pools.put(
                         pool.text("name"),
                         Json.object()
@@ -161,11 +160,11 @@ final class MetricsCommands {
             }
             return Json.object()
                     .put("ThreadPools", pools)
-                    .put("DroppedMessage", MessageCommands.dropped(answer.object("messages")));
+                    .put("DroppedMessage", MessageCommands.dropped(response.object("messages")));
         }
 
         @Override
-        void printText(Json.Members answer, PrintWriter out) {
+        void printText(Json.Members response, PrintWriter out) {
             TextTable table =
                     new TextTable(" ")
                             .row(
@@ -175,7 +174,7 @@ final class MetricsCommands {
                                     "Completed",
                                     "Blocked",
                                     "All time blocked");
-            for (Json.Members pool : answer.objects("pools")) {
+            for (Json.Members pool : response.objects("pools")) {
                 // Whoever finds no room in a pool is not read from, so nothing is blocked in it.
                 table.row(
                         pool.text("name"),
@@ -187,11 +186,10 @@ final class MetricsCommands {
             }
             table.print(out);
             out.println();
-            MessageCommands.printDropped(answer.object("messages"), out);
+            MessageCommands.printDropped(response.object("messages"), out);
         }
     }
 
-    /// `toppartitions`
     @Command(
             name = "toppartitions",
             aliases = "profileload",
@@ -248,7 +246,7 @@ final class MetricsCommands {
         }
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             Map<String, String> parameters = new LinkedHashMap<>();
             boolean hasTable = arguments.size() >= 2;
             if (hasTable) {
@@ -273,8 +271,8 @@ final class MetricsCommands {
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            Json.Members ranked = answer.object("samplers");
+        void print(Json.Members response, PrintWriter out) {
+            Json.Members ranked = response.object("samplers");
             for (Shown shown : Shown.values()) {
                 String member = shown.name().toLowerCase(Locale.ROOT);
                 if (ranked.get(member) != null) {

@@ -5,15 +5,18 @@ import io.helenus.shell.format.ControlCharacters;
 import io.helenus.tools.lib.admin.AdminClient;
 import io.helenus.tools.lib.admin.AdminFailure;
 import java.io.PrintWriter;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/// One command: asks the node, then prints the answer, as Cassandra's nodetool does or as JSON.
+/// One command: sends its request, then prints the response, as Cassandra's nodetool does or as JSON.
 abstract class NodeAction implements Callable<Integer> {
     @ParentCommand private NodeTool tool = new NodeTool();
 
@@ -25,16 +28,16 @@ abstract class NodeAction implements Callable<Integer> {
     @Option(names = "--help", usageHelp = true, description = "Print this help.")
     boolean help;
 
-    /// @return the answer
-    abstract Json.Members ask(AdminClient node) throws AdminFailure;
+    /// @return the response
+    abstract Json.Members send(AdminClient node) throws AdminFailure;
 
-    /// Prints the answer; most commands have nothing to say when all went well.
-    void print(Json.Members answer, PrintWriter out) {
+    /// Prints the response; most commands print nothing on success.
+    void print(Json.Members response, PrintWriter out) {
         // Silence is success.
     }
 
-    /// The exit code after an answer.
-    int exitCode(Json.Members answer) {
+    /// The exit code after a response.
+    int exitCode(Json.Members response) {
         return 0;
     }
 
@@ -45,15 +48,15 @@ abstract class NodeAction implements Callable<Integer> {
 
     @Override
     public final Integer call() throws AdminFailure {
-        Json.Members answer = ask(tool.client());
+        Json.Members response = send(tool.client());
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            out.println(answer.prettyText());
+            out.println(response.prettyText());
         } else {
-            print(escapedMembers(answer), out);
+            print(escapedMembers(response), out);
         }
         out.flush();
-        return exitCode(answer);
+        return exitCode(response);
     }
 
     /// Keys and names in a response may contain line breaks, which would forge lines of the output.
@@ -72,5 +75,29 @@ abstract class NodeAction implements Callable<Integer> {
             case Json.Members members -> escapedMembers(members);
             default -> value;
         };
+    }
+
+    /// A keyspace, or null for all, and its tables, or none for all. An empty name does not mean all: it is the value
+    /// of a script's unset variable.
+    static Json.Members selection(@Nullable String keyspace, List<String> tables) {
+        Json.Members body = Json.object();
+        putIfGiven("keyspace", keyspace, body);
+        return tables.isEmpty() ? body : body.putTexts("tables", tables);
+    }
+
+    static void putIfGiven(String name, @Nullable String value, Json.Members body) {
+        if (value != null) {
+            body.put(name, value);
+        }
+    }
+
+    /// The members as the parameters of a query string, where commas separate the items of a list.
+    static Map<String, String> query(Json.Members members) {
+        Map<String, String> query = new LinkedHashMap<>();
+        for (String name : members.values().keySet()) {
+            boolean isList = members.get(name) instanceof Json.Items;
+            query.put(name, isList ? String.join(",", members.texts(name)) : members.text(name));
+        }
+        return query;
     }
 }

@@ -10,10 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /// Commands about the node as a whole.
 final class NodeCommands {
@@ -21,21 +19,39 @@ final class NodeCommands {
 
     private NodeCommands() {}
 
-    /// `version`
-    @Command(name = "version", description = "Print the Cassandra version that the node reports.")
-    static final class Version extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get("/v1/version");
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println("ReleaseVersion: " + answer.text("release_version"));
-        }
+    static void addIdentity(CommandList commands) {
+        commands.get("version", "/v1/version", "Print the Cassandra version that the node reports.")
+                .printsLine("ReleaseVersion: %s", "release_version");
+        commands.add(ShowInfo.class);
     }
 
-    /// `info`
+    static void addActivity(CommandList commands) {
+        commands.add(ClientStats.class);
+        commands.post("flush", "/v1/flush", "Flush memtables to SSTables.")
+                .optional("keyspace", "KEYSPACE", String.class)
+                .optional("tables", "TABLE", List.class);
+        commands.post(
+                "drain",
+                "/v1/drain",
+                "Stop serving clients, reject further writes, and flush all tables.");
+    }
+
+    static void addNativeTransport(CommandList commands) {
+        commands.get(
+                        "statusbinary",
+                        "/v1/native-transport",
+                        "Print whether the native transport is running.")
+                .printsRunning("running");
+        commands.post(
+                "enablebinary",
+                "/v1/native-transport/enable",
+                "Start the native transport (the CQL port).");
+        commands.post(
+                "disablebinary",
+                "/v1/native-transport/disable",
+                "Stop the native transport (the CQL port).");
+    }
+
     @Command(name = "info", description = "Print the node's identity, uptime, load and memory use.")
     static final class ShowInfo extends NodeAction {
         @Option(
@@ -44,7 +60,7 @@ final class NodeCommands {
         private boolean tokens;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get("/v1/info");
         }
 
@@ -115,7 +131,6 @@ final class NodeCommands {
         }
     }
 
-    /// `gossipinfo`
     @Command(name = "gossipinfo", description = "Print the gossip state of all nodes.")
     static final class GossipInfo extends NodeAction {
         @Option(
@@ -129,13 +144,13 @@ final class NodeCommands {
         private boolean resolve;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get("/v1/gossip");
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            for (Json.Members node : answer.objects("nodes")) {
+        void print(Json.Members response, PrintWriter out) {
+            for (Json.Members node : response.objects("nodes")) {
                 String port = printPort ? ":" + node.text("port") : "";
                 String host = resolve ? RingCommands.hostName(node.text("address")) : "";
                 out.println(host + "/" + node.text("address") + port);
@@ -159,7 +174,6 @@ final class NodeCommands {
         }
     }
 
-    /// `clientstats`
     @Command(name = "clientstats", description = "Print the connected clients.")
     static final class ClientStats extends NodeAction {
         @Option(names = "--all", description = "Print all connections.")
@@ -171,13 +185,13 @@ final class NodeCommands {
         private boolean options;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get("/v1/clients");
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            List<Json.Members> clients = answer.objects("clients");
+        void print(Json.Members response, PrintWriter out) {
+            List<Json.Members> clients = response.objects("clients");
             if ((all || options) && !clients.isEmpty()) {
                 connections(clients).print(out);
                 out.println();
@@ -238,64 +252,6 @@ final class NodeCommands {
             return options.values().keySet().stream()
                     .map(name -> name + "=" + options.text(name))
                     .collect(Collectors.joining(", ", "{", "}"));
-        }
-    }
-
-    /// `flush`
-    @Command(name = "flush", description = "Flush memtables to SSTables.")
-    static final class Flush extends NodeAction {
-        @Parameters(index = "0", arity = "0..1", paramLabel = "KEYSPACE")
-        private @Nullable String keyspace;
-
-        @Parameters(index = "1..*", paramLabel = "TABLE")
-        private List<String> tables = List.of();
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/flush", Bodies.tables(keyspace, tables));
-        }
-    }
-
-    /// `drain`
-    @Command(
-            name = "drain",
-            description = "Stop serving clients, reject further writes, and flush all tables.")
-    static final class Drain extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/drain", Json.object());
-        }
-    }
-
-    /// `statusbinary`
-    @Command(name = "statusbinary", description = "Print whether the native transport is running.")
-    static final class StatusBinary extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get("/v1/native-transport");
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println(answer.bool("running") ? "running" : "not running");
-        }
-    }
-
-    /// `enablebinary`
-    @Command(name = "enablebinary", description = "Start the native transport (the CQL port).")
-    static final class EnableBinary extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/native-transport/enable", Json.object());
-        }
-    }
-
-    /// `disablebinary`
-    @Command(name = "disablebinary", description = "Stop the native transport (the CQL port).")
-    static final class DisableBinary extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/native-transport/disable", Json.object());
         }
     }
 }

@@ -15,7 +15,21 @@ import picocli.CommandLine.Option;
 final class ProcessCommands {
     private ProcessCommands() {}
 
-    /// `gcstats`
+    static void addTo(CommandList commands) {
+        commands.get("statusgossip", "/v1/info", "Print whether gossip is running.")
+                .printsRunning("gossip_active");
+        commands.post(
+                "enablegossip", "/v1/gossip/enable", "Start gossip again after disablegossip.");
+        commands.post(
+                "disablegossip",
+                "/v1/gossip/disable",
+                "Stop gossip, so that the other nodes mark this one as down.");
+        commands.add(FailureDetector.class);
+        commands.get("getseeds", "/v1/seeds", "Print the configured seeds other than this node.")
+                .prints(ProcessCommands::printSeeds);
+        commands.add(GcStats.class);
+    }
+
     @Command(
             name = "gcstats",
             description = "Print the garbage collection pauses since the previous gcstats.")
@@ -30,14 +44,14 @@ final class ProcessCommands {
                         "collections");
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             long directBytes = Math.round(node.get("/v1/info").real("off_heap_mib") * (1 << 20));
             return node.post("/v1/gc-statistics", Json.object()).put("direct_bytes", directBytes);
         }
 
         /// Cassandra, too, prints bytes under the heading that says MB.
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             out.printf(
                     "%20s%20s%20s%20s%20s%20s%25s%n",
                     "Interval (ms)",
@@ -51,20 +65,19 @@ final class ProcessCommands {
                 out.printf(
                         Locale.ROOT,
                         "%20.0f",
-                        answer.get(name) == null ? Double.NaN : answer.real(name));
+                        response.get(name) == null ? Double.NaN : response.real(name));
             }
-            out.printf(Locale.ROOT, "%25d%n", answer.whole("direct_bytes"));
+            out.printf(Locale.ROOT, "%25d%n", response.whole("direct_bytes"));
         }
     }
 
-    /// `stopdaemon`
     @Command(name = "stopdaemon", description = "Drain the node and end its process.")
     static final class StopDaemon extends NodeAction {
         private static final Duration POLL = Duration.ofMillis(100);
         private static final int POLLS_MAX = 600;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             Json.Members drained = node.post("/v1/drain", Json.object());
             try {
                 Json.Members _ = node.post("/v1/stop", Json.object());
@@ -85,41 +98,6 @@ final class ProcessCommands {
         }
     }
 
-    /// `statusgossip`
-    @Command(name = "statusgossip", description = "Print whether gossip is running.")
-    static final class StatusGossip extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get("/v1/info");
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println(answer.bool("gossip_active") ? "running" : "not running");
-        }
-    }
-
-    /// `disablegossip`
-    @Command(
-            name = "disablegossip",
-            description = "Stop gossip, so that the other nodes mark this one as down.")
-    static final class DisableGossip extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/gossip/disable", Json.object());
-        }
-    }
-
-    /// `enablegossip`
-    @Command(name = "enablegossip", description = "Start gossip again after disablegossip.")
-    static final class EnableGossip extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/gossip/enable", Json.object());
-        }
-    }
-
-    /// `failuredetector`
     @Command(
             name = "failuredetector",
             description = "Print the failure detector's phi of each live peer.")
@@ -130,14 +108,14 @@ final class ProcessCommands {
         private boolean printPort;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get("/v1/gossip");
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             out.printf("%10s,%16s%n", "Endpoint", "Phi");
-            for (Json.Members peer : answer.objects("nodes")) {
+            for (Json.Members peer : response.objects("nodes")) {
                 if (peer.get("phi") != null) {
                     String address =
                             "/" + peer.text("address") + (printPort ? ":" + peer.text("port") : "");
@@ -147,22 +125,12 @@ final class ProcessCommands {
         }
     }
 
-    /// `getseeds`
-    @Command(name = "getseeds", description = "Print the configured seeds other than this node.")
-    static final class GetSeeds extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get("/v1/seeds");
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            List<String> seeds = answer.texts("seeds");
-            out.println(
-                    seeds.isEmpty()
-                            ? "Seed node list does not contain any remote node IPs"
-                            : "Current list of seed node IPs, excluding the current node's IP: /"
-                                    + String.join(" /", seeds));
-        }
+    private static void printSeeds(Json.Members response, PrintWriter out) {
+        List<String> seeds = response.texts("seeds");
+        out.println(
+                seeds.isEmpty()
+                        ? "Seed node list does not contain any remote node IPs"
+                        : "Current list of seed node IPs, excluding the current node's IP: /"
+                                + String.join(" /", seeds));
     }
 }

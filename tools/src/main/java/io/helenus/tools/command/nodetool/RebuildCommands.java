@@ -13,7 +13,11 @@ import picocli.CommandLine.Parameters;
 final class RebuildCommands {
     private RebuildCommands() {}
 
-    /// `rebuild`
+    static void addTo(CommandList commands) {
+        commands.add(Rebuild.class);
+        commands.post("abortrebuild", "/v1/rebuild/abort", "Abort the rebuild of this node.");
+    }
+
     @Command(
             name = "rebuild",
             description = "Stream the data of this node's token ranges from other replicas again.")
@@ -48,7 +52,7 @@ final class RebuildCommands {
         private boolean excludesLocal;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.post(
                     "/v1/rebuild",
                     Json.object()
@@ -60,21 +64,12 @@ final class RebuildCommands {
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            for (String skipped : answer.texts("skipped")) {
+        void print(Json.Members response, PrintWriter out) {
+            for (String skipped : response.texts("skipped")) {
                 out.println(
                         "Skipped keyspace %s: this node shares none of its ranges with a permitted source"
                                 .formatted(skipped));
             }
-        }
-    }
-
-    /// `abortrebuild`
-    @Command(name = "abortrebuild", description = "Abort the rebuild of this node.")
-    static final class AbortRebuild extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/rebuild/abort", Json.object());
         }
     }
 }

@@ -20,13 +20,13 @@ final class RegistryCommand extends NodeAction {
     private String prefix = "";
 
     @Override
-    Json.Members ask(AdminClient node) throws AdminFailure {
+    Json.Members send(AdminClient node) throws AdminFailure {
         return node.get("/v1/metrics", prefix.isEmpty() ? Map.of() : Map.of("prefix", prefix));
     }
 
     @Override
-    void print(Json.Members answer, PrintWriter out) {
-        for (Json.Members metric : answer.objects("metrics")) {
+    void print(Json.Members response, PrintWriter out) {
+        for (Json.Members metric : response.objects("metrics")) {
             String name = metric.text("name");
             for (Json.Members series : metric.objects("series")) {
                 String labels = labels(series.object("labels"));

@@ -10,13 +10,13 @@ import picocli.CommandLine.Command;
 @Command(name = "reloadssl", description = "Reload the TLS keystores and truststores now.")
 final class ReloadSslCommand extends NodeAction {
     @Override
-    Json.Members ask(AdminClient node) throws AdminFailure {
+    Json.Members send(AdminClient node) throws AdminFailure {
         return node.post("/v1/tls/reload", Json.object());
     }
 
     @Override
-    void print(Json.Members answer, PrintWriter out) {
-        Json.Members sections = answer.object("valid_until");
+    void print(Json.Members response, PrintWriter out) {
+        Json.Members sections = response.object("valid_until");
         if (sections.values().isEmpty()) {
             out.println("TLS is not enabled on this node.");
         }

@@ -74,7 +74,7 @@ final class RepairCommand extends CompactionCommands.OfTables {
     private boolean isCancel;
 
     @Override
-    Json.Members ask(AdminClient node) throws AdminFailure {
+    Json.Members send(AdminClient node) throws AdminFailure {
         if (isCancel) {
             if (!request().values().isEmpty()) {
                 throw usage("--cancel takes no keyspace and no other option");
@@ -129,12 +129,8 @@ final class RepairCommand extends CompactionCommands.OfTables {
         putIf(isFull, "full", body);
         putIf(isLocal, "local", body);
         putIf(isPreview, "preview", body);
-        if (startToken != null) {
-            body.put("start_token", startToken);
-        }
-        if (endToken != null) {
-            body.put("end_token", endToken);
-        }
+        putIfGiven("start_token", startToken, body);
+        putIfGiven("end_token", endToken, body);
         if (!datacenters.isEmpty()) {
             body.putTexts("datacenters", datacenters);
         }
@@ -151,10 +147,10 @@ final class RepairCommand extends CompactionCommands.OfTables {
     }
 
     @Override
-    void print(Json.Members answer, PrintWriter out) {
+    void print(Json.Members response, PrintWriter out) {
         if (isCancel) {
-            out.printf("Cancelled %d repairs.%n", answer.whole("cancelled"));
-        } else if (answer.whole("tables") == 0) {
+            out.printf("Cancelled %d repairs.%n", response.whole("cancelled"));
+        } else if (response.whole("tables") == 0) {
             out.println(
                     isLocal || isPrimaryOnly || !datacenters.isEmpty()
                             ? "None of the selected ranges has more than one replica: there is nothing to repair."
@@ -162,17 +158,17 @@ final class RepairCommand extends CompactionCommands.OfTables {
         } else {
             out.printf(
                     "Compared %d tables and %s %d inconsistent partitions; %s sent.%n",
-                    answer.whole("tables"),
+                    response.whole("tables"),
                     isPreview ? "found" : "repaired",
-                    answer.whole("partitions"),
-                    Sizes.text(answer.whole("bytes")));
-            if (answer.get("segments") != null) {
+                    response.whole("partitions"),
+                    Sizes.text(response.whole("bytes")));
+            if (response.get("segments") != null) {
                 out.printf(
                         "%d rows differed. Replicas read %s; %d of %d segments were unchanged since the last repair.%n",
-                        answer.whole("rows"),
-                        Sizes.text(answer.whole("bytes_read")),
-                        answer.whole("segments_unchanged"),
-                        answer.whole("segments"));
+                        response.whole("rows"),
+                        Sizes.text(response.whole("bytes_read")),
+                        response.whole("segments_unchanged"),
+                        response.whole("segments"));
             }
         }
     }

@@ -16,6 +16,18 @@ import picocli.CommandLine.Option;
 final class RepairStatusCommands {
     private RepairStatusCommands() {}
 
+    static void addTo(CommandList commands) {
+        commands.add(Status.class);
+        commands.post(
+                "enableautorepair",
+                "/v1/repair/enable",
+                "Let this node start repairs by itself, until it restarts.");
+        commands.post(
+                "disableautorepair",
+                "/v1/repair/disable",
+                "Stop this node from starting repairs by itself, until it restarts.");
+    }
+
     /// One line about a running job.
     static String progress(Json.Members job) {
         String message = job.text("message");
@@ -40,7 +52,6 @@ final class RepairStatusCommands {
                 : Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    /// `repairstatus`
     @Command(
             name = "repairstatus",
             description =
@@ -54,18 +65,18 @@ final class RepairStatusCommands {
         private boolean isHistory;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get("/v1/repair", Bodies.query(keyspace(), tables()));
+        Json.Members send(AdminClient node) throws AdminFailure {
+            return node.get("/v1/repair", query(body()));
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             if (isHistory) {
-                printHistory(answer.objects("jobs"), out);
+                printHistory(response.objects("jobs"), out);
                 return;
             }
             out.println(
-                    "Automatic repair is " + (answer.bool("automatic") ? "enabled" : "disabled"));
+                    "Automatic repair is " + (response.bool("automatic") ? "enabled" : "disabled"));
             TextTable text =
                     new TextTable("  ")
                             .row(
@@ -75,7 +86,7 @@ final class RepairStatusCommands {
                                     "Last verified",
                                     "Last full repair",
                                     "Note");
-            for (Json.Members table : answer.objects("tables")) {
+            for (Json.Members table : response.objects("tables")) {
                 boolean isShared = table.bool("has_other_replicas");
                 text.row(
                         table.text("keyspace") + "." + table.text("table"),
@@ -86,7 +97,7 @@ final class RepairStatusCommands {
                         isShared ? note(table) : "one replica, nothing to verify");
             }
             text.print(out);
-            for (Json.Members job : answer.objects("jobs")) {
+            for (Json.Members job : response.objects("jobs")) {
                 if (job.text("state").equals("running")) {
                     out.printf(
                             "Repair %d (%s) of %s: %s%n",
@@ -150,28 +161,6 @@ final class RepairStatusCommands {
             return names.isEmpty() || names.size() > NAMES_MAX
                     ? names.size() + " tables"
                     : String.join(",", names);
-        }
-    }
-
-    /// `enableautorepair`
-    @Command(
-            name = "enableautorepair",
-            description = "Let this node start repairs by itself, until it restarts.")
-    static final class Enable extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/repair/enable", Json.object());
-        }
-    }
-
-    /// `disableautorepair`
-    @Command(
-            name = "disableautorepair",
-            description = "Stop this node from starting repairs by itself, until it restarts.")
-    static final class Disable extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/repair/disable", Json.object());
         }
     }
 }

@@ -22,11 +22,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Commands about the nodes of the cluster, and who has what.
+/// Commands about the nodes of the cluster, and their token ranges.
 final class RingCommands {
     private static final String UNKNOWN = "?";
 
     private RingCommands() {}
+
+    static void addTo(CommandList commands) {
+        commands.add(Status.class);
+        commands.add(Ring.class);
+        commands.get(
+                        "describecluster",
+                        "/v1/cluster",
+                        "Print the cluster's name, schema versions, releases and node counts.")
+                .prints(RingCommands::printCluster);
+        commands.add(DescribeRing.class);
+        commands.add(GetEndpoints.class);
+    }
 
     private static String load(Json.Members node) {
         return node.get("load_bytes") instanceof Json.Whole(long bytes)
@@ -49,9 +61,9 @@ final class RingCommands {
         return text.charAt(0) + text.substring(1).toLowerCase(Locale.ROOT);
     }
 
-    private static void printNote(Json.Members answer, PrintWriter out, String indent) {
+    private static void printNote(Json.Members response, PrintWriter out, String indent) {
         out.println();
-        String note = answer.text("note");
+        String note = response.text("note");
         if (!note.isEmpty()) {
             out.println(indent + "Note: " + note);
         }
@@ -77,7 +89,7 @@ final class RingCommands {
         }
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get(path, keyspace == null ? Map.of() : Map.of("keyspace", keyspace));
         }
 
@@ -95,7 +107,6 @@ final class RingCommands {
         }
     }
 
-    /// `describering`
     @Command(
             name = "describering",
             description = "Print the token ranges of a keyspace with their replicas.")
@@ -109,15 +120,15 @@ final class RingCommands {
         private boolean printPort;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get("/v1/ring/ranges", Map.of("keyspace", keyspace));
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println("Schema Version:" + answer.text("schema_version"));
+        void print(Json.Members response, PrintWriter out) {
+            out.println("Schema Version:" + response.text("schema_version"));
             out.println("TokenRange: ");
-            for (Json.Members range : answer.objects("ranges")) {
+            for (Json.Members range : response.objects("ranges")) {
                 List<Json.Members> replicas = range.objects("replicas");
                 out.printf(
                         "\tTokenRange(start_token:%s, end_token:%s, endpoints:%s, rpc_endpoints:%s, endpoint_details:%s)%n",
@@ -141,7 +152,6 @@ final class RingCommands {
         }
     }
 
-    /// `status`
     @Command(name = "status", description = "Print the state, load and ownership of every node.")
     static final class Status extends OwnershipAction {
         Status() {
@@ -149,16 +159,16 @@ final class RingCommands {
         }
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return StreamReport.withCluster(super.ask(node), node);
+        Json.Members send(AdminClient node) throws AdminFailure {
+            return StreamReport.withCluster(super.send(node), node);
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            List<Json.Members> dataCenters = answer.objects("datacenters");
+        void print(Json.Members response, PrintWriter out) {
+            List<Json.Members> dataCenters = response.objects("datacenters");
             TextTable.Widths widths = new TextTable.Widths();
             List<TextTable> tables = new ArrayList<>();
-            String owns = answer.bool("owns_effective") ? "Owns (effective)" : "Owns";
+            String owns = response.bool("owns_effective") ? "Owns (effective)" : "Owns";
             for (Json.Members dataCenter : dataCenters) {
                 TextTable table = new TextTable("  ");
                 table.row("--", "Address", "Load", "Tokens", owns, "Host ID", "Rack");
@@ -186,13 +196,12 @@ final class RingCommands {
                 out.println("|/ State=Normal/Leaving/Joining/Moving");
                 tables.get(i).print(out, widths);
             }
-            printNote(answer, out, "");
-            TopologyCommands.printOperations(answer, out);
-            StreamReport.printCluster(answer, out);
+            printNote(response, out, "");
+            TopologyCommands.printOperations(response, out);
+            StreamReport.printCluster(response, out);
         }
     }
 
-    /// `ring`
     @Command(name = "ring", description = "Print the token ring.")
     static final class Ring extends OwnershipAction {
         Ring() {
@@ -200,10 +209,10 @@ final class RingCommands {
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             int width = 0; // as if ports were there
             boolean several = false;
-            for (Json.Members dataCenter : answer.objects("datacenters")) {
+            for (Json.Members dataCenter : response.objects("datacenters")) {
                 for (Json.Members node : dataCenter.objects("nodes")) {
                     width =
                             Math.max(
@@ -214,8 +223,8 @@ final class RingCommands {
             }
             String format = "%-" + width + "s  %-12s%-7s%-8s%-16s%-20s%-44s%n";
             out.println();
-            for (Json.Members dataCenter : answer.objects("datacenters")) {
-                print(dataCenter, answer.objects("tokens"), format, out);
+            for (Json.Members dataCenter : response.objects("datacenters")) {
+                print(dataCenter, response.objects("tokens"), format, out);
             }
             if (several) {
                 out.println(
@@ -224,7 +233,7 @@ final class RingCommands {
                         "  To view status related info of a node use \"nodetool status\" instead.");
                 out.println();
             }
-            printNote(answer, out, "  ");
+            printNote(response, out, "  ");
         }
 
         private void print(
@@ -283,92 +292,79 @@ final class RingCommands {
         }
     }
 
-    /// `describecluster`
-    @Command(
-            name = "describecluster",
-            description = "Print the cluster's name, schema versions, releases and node counts.")
-    static final class DescribeCluster extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get("/v1/cluster");
+    private static void printCluster(Json.Members cluster, PrintWriter out) {
+        out.println("Cluster Information:");
+        out.println("\tName: " + cluster.text("name"));
+        out.println("\tSnitch: " + cluster.text("snitch"));
+        out.println(
+                "\tDynamicEndPointSnitch: "
+                        + (cluster.bool("dynamic_snitch") ? "enabled" : "disabled"));
+        out.println("\tPartitioner: " + cluster.text("partitioner"));
+        out.println("\tSchema versions:");
+        for (Json.Members version : cluster.objects("schema_versions")) {
+            out.println("\t\t%s: %s".formatted(version.text("version"), nodes(version)));
+            out.println();
         }
-
-        @Override
-        void print(Json.Members cluster, PrintWriter out) {
-            out.println("Cluster Information:");
-            out.println("\tName: " + cluster.text("name"));
-            out.println("\tSnitch: " + cluster.text("snitch"));
+        out.println("Stats for all nodes:");
+        for (String count : List.of("live", "joining", "moving", "leaving", "unreachable")) {
             out.println(
-                    "\tDynamicEndPointSnitch: "
-                            + (cluster.bool("dynamic_snitch") ? "enabled" : "disabled"));
-            out.println("\tPartitioner: " + cluster.text("partitioner"));
-            out.println("\tSchema versions:");
-            for (Json.Members version : cluster.objects("schema_versions")) {
-                out.println("\t\t%s: %s".formatted(version.text("version"), nodes(version)));
-                out.println();
-            }
-            out.println("Stats for all nodes:");
-            for (String count : List.of("live", "joining", "moving", "leaving", "unreachable")) {
-                out.println(
-                        "\t%s: %d"
-                                .formatted(
-                                        capitalized(count.toUpperCase(Locale.ROOT)),
-                                        cluster.whole(count)));
-            }
-            out.println();
-            out.println("Data Centers: ");
-            for (Json.Members dataCenter : cluster.objects("datacenters")) {
-                out.println(
-                        "\t%s #Nodes: %d #Down: %d"
-                                .formatted(
-                                        dataCenter.text("name"),
-                                        dataCenter.whole("nodes"),
-                                        dataCenter.whole("down")));
-            }
-            out.println();
-            out.println("Database versions:");
-            for (Json.Members version : cluster.objects("database_versions")) {
-                out.println("\t%s: %s".formatted(version.text("version"), nodes(version)));
-                out.println();
-            }
-            if (cluster.get("feature_level") != null) { // a node of an older release has none
-                out.println("Helenus releases:");
-                for (Json.Members release : cluster.objects("helenus_releases")) {
-                    out.println(
-                            "\t%s (supports feature level %d): %s"
-                                    .formatted(
-                                            release.text("version"),
-                                            release.whole("feature_level"),
-                                            nodes(release)));
-                }
-                out.println();
-                out.println("Feature level: " + cluster.whole("feature_level"));
-                out.println("Metadata members: " + cluster.texts("members"));
-                out.println();
-            }
-            out.println("Keyspaces:");
-            for (Json.Members keyspace : cluster.objects("keyspaces")) {
-                Json.Members options = keyspace.object("options");
-                out.println(
-                        "\t%s -> Replication class: %s {%s}"
-                                .formatted(
-                                        keyspace.text("name"),
-                                        keyspace.text("strategy"),
-                                        options.values().keySet().stream()
-                                                .map(name -> name + "=" + options.text(name))
-                                                .collect(Collectors.joining(", "))));
-            }
-            if (!cluster.text("note").isEmpty()) {
-                printNote(cluster, out, "");
-            }
+                    "\t%s: %d"
+                            .formatted(
+                                    capitalized(count.toUpperCase(Locale.ROOT)),
+                                    cluster.whole(count)));
         }
-
-        private static String nodes(Json.Members group) {
-            return "[" + String.join(", ", group.texts("nodes")) + "]";
+        out.println();
+        out.println("Data Centers: ");
+        for (Json.Members dataCenter : cluster.objects("datacenters")) {
+            out.println(
+                    "\t%s #Nodes: %d #Down: %d"
+                            .formatted(
+                                    dataCenter.text("name"),
+                                    dataCenter.whole("nodes"),
+                                    dataCenter.whole("down")));
+        }
+        out.println();
+        out.println("Database versions:");
+        for (Json.Members version : cluster.objects("database_versions")) {
+            out.println("\t%s: %s".formatted(version.text("version"), nodes(version)));
+            out.println();
+        }
+        if (cluster.get("feature_level") != null) { // a node of an older release has none
+            out.println("Helenus releases:");
+            for (Json.Members release : cluster.objects("helenus_releases")) {
+                out.println(
+                        "\t%s (supports feature level %d): %s"
+                                .formatted(
+                                        release.text("version"),
+                                        release.whole("feature_level"),
+                                        nodes(release)));
+            }
+            out.println();
+            out.println("Feature level: " + cluster.whole("feature_level"));
+            out.println("Metadata members: " + cluster.texts("members"));
+            out.println();
+        }
+        out.println("Keyspaces:");
+        for (Json.Members keyspace : cluster.objects("keyspaces")) {
+            Json.Members options = keyspace.object("options");
+            out.println(
+                    "\t%s -> Replication class: %s {%s}"
+                            .formatted(
+                                    keyspace.text("name"),
+                                    keyspace.text("strategy"),
+                                    options.values().keySet().stream()
+                                            .map(name -> name + "=" + options.text(name))
+                                            .collect(Collectors.joining(", "))));
+        }
+        if (!cluster.text("note").isEmpty()) {
+            printNote(cluster, out, "");
         }
     }
 
-    /// `getendpoints`
+    private static String nodes(Json.Members group) {
+        return "[" + String.join(", ", group.texts("nodes")) + "]";
+    }
+
     @Command(name = "getendpoints", description = "Print the replicas of a partition key.")
     static final class GetEndpoints extends NodeAction {
         @Parameters(index = "0", paramLabel = "KEYSPACE", description = "The keyspace.")
@@ -390,14 +386,14 @@ final class RingCommands {
         private boolean printPort;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get(
                     "/v1/endpoints", Map.of("keyspace", keyspace, "table", table, "key", key));
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            for (Json.Members endpoint : answer.objects("endpoints")) {
+        void print(Json.Members response, PrintWriter out) {
+            for (Json.Members endpoint : response.objects("endpoints")) {
                 out.println(
                         endpoint.text("address") + (printPort ? ":" + endpoint.text("port") : ""));
             }

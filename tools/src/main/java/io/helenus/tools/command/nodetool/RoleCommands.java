@@ -16,7 +16,23 @@ final class RoleCommands {
 
     private RoleCommands() {}
 
-    /// `listcidrgroups`
+    static void addTo(CommandList commands) {
+        commands.add(ListCidrGroups.class);
+        commands.post(
+                        "updatecidrgroup",
+                        PATH + "/update",
+                        "Create a CIDR group, or replace its CIDRs, on all nodes.")
+                .required("group", "GROUP", String.class)
+                .required("cidrs", "CIDR", List.class);
+        commands.add(DropCidrGroup.class);
+        commands.get(
+                        "getcidrgroupsofip",
+                        PATH + "/of-address",
+                        "Print the CIDR groups with the most specific match for an IP address.")
+                .required("address", "ADDRESS", String.class)
+                .prints(RoleCommands::printGroups);
+    }
+
     @Command(
             name = "listcidrgroups",
             description = "Print the CIDR groups, or the CIDRs of one group.")
@@ -25,71 +41,37 @@ final class RoleCommands {
         private @Nullable String group;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return group == null
                     ? node.get(PATH)
                     : node.get(PATH + "/cidrs", Map.of("group", group));
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             out.println(group == null ? "CIDR Groups" : "CIDRs");
-            answer.texts(group == null ? "groups" : "cidrs").forEach(out::println);
+            response.texts(group == null ? "groups" : "cidrs").forEach(out::println);
         }
     }
 
-    /// `updatecidrgroup`
-    @Command(
-            name = "updatecidrgroup",
-            description = "Create a CIDR group, or replace its CIDRs, on all nodes.")
-    static final class UpdateCidrGroup extends NodeAction {
-        @Parameters(index = "0", paramLabel = "GROUP")
-        private String group = "";
-
-        @Parameters(index = "1..*", arity = "1..*", paramLabel = "CIDR")
-        private List<String> cidrs = List.of();
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(
-                    PATH + "/update", Json.object().put("group", group).putTexts("cidrs", cidrs));
-        }
-    }
-
-    /// `dropcidrgroup`
     @Command(name = "dropcidrgroup", description = "Drop a CIDR group on all nodes.")
     static final class DropCidrGroup extends NodeAction {
         @Parameters(paramLabel = "GROUP")
         private String group = "";
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.post(PATH + "/drop", Json.object().put("group", group));
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             out.println("Deleted CIDR group " + group);
         }
     }
 
-    /// `getcidrgroupsofip`
-    @Command(
-            name = "getcidrgroupsofip",
-            description = "Print the CIDR groups with the most specific match for an IP address.")
-    static final class GetCidrGroupsOfIp extends NodeAction {
-        @Parameters(paramLabel = "ADDRESS")
-        private String address = "";
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get(PATH + "/of-address", Map.of("address", address));
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println("CIDR Groups");
-            answer.texts("groups").forEach(out::println);
-        }
+    private static void printGroups(Json.Members response, PrintWriter out) {
+        out.println("CIDR Groups");
+        response.texts("groups").forEach(out::println);
     }
 }

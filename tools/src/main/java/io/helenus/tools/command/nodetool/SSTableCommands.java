@@ -16,7 +16,27 @@ import picocli.CommandLine.Parameters;
 final class SSTableCommands {
     private SSTableCommands() {}
 
-    /// `verify`
+    static void addTo(CommandList commands) {
+        commands.add(Verify.class);
+        commands.add(Scrub.class);
+        commands.add(Upgrade.class);
+        commands.add(Recompress.class);
+        commands.add(GetSSTables.class);
+        commands.add(DataPaths.class);
+        commands.get(
+                        "coldstatus",
+                        "/v1/cold-storage",
+                        "Show which SSTables are in cold storage, and what the others wait for.")
+                .prints(SSTableCommands::printColdStatus);
+        commands.post(
+                        "movecold",
+                        "/v1/cold-storage/move",
+                        "Move the SSTables that are due to or from cold storage now, and release unused"
+                                + " objects.")
+                .prints(SSTableCommands::printMoved)
+                .exitsWith(response -> response.texts("errors").isEmpty() ? 0 : 1);
+    }
+
     @Command(name = "verify", description = "Read SSTables in full, and fail if one is corrupt.")
     static class Verify extends CompactionCommands.OfTables {
         @Option(
@@ -25,52 +45,50 @@ final class SSTableCommands {
         private boolean checkVersion;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.post("/v1/sstables/verify", body());
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            List<Json.Members> damaged = answer.objects("damaged");
+        void print(Json.Members response, PrintWriter out) {
+            List<Json.Members> damaged = response.objects("damaged");
             damaged.forEach(file ->
                     out.println(
                             "Corrupt SSTable " + file.text("file") + ": " + file.text("damage")));
-            outdated(answer).forEach(file -> out.println("Older format version: " + file));
+            outdated(response).forEach(file -> out.println("Older format version: " + file));
             out.println(
                     "Verified %d SSTables (%s): %d corrupt"
                             .formatted(
-                                    answer.whole("files"),
-                                    Sizes.text(answer.whole("bytes")),
+                                    response.whole("files"),
+                                    Sizes.text(response.whole("bytes")),
                                     damaged.size()));
         }
 
-        private List<String> outdated(Json.Members answer) {
-            return checkVersion ? answer.texts("outdated") : List.of();
+        private List<String> outdated(Json.Members response) {
+            return checkVersion ? response.texts("outdated") : List.of();
         }
 
         @Override
-        int exitCode(Json.Members answer) {
-            return answer.items("damaged").isEmpty() && outdated(answer).isEmpty() ? 0 : 1;
+        int exitCode(Json.Members response) {
+            return response.items("damaged").isEmpty() && outdated(response).isEmpty() ? 0 : 1;
         }
     }
 
-    /// `scrub`
     @Command(
             name = "scrub",
             description =
                     "Verify SSTables, and fail if one is corrupt. The node heals those from other replicas.")
     static final class Scrub extends Verify {
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            super.print(answer, out);
+        void print(Json.Members response, PrintWriter out) {
+            super.print(response, out);
             out.println(
-                    answer.items("damaged").isEmpty()
+                    response.items("damaged").isEmpty()
                             ? "Nothing was rewritten: intact SSTables need no scrub"
                             : "Nothing was rewritten: the node restores corrupt SSTables from other replicas (watch 'nodetool damaged'); without replicas, use 'helenus sstable scrub'");
         }
     }
 
-    /// `upgradesstables`
     @Command(
             name = "upgradesstables",
             description = "Rewrite the SSTables that have an older format version.")
@@ -88,7 +106,7 @@ final class SSTableCommands {
         private @Nullable Long before;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             Json.Members body = body().put("all", all);
             return node.post(
                     "/v1/sstables/upgrade",
@@ -96,18 +114,19 @@ final class SSTableCommands {
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println("Rewrote %d SSTables".formatted(answer.whole("compactions")));
-            CompactionCommands.printLeftOut(answer, out);
+        void print(Json.Members response, PrintWriter out) {
+            out.println("Rewrote %d SSTables".formatted(response.whole("compactions")));
+            CompactionCommands.printLeftOut(response, out);
         }
 
         @Override
-        int exitCode(Json.Members answer) {
-            return answer.texts("damaged").isEmpty() ? CompactionCommands.exitCodeOf(answer) : 1;
+        int exitCode(Json.Members response) {
+            return response.texts("damaged").isEmpty()
+                    ? CompactionCommands.exitCodeOf(response)
+                    : 1;
         }
     }
 
-    /// `recompress_sstables`
     @Command(
             name = "recompress_sstables",
             description = "Rewrite all SSTables with their table's compression options.")
@@ -117,7 +136,6 @@ final class SSTableCommands {
         }
     }
 
-    /// `getsstables`
     @Command(
             name = "getsstables",
             description = "Print the SSTables that hold part of a partition.")
@@ -145,7 +163,7 @@ final class SSTableCommands {
         private boolean levels;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get(
                     "/v1/sstables/of-partition",
                     Map.of(
@@ -160,28 +178,27 @@ final class SSTableCommands {
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            for (Json.Members sstable : answer.objects("sstables")) {
+        void print(Json.Members response, PrintWriter out) {
+            for (Json.Members sstable : response.objects("sstables")) {
                 out.println((levels ? sstable.text("level") + ": " : "") + sstable.text("file"));
             }
         }
     }
 
-    /// `datapaths`
     @Command(name = "datapaths", description = "Print the directory of each table.")
     static final class DataPaths extends FormattedAction {
         @Parameters(paramLabel = "KEYSPACE[.TABLE]", description = "Default: all.")
         private List<String> names = List.of();
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get("/v1/tables", Map.of("names", String.join(",", names)));
         }
 
         @Override
-        Json.Members document(Json.Members answer) {
+        Json.Members document(Json.Members response) {
             Json.Members keyspaces = Json.object();
-            for (Json.Members keyspace : answer.objects("keyspaces")) {
+            for (Json.Members keyspace : response.objects("keyspaces")) {
                 Json.Members tables = Json.object();
                 keyspace.objects("tables")
                         .forEach(table ->
@@ -193,8 +210,8 @@ final class SSTableCommands {
         }
 
         @Override
-        void printText(Json.Members answer, PrintWriter out) {
-            for (Json.Members keyspace : answer.objects("keyspaces")) {
+        void printText(Json.Members response, PrintWriter out) {
+            for (Json.Members keyspace : response.objects("keyspaces")) {
                 out.println("Keyspace: " + keyspace.text("name"));
                 for (Json.Members table : keyspace.objects("tables")) {
                     out.printf(
@@ -206,8 +223,8 @@ final class SSTableCommands {
         }
     }
 
-    private static void printColdStatus(Json.Members answer, PrintWriter out) {
-        List<Json.Members> tables = answer.objects("tables");
+    private static void printColdStatus(Json.Members response, PrintWriter out) {
+        List<Json.Members> tables = response.objects("tables");
         if (tables.isEmpty()) {
             out.println("No table uses cold_storage");
         }
@@ -233,54 +250,19 @@ final class SSTableCommands {
             }
             out.println();
         }
-        if (!tables.isEmpty() && !answer.bool("has_backup_location")) {
+        if (!tables.isEmpty() && !response.bool("has_backup_location")) {
             out.println("backup_location is not set on this node, so no SSTable moves");
         }
-        answer.texts("errors").forEach(error -> out.println("Failed: " + error));
+        response.texts("errors").forEach(error -> out.println("Failed: " + error));
     }
 
-    /// `coldstatus`
-    @Command(
-            name = "coldstatus",
-            description = "Show which SSTables are in cold storage, and what the others wait for.")
-    static final class ColdStatus extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get("/v1/cold-storage");
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            printColdStatus(answer, out);
-        }
-    }
-
-    /// `movecold`
-    @Command(
-            name = "movecold",
-            description =
-                    "Move the SSTables that are due to or from cold storage now, and release unused"
-                            + " objects.")
-    static final class MoveCold extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/cold-storage/move", Json.object());
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println(
-                    "Moved %d SSTables, recalled %d, released %d objects"
-                            .formatted(
-                                    answer.whole("moved"),
-                                    answer.whole("recalled"),
-                                    answer.whole("released")));
-            printColdStatus(answer, out);
-        }
-
-        @Override
-        int exitCode(Json.Members answer) {
-            return answer.texts("errors").isEmpty() ? 0 : 1;
-        }
+    private static void printMoved(Json.Members response, PrintWriter out) {
+        out.println(
+                "Moved %d SSTables, recalled %d, released %d objects"
+                        .formatted(
+                                response.whole("moved"),
+                                response.whole("recalled"),
+                                response.whole("released")));
+        printColdStatus(response, out);
     }
 }

@@ -19,9 +19,38 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/// Snapshots, backups, and taking files in.
+/// Commands about snapshots, incremental backups and the import of SSTables.
 final class SnapshotCommands {
     private SnapshotCommands() {}
+
+    static void addTo(CommandList commands) {
+        commands.add(Snapshot.class);
+        commands.add(ListSnapshots.class);
+        commands.add(ClearSnapshot.class);
+        commands.post(
+                        "refresh",
+                        "/v1/refresh",
+                        "Import SSTables that were copied into a table's directory or its lost+found. Files that"
+                                + " are damaged, or have rows that this node does not own, are listed and left"
+                                + " out. \"import\" is safer, because it reads files from another directory.")
+                .ofTable()
+                .prints(SnapshotCommands::printRefresh)
+                .exitsWith(SnapshotCommands::refreshExitCode);
+        commands.add(Import.class);
+        commands.post(
+                        "discard",
+                        "/v1/discard",
+                        "Remove a corrupt SSTable from its table and move it to lost+found.",
+                        "Its tombstones are lost too, so deleted data can reappear. Use \"import\" to add",
+                        "the rows that \"helenus sstable scrub\" has salvaged.")
+                .ofTable()
+                .required("file", "FILE", String.class, "The file name, such as 7.sst.")
+                .printsLine("%s is now in %s", "discarded", "kept_in");
+        commands.get("statusbackup", "/v1/backup", "Print whether incremental backups are enabled.")
+                .printsRunning("running");
+        commands.post("enablebackup", "/v1/backup/enable", "Enable incremental backups.");
+        commands.post("disablebackup", "/v1/backup/disable", "Disable incremental backups.");
+    }
 
     /// A duration such as `4h`.
     record TimeToLive(String text, long seconds) {
@@ -48,7 +77,6 @@ final class SnapshotCommands {
         }
     }
 
-    /// `snapshot`
     @Command(
             name = "snapshot",
             description = "Take a snapshot of keyspaces or tables, using hard links.")
@@ -89,7 +117,7 @@ final class SnapshotCommands {
         private List<String> keyspaces = new ArrayList<>();
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             if (!tables.isEmpty() && !(keyspaces.isEmpty() && table.isEmpty())) {
                 throw usage(
                         "When specifying the Keyspace table list (using"
@@ -121,20 +149,19 @@ final class SnapshotCommands {
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             List<String> of = tables.isEmpty() ? keyspaces : tables;
             out.println(
                     "Requested creating snapshot(s) for [%s] with snapshot name [%s] and options {skipFlush=%s%s}"
                             .formatted(
                                     of.isEmpty() ? "all keyspaces" : String.join(", ", of),
-                                    answer.text("tag"),
+                                    response.text("tag"),
                                     skipFlush,
                                     ttl.seconds() > 0 ? ", ttl=" + ttl.text() : ""));
-            out.println("Snapshot directory: " + answer.text("tag"));
+            out.println("Snapshot directory: " + response.text("tag"));
         }
     }
 
-    /// `listsnapshots`
     @Command(name = "listsnapshots", description = "List all snapshots.")
     static final class ListSnapshots extends NodeAction {
         @Option(
@@ -143,15 +170,15 @@ final class SnapshotCommands {
         private boolean noTtl;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             return node.get("/v1/snapshots");
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             out.println("Snapshot Details: ");
             List<Json.Members> snapshots =
-                    answer.objects("snapshots").stream()
+                    response.objects("snapshots").stream()
                             .filter(snapshot -> !noTtl || snapshot.text("expires_at").isEmpty())
                             .toList();
             if (snapshots.isEmpty()) {
@@ -186,7 +213,6 @@ final class SnapshotCommands {
         }
     }
 
-    /// `clearsnapshot`
     @Command(name = "clearsnapshot", description = "Delete snapshots.")
     static final class ClearSnapshot extends NodeAction {
         @Option(
@@ -216,7 +242,7 @@ final class SnapshotCommands {
         private List<String> keyspaces = new ArrayList<>();
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             if (tag.isEmpty() != all) {
                 throw usage(
                         all
@@ -275,7 +301,7 @@ final class SnapshotCommands {
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             out.println(
                     "Requested clearing snapshot(s) for [%s] with %s%s"
                             .formatted(
@@ -287,72 +313,16 @@ final class SnapshotCommands {
         }
     }
 
-    /// `refresh`
-    @Command(
-            name = "refresh",
-            description = {
-                "Import SSTables that were copied into a table's directory or its lost+found. Files that"
-                        + " are damaged, or have rows that this node does not own, are listed and left"
-                        + " out. \"import\" is safer, because it reads files from another directory."
-            })
-    static final class Refresh extends NodeAction {
-        @Parameters(index = "0", paramLabel = "KEYSPACE")
-        private String keyspace = "";
-
-        @Parameters(index = "1", paramLabel = "TABLE")
-        private String table = "";
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(
-                    "/v1/refresh", Json.object().put("keyspace", keyspace).put("table", table));
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            Json.Members failed = answer.object("failed");
-            failed.values().keySet().forEach(path -> out.println("Left out: " + failed.text(path)));
-        }
-
-        @Override
-        int exitCode(Json.Members answer) {
-            boolean nothing = answer.texts("imported").isEmpty();
-            return nothing && !answer.object("failed").values().isEmpty() ? 1 : 0;
-        }
+    private static void printRefresh(Json.Members response, PrintWriter out) {
+        Json.Members failed = response.object("failed");
+        failed.values().keySet().forEach(path -> out.println("Left out: " + failed.text(path)));
     }
 
-    /// `discard`
-    @Command(
-            name = "discard",
-            description = {
-                "Remove a corrupt SSTable from its table and move it to lost+found.",
-                "Its tombstones are lost too, so deleted data can reappear. Use \"import\" to add",
-                "the rows that \"helenus sstable scrub\" has salvaged."
-            })
-    static final class Discard extends NodeAction {
-        @Parameters(index = "0", paramLabel = "KEYSPACE")
-        private String keyspace = "";
-
-        @Parameters(index = "1", paramLabel = "TABLE")
-        private String table = "";
-
-        @Parameters(index = "2", paramLabel = "FILE", description = "The file name, such as 7.sst.")
-        private String file = "";
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(
-                    "/v1/discard",
-                    Json.object().put("keyspace", keyspace).put("table", table).put("file", file));
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println(answer.text("discarded") + " is now in " + answer.text("kept_in"));
-        }
+    private static int refreshExitCode(Json.Members response) {
+        boolean nothing = response.texts("imported").isEmpty();
+        return nothing && !response.object("failed").values().isEmpty() ? 1 : 0;
     }
 
-    /// `import`
     @Command(
             name = "import",
             description = {
@@ -397,7 +367,7 @@ final class SnapshotCommands {
         private boolean copy;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             List<String> full =
                     directories.stream()
                             .map(name -> Path.of(name).toAbsolutePath().normalize().toString())
@@ -415,8 +385,8 @@ final class SnapshotCommands {
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
-            Json.Members failed = answer.object("failed");
+        void print(Json.Members response, PrintWriter out) {
+            Json.Members failed = response.object("failed");
             if (!failed.values().isEmpty()) {
                 out.println("Some directories failed to import, check server logs for details:");
                 failed.values()
@@ -426,40 +396,8 @@ final class SnapshotCommands {
         }
 
         @Override
-        int exitCode(Json.Members answer) {
-            return answer.object("failed").values().isEmpty() ? 0 : 1;
-        }
-    }
-
-    /// `statusbackup`
-    @Command(name = "statusbackup", description = "Print whether incremental backups are enabled.")
-    static final class StatusBackup extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.get("/v1/backup");
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println(answer.bool("running") ? "running" : "not running");
-        }
-    }
-
-    /// `enablebackup`
-    @Command(name = "enablebackup", description = "Enable incremental backups.")
-    static final class EnableBackup extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/backup/enable", Json.object());
-        }
-    }
-
-    /// `disablebackup`
-    @Command(name = "disablebackup", description = "Disable incremental backups.")
-    static final class DisableBackup extends NodeAction {
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/backup/disable", Json.object());
+        int exitCode(Json.Members response) {
+            return response.object("failed").values().isEmpty() ? 0 : 1;
         }
     }
 }

@@ -18,7 +18,16 @@ import picocli.CommandLine.Parameters;
 final class TableCommands {
     private TableCommands() {}
 
-    /// `tablestats`
+    static void addTo(CommandList commands) {
+        commands.add(TableStats.class);
+        commands.post(
+                        "rebuild_index",
+                        "/v1/indexes/rebuild",
+                        "Rebuild secondary indexes from their table's SSTables.")
+                .ofTable()
+                .required("indexes", "INDEX", List.class);
+    }
+
     @Command(name = "tablestats", aliases = "cfstats", description = "Print table statistics.")
     static final class TableStats extends FormattedAction {
         /// As Cassandra has it, whatever `min_threshold` is.
@@ -50,7 +59,7 @@ final class TableCommands {
         private int top;
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             if (sortKey != null && !TableStatsReport.sortKeys().contains(sortKey)) {
                 throw usage(
                         "--sort is '%s', must be one of %s"
@@ -68,24 +77,26 @@ final class TableCommands {
                     names.isEmpty() ? Map.of() : Map.of("names", String.join(",", names)));
         }
 
-        private List<Json.Members> sorted(Json.Members answer, String key) {
-            return TableStatsReport.sorted(answer, key, top == 0 ? Integer.MAX_VALUE : top);
+        private List<Json.Members> sorted(Json.Members response, String key) {
+            return TableStatsReport.sorted(response, key, top == 0 ? Integer.MAX_VALUE : top);
         }
 
         @Override
-        Json.Members document(Json.Members answer) {
+        Json.Members document(Json.Members response) {
             Json.Members document =
                     Json.object()
-                            .put("total_number_of_tables", answer.whole("total_number_of_tables"));
+                            .put(
+                                    "total_number_of_tables",
+                                    response.whole("total_number_of_tables"));
             if (sortKey != null) {
-                sorted(answer, sortKey)
+                sorted(response, sortKey)
                         .forEach(table ->
                                 document.put(
                                         table.text("full_name"),
                                         TableStatsReport.document(table, human)));
                 return document;
             }
-            for (Json.Members keyspace : answer.objects("keyspaces")) {
+            for (Json.Members keyspace : response.objects("keyspaces")) {
                 List<Json.Members> all = keyspace.objects("tables");
                 Json.Members sums = Json.object();
                 for (String kind : List.of("read", "write")) {
@@ -107,14 +118,14 @@ final class TableCommands {
         }
 
         @Override
-        void printText(Json.Members answer, PrintWriter out) {
-            out.println("Total number of tables: " + answer.text("total_number_of_tables"));
+        void printText(Json.Members response, PrintWriter out) {
+            out.println("Total number of tables: " + response.text("total_number_of_tables"));
             out.println("----------------");
             if (sortKey != null) {
-                printTables(sorted(answer, sortKey), "full_name", out);
+                printTables(sorted(response, sortKey), "full_name", out);
                 return;
             }
-            for (Json.Members keyspace : answer.objects("keyspaces")) {
+            for (Json.Members keyspace : response.objects("keyspaces")) {
                 out.println("Keyspace: " + keyspace.text("name"));
                 printRequests(keyspace.objects("tables"), out);
                 printTables(keyspace.objects("tables"), "name", out);
@@ -225,31 +236,6 @@ final class TableCommands {
 
         private String bytes(Json.Members table, String name) {
             return Sizes.text(table.whole(name), human);
-        }
-    }
-
-    /// `rebuild_index`
-    @Command(
-            name = "rebuild_index",
-            description = "Rebuild secondary indexes from their table's SSTables.")
-    static final class RebuildIndex extends NodeAction {
-        @Parameters(index = "0", paramLabel = "KEYSPACE")
-        private String keyspace = "";
-
-        @Parameters(index = "1", paramLabel = "TABLE")
-        private String table = "";
-
-        @Parameters(index = "2..*", arity = "1..*", paramLabel = "INDEX")
-        private List<String> indexes = new ArrayList<>();
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post(
-                    "/v1/indexes/rebuild",
-                    Json.object()
-                            .put("keyspace", keyspace)
-                            .put("table", table)
-                            .putTexts("indexes", indexes));
         }
     }
 }

@@ -69,10 +69,10 @@ final class TableStatsReport {
     }
 
     /// The response without some keyspaces and tables.
-    static Json.Members without(Json.Members answer, List<String> names) {
+    static Json.Members without(Json.Members response, List<String> names) {
         List<Json> keyspaces = new ArrayList<>();
         int count = 0;
-        for (Json.Members keyspace : answer.objects("keyspaces")) {
+        for (Json.Members keyspace : response.objects("keyspaces")) {
             String name = keyspace.text("name");
             List<Json.Members> tables = keyspace.objects("tables");
             tables.removeIf(table ->
@@ -93,9 +93,9 @@ final class TableStatsReport {
     /// The tables of all keyspaces, each with a `full_name`: by descending numbers or by ascending names.
     ///
     /// @param key one of [#sortKeys]
-    static List<Json.Members> sorted(Json.Members answer, String key, int top) {
+    static List<Json.Members> sorted(Json.Members response, String key, int top) {
         List<Json.Members> tables = new ArrayList<>();
-        for (Json.Members keyspace : answer.objects("keyspaces")) {
+        for (Json.Members keyspace : response.objects("keyspaces")) {
             for (Json.Members table : keyspace.objects("tables")) {
                 tables.add(
                         table.put("full_name", keyspace.text("name") + "." + table.text("name")));

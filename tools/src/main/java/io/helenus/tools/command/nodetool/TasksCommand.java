@@ -15,12 +15,12 @@ import picocli.CommandLine.Command;
         description = "Print the node's background tasks, with their next run and last error.")
 final class TasksCommand extends NodeAction {
     @Override
-    Json.Members ask(AdminClient node) throws AdminFailure {
+    Json.Members send(AdminClient node) throws AdminFailure {
         return node.get("/v1/tasks");
     }
 
     @Override
-    void print(Json.Members answer, PrintWriter out) {
+    void print(Json.Members response, PrintWriter out) {
         TextTable text =
                 new TextTable("  ")
                         .row(
@@ -31,7 +31,7 @@ final class TasksCommand extends NodeAction {
                                 "Last run",
                                 "Next run",
                                 "Last error");
-        for (Json.Members task : answer.objects("tasks")) {
+        for (Json.Members task : response.objects("tasks")) {
             text.row(
                     task.text("name"),
                     task.text("state"),

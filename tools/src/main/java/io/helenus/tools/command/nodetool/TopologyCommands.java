@@ -4,7 +4,6 @@ import io.helenus.engine.util.json.Json;
 import io.helenus.tools.lib.admin.AdminClient;
 import io.helenus.tools.lib.admin.AdminFailure;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -18,6 +17,31 @@ final class TopologyCommands {
 
     private TopologyCommands() {}
 
+    static void addTo(CommandList commands) {
+        commands.add(Move.class);
+        commands.post(
+                        "assassinate",
+                        "/v1/assassinate",
+                        "Remove a dead node without re-replicating its data. A last resort if removenode cannot finish.")
+                .required("node", "ADDRESS", String.class, "The node's IP address or host id.")
+                .printsLine("Removed node %s. " + REPAIR_ADVICE, "removed");
+        commands.add(AbortBootstrap.class);
+        commands.add(AbortDecommission.class);
+        commands.add(AbortMove.class);
+        commands.post(
+                        "recovermetadata",
+                        "/v1/metadata/recover",
+                        "Choose new metadata members after a majority of them is lost for good. Without"
+                                + " arguments, it only reports which nodes are down.")
+                .optional(
+                        "lost",
+                        "LOST_NODE",
+                        List.class,
+                        "The host id or IP address of every node that is down. These nodes can never"
+                                + " rejoin with their data.")
+                .prints(TopologyCommands::printRecovery);
+    }
+
     /// Prints the operations in progress and the lost nodes of a status response, if there are any.
     static void printOperations(Json.Members status, PrintWriter out) {
         if (status.get("operations") == null) { // a node of an older release
@@ -29,8 +53,8 @@ final class TopologyCommands {
         printLost(status, out);
     }
 
-    private static void printLost(Json.Members answer, PrintWriter out) {
-        for (String address : answer.texts("lost")) {
+    private static void printLost(Json.Members response, PrintWriter out) {
+        for (String address : response.texts("lost")) {
             out.println("Node %s was declared lost: replace or remove it".formatted(address));
         }
     }
@@ -43,7 +67,6 @@ final class TopologyCommands {
                 Json.object().put("operation", operation).put("node", subject));
     }
 
-    /// `move`
     @Command(
             name = "move",
             description = "Move this node, which must have a single token, to another token.")
@@ -52,29 +75,9 @@ final class TopologyCommands {
         private String token = "";
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             // Cassandra's documentation escapes a negative token with backslashes.
             return node.post("/v1/move", Json.object().put("token", token.replace("\\", "")));
-        }
-    }
-
-    /// `assassinate`
-    @Command(
-            name = "assassinate",
-            description =
-                    "Remove a dead node without re-replicating its data. A last resort if removenode cannot finish.")
-    static final class Assassinate extends NodeAction {
-        @Parameters(paramLabel = "ADDRESS", description = "The node's IP address or host id.")
-        private String address = "";
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/assassinate", Json.object().put("node", address));
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println("Removed node %s. %s".formatted(answer.text("removed"), REPAIR_ADVICE));
         }
     }
 
@@ -94,17 +97,16 @@ final class TopologyCommands {
         }
 
         @Override
-        final Json.Members ask(AdminClient node) throws AdminFailure {
+        final Json.Members send(AdminClient node) throws AdminFailure {
             return abort(node, operation, subject);
         }
 
         @Override
-        final void print(Json.Members answer, PrintWriter out) {
-            out.println("Aborted the %s of node %s".formatted(operation, answer.text("aborted")));
+        final void print(Json.Members response, PrintWriter out) {
+            out.println("Aborted the %s of node %s".formatted(operation, response.text("aborted")));
         }
     }
 
-    /// `abortbootstrap`
     @Command(
             name = "abortbootstrap",
             description = "Abort a bootstrap or replacement; the joining node stops.")
@@ -114,7 +116,6 @@ final class TopologyCommands {
         }
     }
 
-    /// `abortdecommission`
     @Command(
             name = "abortdecommission",
             description = "Abort a decommission; the node keeps its token ranges.")
@@ -124,7 +125,6 @@ final class TopologyCommands {
         }
     }
 
-    /// `abortmove`
     @Command(name = "abortmove", description = "Abort a move; the node keeps its token.")
     static final class AbortMove extends Abort {
         AbortMove() {
@@ -132,31 +132,9 @@ final class TopologyCommands {
         }
     }
 
-    /// `recovermetadata`
-    @Command(
-            name = "recovermetadata",
-            description =
-                    "Choose new metadata members after a majority of them is lost for good. Without"
-                            + " arguments, it only reports which nodes are down.")
-    static final class RecoverMetadata extends NodeAction {
-        @Parameters(
-                arity = "0..*",
-                paramLabel = "LOST_NODE",
-                description =
-                        "The host id or IP address of every node that is down. These nodes can never"
-                                + " rejoin with their data.")
-        private List<String> lost = new ArrayList<>();
-
-        @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
-            return node.post("/v1/metadata/recover", Json.object().putTexts("lost", lost));
-        }
-
-        @Override
-        void print(Json.Members answer, PrintWriter out) {
-            out.println("Recovered the metadata log at epoch " + answer.whole("epoch"));
-            out.println("Metadata members: " + String.join(", ", answer.texts("members")));
-            printLost(answer, out);
-        }
+    private static void printRecovery(Json.Members response, PrintWriter out) {
+        out.println("Recovered the metadata log at epoch " + response.whole("epoch"));
+        out.println("Metadata members: " + String.join(", ", response.texts("members")));
+        printLost(response, out);
     }
 }

@@ -30,7 +30,7 @@ final class ViewCheckCommand extends NodeAction {
     }
 
     @Override
-    Json.Members ask(AdminClient node) throws AdminFailure {
+    Json.Members send(AdminClient node) throws AdminFailure {
         String[] view = view();
         return node.post(
                 "/v1/views/check",
@@ -41,14 +41,14 @@ final class ViewCheckCommand extends NodeAction {
     }
 
     @Override
-    void print(Json.Members answer, PrintWriter out) {
-        long differences = answer.whole("differences");
+    void print(Json.Members response, PrintWriter out) {
+        long differences = response.whole("differences");
         String name = String.join(".", view());
         if (differences == 0) {
-            out.printf("%s has the %d rows that it should have.%n", name, answer.whole("rows"));
+            out.printf("%s has the %d rows that it should have.%n", name, response.whole("rows"));
             return;
         }
-        for (Json.Members row : answer.objects("told")) {
+        for (Json.Members row : response.objects("told")) {
             out.printf("%-9s %s%n", row.text("kind"), row.text("row"));
         }
         out.printf(
@@ -56,11 +56,11 @@ final class ViewCheckCommand extends NodeAction {
                 differences,
                 name,
                 isRepairing ? "were repaired" : "differ from the base table",
-                answer.whole("rows"));
+                response.whole("rows"));
     }
 
     @Override
-    int exitCode(Json.Members answer) {
-        return answer.whole("differences") == 0 || isRepairing ? 0 : 1;
+    int exitCode(Json.Members response) {
+        return response.whole("differences") == 0 || isRepairing ? 0 : 1;
     }
 }

@@ -42,30 +42,30 @@ final class ViewCommands {
         }
 
         @Override
-        Json.Members ask(AdminClient node) throws AdminFailure {
+        Json.Members send(AdminClient node) throws AdminFailure {
             String[] view = view();
             return node.get("/v1/views/build", Map.of("keyspace", view[0], "view", view[1]));
         }
 
         @Override
-        void print(Json.Members answer, PrintWriter out) {
+        void print(Json.Members response, PrintWriter out) {
             String name = String.join(".", view());
-            if (answer.bool("built")) {
+            if (response.bool("built")) {
                 out.println(name + " has finished building");
                 return;
             }
             out.println(name + " has not finished building; node status is as follows.");
             out.println();
             TextTable table = new TextTable(" ").row("Host", "Info");
-            for (Json.Members node : answer.objects("nodes")) {
+            for (Json.Members node : response.objects("nodes")) {
                 table.row(node.text("endpoint"), node.text("status"));
             }
             table.print(out);
         }
 
         @Override
-        int exitCode(Json.Members answer) {
-            return answer.bool("built") ? 0 : 1;
+        int exitCode(Json.Members response) {
+            return response.bool("built") ? 0 : 1;
         }
     }
 }

@@ -1,6 +1,8 @@
 /// `helenus node`: calls a running node's admin port (see [io.helenus.engine.server.admin] for the routes) and prints the
-/// response in the format of Cassandra's nodetool, or as JSON with `--json`. Each command is one class, registered
-/// in [io.helenus.tools.command.nodetool.NodeTool]. Single-threaded.
+/// response in the format of Cassandra's nodetool, or as JSON with `--json`. Single-threaded.
+///
+/// `CommandList` lists the commands. One that only passes its arguments to a route is an `AdminCommand`, which a
+/// `Feature` of the engine can declare too; the others are subclasses of `NodeAction`.
 ///
 /// [io.helenus.tools.command.nodetool.compat] lists the commands and options of Cassandra that do not apply.
 /// Exit codes: 0 success; 1 the node is unreachable,

@@ -16,9 +16,12 @@ final class AdministeredNode implements AutoCloseable {
     private final Helenus node;
 
     AdministeredNode(Path directory) throws IOException {
+        this(directory, Helenus.embedded());
+    }
+
+    AdministeredNode(Path directory, Helenus.Builder builder) throws IOException {
         node =
-                Helenus.embedded()
-                        .dataDirectory(directory)
+                builder.dataDirectory(directory)
                         .set("start_admin", "true")
                         .set("admin_port", "0")
                         .start();

@@ -35,7 +35,7 @@ class CassandraCommandsTest {
 
     @Test
     void allOfThemAreRecognised() throws IOException {
-        CommandLine tool = new CommandLine(new NodeTool());
+        CommandLine tool = CommandList.parser(new NodeTool());
         CassandraCommands _ = new CassandraCommands(tool, () -> 0);
         List<String> unknown = new ArrayList<>();
 

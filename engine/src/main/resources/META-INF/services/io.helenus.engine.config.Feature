@@ -1,0 +1,1 @@
+io.helenus.engine.node.expiry.SnapshotExpiry$Declarations
