@@ -10,7 +10,6 @@ import io.helenus.engine.node.Node;
 import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.query.ClientState;
-import io.helenus.engine.server.transport.TransportOptions;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.SimulatedDisk;
 import io.helenus.engine.storage.Snapshot;
@@ -19,7 +18,6 @@ import io.helenus.engine.storage.encryption.EncryptionOptions;
 import io.helenus.engine.storage.encryption.TestKeys;
 import io.helenus.testing.Effort;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -135,27 +133,13 @@ class PowerLossNodeTest {
     }
 
     private NodeOptions options() {
-        return new NodeOptions(
-                "helenus",
-                "datacenter1",
-                "rack1",
+        return SmallNode.options(
                 directory,
                 CommitLogOptions.defaults(directory.resolve("commitlog"))
                         .withSegmentKind(SegmentKind.CHANNEL)
                         .withSegmentBytes(64 << 10)
                         .withSyncMode(SyncMode.GROUP),
-                false,
-                InetAddress.getLoopbackAddress(),
-                7000,
-                null,
-                TransportOptions.defaults(),
-                4,
-                List.of(),
-                4 << 20,
-                1 << 20,
-                2,
-                100,
-                100);
+                "1MiB");
     }
 
     private final class Run {

@@ -2,7 +2,7 @@ package io.helenus.engine.config;
 
 import java.util.Optional;
 
-/// Finds the setting that somebody may have meant.
+/// Finds the setting whose name is closest to a misspelt one.
 final class NearestName {
     private static final int DISTANCE_MIN = 2;
     private static final int LETTERS_PER_EDIT = 4;

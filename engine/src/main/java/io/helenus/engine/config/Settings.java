@@ -4,12 +4,15 @@ import io.helenus.commitlog.CommitLogOptions;
 import io.helenus.engine.backup.archive.ArchiveOptions;
 import io.helenus.engine.cluster.auth.AuthorizerOptions;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.query.execution.BatchLimits;
+import io.helenus.engine.query.select.ReadLimits;
 import io.helenus.engine.replication.hints.HintsOptions;
 import io.helenus.engine.server.audit.AuditOptions;
 import io.helenus.engine.server.authentication.AuthenticationOptions;
 import io.helenus.engine.server.transport.TransportOptions;
 import io.helenus.engine.storage.encryption.EncryptionOptions;
 import io.helenus.engine.storage.objectstore.StoreLocation;
+import io.helenus.engine.udf.FunctionLimits;
 import io.helenus.engine.util.tls.TlsOptions;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -214,29 +217,13 @@ public final class Settings {
         return get(Setting.RACK);
     }
 
-    public EndpointSnitch endpointSnitch() {
-        return get(Setting.ENDPOINT_SNITCH);
-    }
-
-    public int numTokens() {
-        return get(Setting.NUM_TOKENS);
-    }
-
     public List<Long> initialTokens() {
         return get(Setting.INITIAL_TOKEN);
-    }
-
-    public int tokenAllocationFactor() {
-        return get(Setting.ALLOCATE_TOKENS_FOR_LOCAL_REPLICATION_FACTOR);
     }
 
     /// The dead node that this node replaces at its first start.
     public Optional<String> replaceAddress() {
         return get(Setting.REPLACE_ADDRESS).or(() -> get(Setting.REPLACE_ADDRESS_FIRST_BOOT));
-    }
-
-    public Duration metadataMemberReplaceAfter() {
-        return get(Setting.METADATA_MEMBER_REPLACE_AFTER);
     }
 
     public Path dataDirectory() {
@@ -253,44 +240,12 @@ public final class Settings {
                 .withSegmentKind(get(Setting.COMMITLOG_ACCESS));
     }
 
-    public boolean commitLogIgnoreReplayErrors() {
-        return get(Setting.COMMITLOG_IGNORE_REPLAY_ERRORS);
-    }
-
-    public boolean autoSnapshot() {
-        return get(Setting.AUTO_SNAPSHOT);
-    }
-
-    public Duration autoSnapshotTimeToLive() {
-        return get(Setting.AUTO_SNAPSHOT_TTL);
-    }
-
-    public boolean incrementalBackups() {
-        return get(Setting.INCREMENTAL_BACKUPS);
-    }
-
-    public DiskFailurePolicy diskFailurePolicy() {
-        return get(Setting.DISK_FAILURE_POLICY);
-    }
-
-    public CommitFailurePolicy commitFailurePolicy() {
-        return get(Setting.COMMIT_FAILURE_POLICY);
-    }
-
     public long freeSpaceMin() {
         return get(Setting.MIN_FREE_SPACE_PER_DRIVE);
     }
 
     public InetAddress listenAddress() {
         return get(Setting.LISTEN_ADDRESS);
-    }
-
-    public InetAddress broadcastAddress() {
-        return get(Setting.BROADCAST_ADDRESS);
-    }
-
-    public InetAddress broadcastRpcAddress() {
-        return get(Setting.BROADCAST_RPC_ADDRESS);
     }
 
     public int storagePort() {
@@ -308,10 +263,6 @@ public final class Settings {
         return seed.isUnresolved()
                 ? InetSocketAddress.createUnresolved(seed.getHostString(), storagePort())
                 : new InetSocketAddress(seed.getAddress(), storagePort());
-    }
-
-    public double phiConvictThreshold() {
-        return get(Setting.PHI_CONVICT_THRESHOLD);
     }
 
     /// Where the node listens for clients; empty if there is to be no native protocol server.
@@ -344,10 +295,6 @@ public final class Settings {
     /// Whether `metrics_port` was set. Otherwise a node starts without that port if it is in use.
     public boolean isMetricsPortSet() {
         return values.isGiven(Setting.METRICS_PORT);
-    }
-
-    public int metricsTablesMax() {
-        return get(Setting.METRICS_MAX_TABLES);
     }
 
     public TlsOptions clientTls() {
@@ -431,10 +378,6 @@ public final class Settings {
         return get(Setting.BLOCK_CACHE_SIZE);
     }
 
-    public int preparedStatementsMax() {
-        return get(Setting.PREPARED_STATEMENTS_MAX);
-    }
-
     public RequestTimeouts requestTimeouts() {
         return new RequestTimeouts(
                 get(Setting.READ_REQUEST_TIMEOUT),
@@ -443,10 +386,6 @@ public final class Settings {
                 get(Setting.COUNTER_WRITE_REQUEST_TIMEOUT),
                 get(Setting.CAS_CONTENTION_TIMEOUT),
                 get(Setting.TRUNCATE_REQUEST_TIMEOUT));
-    }
-
-    public Duration schemaTimeout() {
-        return get(Setting.REQUEST_TIMEOUT);
     }
 
     public HintsOptions hints() {
@@ -469,107 +408,39 @@ public final class Settings {
         return get(Setting.CONCURRENT_READS);
     }
 
-    public int concurrentReadsQueue() {
-        return get(Setting.CONCURRENT_READS_QUEUE);
+    public ReadLimits readLimits() {
+        return new ReadLimits(
+                get(Setting.TOMBSTONE_WARN_THRESHOLD),
+                get(Setting.TOMBSTONE_FAILURE_THRESHOLD),
+                bytesMax(Setting.LOCAL_READ_SIZE_WARN_THRESHOLD),
+                bytesMax(Setting.LOCAL_READ_SIZE_FAIL_THRESHOLD),
+                bytesMax(Setting.COORDINATOR_READ_SIZE_WARN_THRESHOLD),
+                bytesMax(Setting.COORDINATOR_READ_SIZE_FAIL_THRESHOLD));
     }
 
-    public Duration slowQueryLogTimeout() {
-        return get(Setting.SLOW_QUERY_LOG_TIMEOUT);
+    public BatchLimits batchLimits() {
+        return new BatchLimits(
+                get(Setting.BATCH_SIZE_WARN_THRESHOLD),
+                get(Setting.BATCH_SIZE_FAIL_THRESHOLD),
+                get(Setting.UNLOGGED_BATCH_ACROSS_PARTITIONS_WARN_THRESHOLD));
     }
 
-    public int tombstonesWarn() {
-        return get(Setting.TOMBSTONE_WARN_THRESHOLD);
+    public FunctionLimits functionLimits() {
+        return FunctionLimits.of(
+                get(Setting.USER_DEFINED_FUNCTIONS_ENABLED),
+                get(Setting.USER_DEFINED_FUNCTIONS_WARN_TIMEOUT),
+                get(Setting.USER_DEFINED_FUNCTIONS_FAIL_TIMEOUT),
+                values.machine().heapBytesMax());
     }
 
-    public int tombstonesFail() {
-        return get(Setting.TOMBSTONE_FAILURE_THRESHOLD);
-    }
-
-    /// Bytes of scanned rows above which a read warns; [Long#MAX_VALUE] for no limit, here and below.
-    public long localReadBytesWarn() {
-        return bytesMax(Setting.LOCAL_READ_SIZE_WARN_THRESHOLD);
-    }
-
-    public long localReadBytesFail() {
-        return bytesMax(Setting.LOCAL_READ_SIZE_FAIL_THRESHOLD);
-    }
-
-    /// Bytes of a page's values above which a read warns.
-    public long coordinatorReadBytesWarn() {
-        return bytesMax(Setting.COORDINATOR_READ_SIZE_WARN_THRESHOLD);
-    }
-
-    public long coordinatorReadBytesFail() {
-        return bytesMax(Setting.COORDINATOR_READ_SIZE_FAIL_THRESHOLD);
-    }
-
-    public long batchBytesWarn() {
-        return get(Setting.BATCH_SIZE_WARN_THRESHOLD);
-    }
-
-    public long batchBytesFail() {
-        return get(Setting.BATCH_SIZE_FAIL_THRESHOLD);
-    }
-
-    public int unloggedBatchPartitionsWarn() {
-        return get(Setting.UNLOGGED_BATCH_ACROSS_PARTITIONS_WARN_THRESHOLD);
-    }
-
+    /// A limit of 0 is no limit.
     private long bytesMax(Setting<Long> limit) {
         long bytes = get(limit);
         return bytes == 0 ? Long.MAX_VALUE : bytes;
     }
 
-    public int concurrentCompactors() {
-        return get(Setting.CONCURRENT_COMPACTORS);
-    }
-
     public int compactionThroughputMiB() {
         return Math.toIntExact(get(Setting.COMPACTION_THROUGHPUT) >> 20);
-    }
-
-    public long streamBytesPerSecond() {
-        return get(Setting.STREAM_THROUGHPUT_OUTBOUND);
-    }
-
-    public boolean autoRepair() {
-        return get(Setting.AUTO_REPAIR_ENABLED);
-    }
-
-    public long autoRepairBytesPerSecond() {
-        return get(Setting.AUTO_REPAIR_THROUGHPUT);
-    }
-
-    public Duration autoRepairFullInterval() {
-        return get(Setting.AUTO_REPAIR_FULL_INTERVAL);
-    }
-
-    public long repairBytesPerSecond() {
-        return get(Setting.REPAIR_THROUGHPUT);
-    }
-
-    public boolean userFunctions() {
-        return get(Setting.USER_DEFINED_FUNCTIONS_ENABLED);
-    }
-
-    public Duration userFunctionsWarn() {
-        return get(Setting.USER_DEFINED_FUNCTIONS_WARN_TIMEOUT);
-    }
-
-    public Duration userFunctionsFail() {
-        return get(Setting.USER_DEFINED_FUNCTIONS_FAIL_TIMEOUT);
-    }
-
-    public boolean materializedViews() {
-        return get(Setting.MATERIALIZED_VIEWS_ENABLED);
-    }
-
-    public boolean columnMasks() {
-        return get(Setting.DYNAMIC_DATA_MASKING_ENABLED);
-    }
-
-    public boolean allowUnsafeExpiration() {
-        return get(Setting.ALLOW_UNSAFE_AGGRESSIVE_SSTABLE_EXPIRATION);
     }
 
     @Override

@@ -21,11 +21,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Tells clients which other nodes come, go, and can be used. The log says who belongs to the cluster,
-/// gossip who is up and who serves clients, each on a thread of its own and in any order; a client hears
-/// of them in one order:
+/// Publishes topology and status events to clients. Membership comes from the metadata log and liveness from gossip, on
+/// different threads and in any order; clients receive the events in this order:
 ///
-/// - `NEW_NODE` when a node has joined and serves clients, not earlier: whoever hears it may connect.
+/// - `NEW_NODE` when a node has joined and serves clients, not earlier: a client may connect at once.
 /// - `UP` after that, and whenever it serves clients again.
 /// - `DOWN` when it cannot be reached or has closed its port for clients.
 /// - `MOVED_NODE` when it has other tokens, `REMOVED_NODE` when it has left. A client that asks for its

@@ -4,6 +4,7 @@ import io.helenus.commitlog.CommitLogReplay;
 import io.helenus.commitlog.CorruptSegmentException;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.ReplayProgress;
+import io.helenus.engine.config.Setting;
 import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.schema.KeyspaceSchema;
@@ -38,7 +39,7 @@ final class DirectoryParts {
         metadata = options.metadataDirectory();
         data = options.tablesDirectory();
         logs = options.commitLog().directory();
-        mayLackLog = options.ignoreCommitLogDamage();
+        mayLackLog = options.settings().get(Setting.COMMITLOG_IGNORE_REPLAY_ERRORS);
         tables = new TableDirectories(files.storage(), data);
     }
 

@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.Release;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.config.Setting;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.storage.metadatalog.NodeIdentity;
 import io.helenus.gossip.Endpoint;
@@ -48,15 +49,15 @@ final class LocalMember {
                     new UUID(
                             random.nextLong() & 0xFFFFFFFFFFFF0FFFL | 0x4000L,
                             random.nextLong() & 0x3FFFFFFFFFFFFFFFL | 0x8000000000000000L);
-            return new NodeIdentity(hostId, options.clusterName(), List.of());
+            return new NodeIdentity(hostId, options.settings().clusterName(), List.of());
         }
-        if (!known.clusterName().equals(options.clusterName())) {
+        if (!known.clusterName().equals(options.settings().clusterName())) {
             throw new IOException(
                     "Data directory %s belongs to cluster '%s', not to '%s'"
                             .formatted(
                                     options.dataDirectory(),
                                     known.clusterName(),
-                                    options.clusterName()));
+                                    options.settings().clusterName()));
         }
         return known;
     }
@@ -87,14 +88,14 @@ final class LocalMember {
         if (!identity.tokens().isEmpty()) {
             return identity.tokens();
         }
-        if (!options.tokens().isEmpty()) {
-            return options.tokens();
+        if (!options.settings().initialTokens().isEmpty()) {
+            return options.settings().initialTokens();
         }
         long[] tokens =
                 TokenAllocator.allocate(
                         Ring.builder().build(),
                         new Member(identity.hostId(), self(), location()),
-                        options.tokenCount(),
+                        options.settings().get(Setting.NUM_TOKENS),
                         options.cluster().membership().allocationFactor(),
                         random);
         return Arrays.stream(tokens).boxed().toList();
@@ -130,12 +131,12 @@ final class LocalMember {
                 clients,
                 location,
                 release,
-                options.tokenCount(),
+                options.settings().get(Setting.NUM_TOKENS),
                 options.cluster().membership().allocationFactor());
     }
 
     private Location location() {
-        return new Location(options.datacenter(), options.rack());
+        return new Location(options.settings().dataCenter(), options.settings().rack());
     }
 
     private Endpoint self() {

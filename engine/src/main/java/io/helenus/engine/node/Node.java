@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.clock.ClockWatch;
 import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.compaction.Compactions;
+import io.helenus.engine.config.Setting;
 import io.helenus.engine.node.backup.BackupWiring;
 import io.helenus.engine.node.backup.NodeArchive;
 import io.helenus.engine.node.backup.NodeColdStorage;
@@ -118,7 +119,7 @@ public final class Node implements AutoCloseable {
         node = opened.newContext(ports.loops(), replicas, catalog, hints, peers::isUp);
         local = new LocalNode(options, node, ports::nativeAddress, peers::epochOf);
         services.add("system tables", new SystemTables(node, local));
-        Duration slow = options.operations().slowQueryTimeout();
+        Duration slow = options.settings().get(Setting.SLOW_QUERY_LOG_TIMEOUT);
         statistics =
                 services.add("statistics", new NodeStatistics(node, slow, threads, ports::clients));
         views =

@@ -87,7 +87,11 @@ final class NodeAccess implements NodeService {
         threads = environment.executors().onDemand("helenus-access", IDLE_SECONDS);
         RoleService service =
                 new RoleService(opened.agreed().service(), opened.agreed().timer(), nanoTime);
-        authorizer = new Authorizer(options.authorization(), service, options.datacenter());
+        authorizer =
+                new Authorizer(
+                        options.settings().authorization(),
+                        service,
+                        options.settings().dataCenter());
         roles =
                 new RoleStatements(
                         authorizer,
@@ -98,15 +102,15 @@ final class NodeAccess implements NodeService {
         InetSocketAddress self = options.addressForNodes();
         auditLog =
                 AuditLog.open(
-                        options.audit(),
+                        options.settings().audit(),
                         self.getAddress().getHostAddress() + ":" + self.getPort(),
                         threads,
                         () -> wallMicros.getAsLong() / 1_000);
         int processors = environment.processors();
         authenticator =
-                options.authentication().isEnabled()
+                options.settings().authentication().isEnabled()
                         ? new RoleAuthenticator(
-                                options.authentication(),
+                                options.settings().authentication(),
                                 authorizer,
                                 auditLog,
                                 threads,
@@ -153,8 +157,8 @@ final class NodeAccess implements NodeService {
 
     /// Before the CQL port opens: warns if the node is open to its network, and tries once to set up the superuser.
     void prepareLogins() throws IOException {
-        warnIfOpen(options.authentication());
-        if (options.authentication().isEnabled()) {
+        warnIfOpen(options.settings().authentication());
+        if (options.settings().authentication().isEnabled()) {
             SuperuserSetup setup =
                     new SuperuserSetup(
                             authorizer.roles(),
@@ -174,7 +178,7 @@ final class NodeAccess implements NodeService {
         if (setup == null) {
             return;
         }
-        if (options.authentication().transitional()) {
+        if (options.settings().authentication().transitional()) {
             threads.execute(() -> {
                 try {
                     retry(setup, serving);
@@ -228,7 +232,7 @@ final class NodeAccess implements NodeService {
             return false;
         }
         setup.finish();
-        if (options.authentication().kind() == AuthenticatorKind.MUTUAL_TLS
+        if (options.settings().authentication().kind() == AuthenticatorKind.MUTUAL_TLS
                 && authorizer.roles().catalog().identities().isEmpty()) {
             LOG.warn(
                     "Nobody can log in, because no certificate identity has a role. Restart with"
@@ -257,14 +261,15 @@ final class NodeAccess implements NodeService {
                     String.join(", ", exposed));
         }
         if (authentication.isEnabled()
-                && options.storagePort() != 0
-                && admitsAnyNode(options.listenAddress(), options.internodeTls())) {
+                && options.settings().storagePort() != 0
+                && admitsAnyNode(
+                        options.settings().listenAddress(), options.settings().internodeTls())) {
             LOG.warn(
                     "Clients must log in, but nodes are not authenticated: anybody who can reach"
                             + " storage_port on {} can join the cluster and bypass all permissions."
                             + " Set internode_encryption: all, optional: false and require_client_auth:"
                             + " true in server_encryption_options",
-                    options.listenAddress().getHostAddress());
+                    options.settings().listenAddress().getHostAddress());
         }
     }
 
@@ -279,12 +284,13 @@ final class NodeAccess implements NodeService {
     static List<String> exposedAddresses(NodeOptions options) {
         List<String> exposed = new ArrayList<>();
         addIfExposed(exposed, "rpc_address", options.nativeAddress());
-        addIfExposed(exposed, "admin_address", options.operations().adminAddress());
-        if (options.storagePort() != 0) {
+        addIfExposed(exposed, "admin_address", options.settings().adminAddress().orElse(null));
+        if (options.settings().storagePort() != 0) {
             addIfExposed(
                     exposed,
                     "listen_address",
-                    new InetSocketAddress(options.listenAddress(), options.storagePort()));
+                    new InetSocketAddress(
+                            options.settings().listenAddress(), options.settings().storagePort()));
         }
         return exposed;
     }

@@ -14,28 +14,41 @@ import io.helenus.engine.node.tables.LocalNode;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.node.threads.RequestThreads;
 import io.helenus.engine.replication.ChangeEvents;
-import io.helenus.engine.schema.Schema;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.AdminServer;
 import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.server.admin.TableSelection;
-import io.helenus.engine.server.admin.routes.AdminRoutes;
+import io.helenus.engine.server.admin.routes.CompactionRoutes;
+import io.helenus.engine.server.admin.routes.DamageRoutes;
 import io.helenus.engine.server.admin.routes.GcStatistics;
+import io.helenus.engine.server.admin.routes.GossipRoutes;
+import io.helenus.engine.server.admin.routes.HintRoutes;
+import io.helenus.engine.server.admin.routes.IndexRoutes;
 import io.helenus.engine.server.admin.routes.LimitRoutes;
+import io.helenus.engine.server.admin.routes.LoggingRoutes;
+import io.helenus.engine.server.admin.routes.MembershipRoutes;
+import io.helenus.engine.server.admin.routes.MetricsRoutes;
+import io.helenus.engine.server.admin.routes.NodeRoutes;
 import io.helenus.engine.server.admin.routes.ProcessRoutes;
 import io.helenus.engine.server.admin.routes.RangeRoutes;
+import io.helenus.engine.server.admin.routes.RingRoutes;
 import io.helenus.engine.server.admin.routes.SSTableRoutes;
+import io.helenus.engine.server.admin.routes.SnapshotRoutes;
+import io.helenus.engine.server.admin.routes.TableRoutes;
+import io.helenus.engine.server.admin.routes.TracingRoutes;
+import io.helenus.engine.server.admin.routes.ViewRoutes;
 import io.helenus.engine.server.admin.service.AdminService;
 import io.helenus.engine.server.admin.service.ViewBuildStatus;
 import io.helenus.engine.server.console.ClusterCollector;
 import io.helenus.engine.server.console.WebConsole;
+import io.helenus.engine.util.metrics.NodeMetrics;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -81,7 +94,7 @@ final class NodeAdmin implements NodeService {
     AdminService newControl(
             LocalNode local, ViewBuildStatus viewBuilds, @Nullable ClientService clients) {
         return new AdminService(
-                opened.options().clusterName(),
+                opened.options().settings().clusterName(),
                 node.storage(),
                 opened.events()::failures,
                 local::info,
@@ -105,28 +118,31 @@ final class NodeAdmin implements NodeService {
 
     @Override
     public List<AdminRoute> routes(NodeControl control) {
-        Supplier<Schema> schema = node.schemas()::current;
+        TableSelection tables = new TableSelection(node.schemas()::current, node.storage());
+        NodeMetrics metrics = statistics.metrics();
+        LongSupplier wallMillis = () -> node.wallMicros().getAsLong() / 1_000;
         ClusterOptions cluster = opened.options().cluster();
         Transfers transfers = peers.transfers();
         return Stream.of(
-                        AdminRoutes.of(
-                                control,
-                                schema,
-                                node.storage(),
-                                node.compactions(),
-                                statistics.metrics(),
-                                node.hints(),
-                                queries.sampling(),
-                                statistics.views()::pools,
-                                node.timer(),
-                                () -> node.wallMicros().getAsLong() / 1_000),
+                        new NodeRoutes(control, node.storage(), tables).routes(),
+                        new RingRoutes(control).routes(),
+                        new GossipRoutes(control).routes(),
+                        new MembershipRoutes(control).routes(),
+                        new SnapshotRoutes(control, node.storage(), tables, wallMillis).routes(),
+                        new TableRoutes(node.storage(), tables, metrics, wallMillis).routes(),
+                        new MetricsRoutes(tables, metrics, statistics.views()::pools, node.timer())
+                                .routes(),
+                        new HintRoutes(control, node.hints()).routes(),
+                        new TracingRoutes(queries.sampling()).routes(),
+                        new LoggingRoutes().routes(),
+                        new DamageRoutes(node.storage(), tables).routes(),
+                        new IndexRoutes(tables).routes(),
+                        new ViewRoutes(control, tables).routes(),
+                        new CompactionRoutes(node.compactions(), tables).routes(),
                         NodeEncryption.routes(
                                 opened.environment(), opened.options(), node.storage()),
                         opened.agreed().routes(control),
-                        new SSTableRoutes(
-                                        new TableSelection(schema, node.storage()),
-                                        node.compactions())
-                                .routes(),
+                        new SSTableRoutes(tables, node.compactions()).routes(),
                         new LimitRoutes(
                                         node.coordinator().replicaClient(),
                                         cluster.timeouts(),
@@ -148,7 +164,7 @@ final class NodeAdmin implements NodeService {
             NodeAccess access,
             @Nullable ClientService clients)
             throws IOException {
-        InetSocketAddress address = opened.options().operations().adminAddress();
+        InetSocketAddress address = opened.options().settings().adminAddress().orElse(null);
         if (address == null) {
             return;
         }

@@ -6,9 +6,10 @@ import io.helenus.engine.compaction.CompactionManager;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.compaction.OwnedTokens;
 import io.helenus.engine.compaction.TableCompaction;
+import io.helenus.engine.config.Setting;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.log.CompactionLog;
-import io.helenus.engine.node.options.CompactionOptions;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.replication.sync.RepairTopology;
 import io.helenus.engine.schema.ChangeLogTable;
@@ -38,20 +39,20 @@ final class NodeCompaction implements AutoCloseable {
     private static final long IDLE_SECONDS = 10;
     private static final long END_SECONDS = 30;
 
-    private final CompactionOptions options;
+    private final Settings settings;
     private final ExecutorService threads;
     private final CompactionManager manager;
     private volatile @Nullable RepairTopology topology;
 
     NodeCompaction(
-            CompactionOptions options,
+            Settings settings,
             NodeEnvironment environment,
             StorageEngine storage,
             ScheduledExecutorService timer,
             LongSupplier wallMicros,
             TimeUuids uuids,
             OwnedTokens owned) {
-        this.options = options;
+        this.settings = settings;
         LongSupplier nanoTime = environment.nanoTime();
         threads = environment.executors().onDemand("helenus-compaction", IDLE_SECONDS);
         manager =
@@ -73,8 +74,8 @@ final class NodeCompaction implements AutoCloseable {
                                 this::purgeLimits,
                                 new CompactionLog(nanoTime),
                                 CompactionEnvironment.ITEMS_PER_STEP),
-                        options.concurrency(),
-                        options.throughputMiB());
+                        settings.get(Setting.CONCURRENT_COMPACTORS),
+                        settings.compactionThroughputMiB());
     }
 
     /// Before [#start]: tombstones that other replicas may lack are not purged.
@@ -96,7 +97,10 @@ final class NodeCompaction implements AutoCloseable {
     TableCompaction optionsOf(KeyspaceSchema keyspace, TableSchema table) {
         HiddenCells hidden = HiddenCells.of(keyspace, table);
         return TableCompactions.of(
-                table, hidden, options.allowUnsafeExpiration() || ChangeLogTable.isLog(table));
+                table,
+                hidden,
+                settings.get(Setting.ALLOW_UNSAFE_AGGRESSIVE_SSTABLE_EXPIRATION)
+                        || ChangeLogTable.isLog(table));
     }
 
     /// A table was opened or altered.

@@ -59,8 +59,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The node among others: its messages and its gossip. A node alone has neither: they begin when it has
-/// seeds to ask or knows others, when another node connects, or when somebody wants to know. Any thread.
+/// Wires internode messaging and gossip. They start only when the node has seeds or peers, when another node connects,
+/// or when the gossip state is requested. Any thread.
 ///
 /// The thread `helenus-gossip` owns gossip and runs the timers of messages; it starts with the first
 /// thing to do.

@@ -126,7 +126,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                         new MetadataEnvironment(
                                 owner, applier, timer, nanoTime, random, this.tasks));
         member = new LocalMember(options, identity, service, random);
-        servingStop = new ServingStop(files, this::leaveLog, options.operations().death());
+        servingStop = new ServingStop(files, this::leaveLog, options.death());
         service.whenForked(servingStop::stopAndBlockRestart);
         restoreGuard =
                 new RestoreGuard(new RestoreDetector(options.metadataDirectory(), files), service);
@@ -139,7 +139,9 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                                 identity.hostId(),
                                 state ->
                                         ClusterPlans.register(
-                                                        member.joining(), options.tokens(), random)
+                                                        member.joining(),
+                                                        options.settings().initialTokens(),
+                                                        random)
                                                 .plan(state)),
                         steps,
                         timer,
@@ -294,7 +296,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                             .formatted(
                                     options.dataDirectory(),
                                     identity.hostId(),
-                                    options.clusterName()));
+                                    options.settings().clusterName()));
         }
     }
 
@@ -309,7 +311,8 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         joinMarker.clear();
         ClusterNode first = member.joining().withTokens(member.firstTokens());
         ClusterState state =
-                ClusterState.ofSingleNode(options.clusterName(), first, history.schema());
+                ClusterState.ofSingleNode(
+                        options.settings().clusterName(), first, history.schema());
         var _ = await(service.create(state, nanos(WAIT_SECONDS)), WAIT_SECONDS);
     }
 
@@ -367,9 +370,10 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     void join(Collection<Endpoint> contacts) throws IOException {
         joinMarker.set();
         ClusterState state = await(service.join(contacts, nanos(WAIT_SECONDS)), WAIT_SECONDS);
-        if (!state.name().equals(options.clusterName())) {
+        if (!state.name().equals(options.settings().clusterName())) {
             throw new IOException(
-                    "The cluster is '%s', not '%s'".formatted(state.name(), options.clusterName()));
+                    "The cluster is '%s', not '%s'"
+                            .formatted(state.name(), options.settings().clusterName()));
         }
         LOG.info("Joining {}", state);
     }

@@ -68,7 +68,7 @@ final class NodePeers implements NodeService {
             Consumer<Messenger> whenConnected)
             throws IOException {
         NodeMetadata agreed = opened.agreed();
-        if (options.storagePort() == 0) {
+        if (options.settings().storagePort() == 0) {
             if (agreed.hasOthers()) {
                 throw new IOException("A node in a cluster needs a storage_port, but it is 0");
             }
@@ -117,7 +117,7 @@ final class NodePeers implements NodeService {
     private NodeInternode.Identity newIdentity(
             NodeContext node, LocalNode local, ViewBuildStatus viewBuilds) {
         return new NodeInternode.Identity(
-                options.clusterName(),
+                options.settings().clusterName(),
                 LocalNode.PARTITIONER,
                 Endpoint.of(options.addressForNodes()),
                 node.schemas().hostId(),
@@ -149,7 +149,7 @@ final class NodePeers implements NodeService {
                                 node.nanoTime(),
                                 options.cluster().timeouts(),
                                 options.cluster().streamBytesPerSecond(),
-                                options.operations().roomBytesMin(),
+                                options.settings().freeSpaceMin(),
                                 node.tasks()),
                         node.coordinator().sync(),
                         node.compactions(),
@@ -191,7 +191,7 @@ final class NodePeers implements NodeService {
                             Objects.requireNonNull(movements)::dropsStaleRows,
                             security,
                             opened.threads().requests().budget(),
-                            options.operations().roomBytesMin());
+                            options.settings().freeSpaceMin());
             parts.add("streams", streams);
             parts.add("replica request handlers", ports.loops()::await);
             parts.add("messages", others);
@@ -201,7 +201,8 @@ final class NodePeers implements NodeService {
                                     options.addressForNodes().getAddress(),
                                     node.cluster()::current);
             others.listen(
-                    new InetSocketAddress(options.listenAddress(), options.storagePort()),
+                    new InetSocketAddress(
+                            options.settings().listenAddress(), options.settings().storagePort()),
                     ports.loops().sockets(tls),
                     streams::accept);
             others.discover();

@@ -31,7 +31,10 @@ final class NodePorts {
         tls =
                 parts.add(
                         "TLS",
-                        new NodeTls(options.clientTls(), options.internodeTls(), environment));
+                        new NodeTls(
+                                options.settings().clientTls(),
+                                options.settings().internodeTls(),
+                                environment));
     }
 
     NodeLoops loops() {

@@ -1,6 +1,7 @@
 package io.helenus.engine.node;
 
 import io.helenus.engine.config.GuardrailSettings;
+import io.helenus.engine.config.Setting;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
@@ -58,16 +59,16 @@ final class NodeQueries implements NodeService {
                         node.coordinator(),
                         opened.prepared(),
                         new DescribeResult.Cluster(
-                                options.clusterName(),
+                                options.settings().clusterName(),
                                 "Murmur3Partitioner",
                                 options.cluster().snitch(),
                                 local.cluster()::replicasByToken),
                         opened.timeUuids(),
                         node.wallMicros(),
-                        options.preparedMax(),
+                        options.settings().get(Setting.PREPARED_STATEMENTS_MAX),
                         opened.threads().requests().budget().requestBytesMax() / 2,
-                        options.operations().readLimits(),
-                        options.operations().batchLimits(),
+                        options.settings().readLimits(),
+                        options.settings().batchLimits(),
                         guardrails,
                         options.addressForNodes(),
                         metrics);

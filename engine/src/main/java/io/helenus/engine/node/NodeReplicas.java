@@ -19,8 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/// Tells requests where rows are, as the cluster changes: hears what was agreed on, and what gossip finds out. Any
-/// thread.
+/// Keeps the replica placement of requests up to date with the metadata log and with gossip. Any thread.
 final class NodeReplicas implements GossipListener, ClusterEpochs {
     /// No request waits longer.
     private static final long EPOCH_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
@@ -36,7 +35,7 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
         replicas =
                 new ClusterReplicas(
                         cluster.hostId(),
-                        new Location(options.datacenter(), options.rack()),
+                        new Location(options.settings().dataCenter(), options.settings().rack()),
                         metadata::dataRefusal);
         agreed = new PlacementUpdater(replicas);
     }

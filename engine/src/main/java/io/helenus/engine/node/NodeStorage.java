@@ -8,6 +8,7 @@ import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.ReplayReport;
 import io.helenus.engine.backup.archive.ArchiveDirectory;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.config.Setting;
 import io.helenus.engine.node.backup.NodeArchive;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.environment.NodeFiles;
@@ -80,17 +81,19 @@ final class NodeStorage {
         NodeFiles files = environment.files();
         // Housekeeping takes about a microsecond for each new block; another thread would cost
         // more.
-        BlockCache cache = new BlockCache(options.blockCacheBytes(), Runnable::run);
+        BlockCache cache = new BlockCache(options.settings().blockCacheBytes(), Runnable::run);
         StorageFiles inTurns =
                 files.cold() == null // whose layer has the turns below it
-                        ? DiskReadLimiter.of(files.storage(), options.readerThreads())
+                        ? DiskReadLimiter.of(files.storage(), options.settings().concurrentReads())
                         : files.storage();
         StorageEngine engine =
                 new StorageEngine(
                         new StorageOptions(
                                 options.tablesDirectory(),
                                 options.memtableBytes(),
-                                Math.max(SCAN_BYTES_MIN, options.blockCacheBytes() / SCAN_SHARE)),
+                                Math.max(
+                                        SCAN_BYTES_MIN,
+                                        options.settings().blockCacheBytes() / SCAN_SHARE)),
                         new StorageEnvironment(
                                 inTurns,
                                 environment.nanoTime(),
@@ -99,7 +102,7 @@ final class NodeStorage {
                                 environment.random(),
                                 events),
                         cache);
-        engine.setBackingUp(options.operations().incrementalBackups());
+        engine.setBackingUp(options.settings().get(Setting.INCREMENTAL_BACKUPS));
         return new NodeStorage(
                 options, environment, threads, parts, wallMicros, parts.add("storage", engine));
     }
@@ -152,12 +155,15 @@ final class NodeStorage {
         ReplayLog progress = new ReplayLog(nanoTime, LOG::info);
         ReplayOptions replay =
                 new ReplayOptions(
-                        options.ignoreCommitLogDamage()
+                        options.settings().get(Setting.COMMITLOG_IGNORE_REPLAY_ERRORS)
                                 ? ReplayOptions.OnDamage.IGNORE
                                 : ReplayOptions.OnDamage.STOP,
                         progress);
         int processors = environment.processors();
-        int lanes = Math.min(Math.min(processors, REPLAY_LANES_MAX), options.readerThreads());
+        int lanes =
+                Math.min(
+                        Math.min(processors, REPLAY_LANES_MAX),
+                        options.settings().concurrentReads());
         ReplayReport report = engine.start(log, replay, lanes, threads.readers());
         progress.report(report, engine.replayedMutations());
         if (archive != null) {

@@ -7,6 +7,8 @@ import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.cluster.fairness.SystemCpuLoad;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.config.Setting;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.maintenance.topology.TableOwnership;
 import io.helenus.engine.node.backup.NodeArchive;
 import io.helenus.engine.node.environment.NodeEnvironment;
@@ -14,7 +16,6 @@ import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.node.environment.NodeLocation;
 import io.helenus.engine.node.log.StorageLog;
 import io.helenus.engine.node.options.NodeOptions;
-import io.helenus.engine.node.options.OperationsOptions;
 import io.helenus.engine.node.service.FailureGuard;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeParts;
@@ -101,7 +102,7 @@ record OpenedNode(
         TableOwnership ownership = new TableOwnership();
         NodeCompaction compacting =
                 new NodeCompaction(
-                        options.operations().compaction(),
+                        options.settings(),
                         environment,
                         engine,
                         threads.ticks(),
@@ -118,21 +119,31 @@ record OpenedNode(
         NodeTimestamps timestamps =
                 parts.add("latest timestamp", NodeTimestamps.open(metadataFiles, wallMicros));
         SavedStatements prepared =
-                SavedStatements.open(metadataFiles, random, options.preparedMax());
+                SavedStatements.open(
+                        metadataFiles,
+                        random,
+                        options.settings().get(Setting.PREPARED_STATEMENTS_MAX));
         parts.add("prepared statements", prepared);
-        OperationsOptions operations = options.operations();
-        FunctionRuntime functions = new FunctionRuntime(operations.functions(), nanoTime);
+        Settings settings = options.settings();
+        FunctionRuntime functions = new FunctionRuntime(settings.functionLimits(), nanoTime);
         NodeArchive archive = stored.openArchive(agreed.service(), tasks);
         SchemaService definitions =
                 SchemaService.open(
                         agreed,
-                        new StoredTables(engine, compacting, operations),
+                        new StoredTables(engine, compacting, settings),
                         wallMicros,
                         timeUuids,
                         ports::publish,
-                        operations.compaction().allowUnsafeExpiration(),
-                        new FunctionDefinitions(functions, timeUuids, operations.columnMasks()),
-                        new ViewWhere(operations.allowViews(), wallMicros, timeUuids, functions));
+                        settings.get(Setting.ALLOW_UNSAFE_AGGRESSIVE_SSTABLE_EXPIRATION),
+                        new FunctionDefinitions(
+                                functions,
+                                timeUuids,
+                                settings.get(Setting.DYNAMIC_DATA_MASKING_ENABLED)),
+                        new ViewWhere(
+                                settings.get(Setting.MATERIALIZED_VIEWS_ENABLED),
+                                wallMicros,
+                                timeUuids,
+                                functions));
         stored.replay(archive);
         guard.requireSound();
         definitions.afterReplay();
@@ -166,7 +177,10 @@ record OpenedNode(
         NodeThreads threads =
                 parts.add(
                         "threads",
-                        new NodeThreads(options.readerThreads(), options.readerQueue(), budget));
+                        new NodeThreads(
+                                options.settings().concurrentReads(),
+                                options.settings().get(Setting.CONCURRENT_READS_QUEUE),
+                                budget));
         parts.add("event loops", ports.loops());
         // The first statement costs 100 ms of class loading: spend them beside the start.
         threads.readers().execute(() -> CqlParser.parse(FIRST_STATEMENT));
@@ -176,7 +190,8 @@ record OpenedNode(
 
     private static FailureGuard newGuard(NodeOptions options, NodeThreads threads) {
         return new FailureGuard(
-                options.operations(),
+                options.settings(),
+                options.death(),
                 List.of(options.dataDirectory(), options.commitLog().directory()),
                 NioStorageFiles::usable,
                 threads.storage());
@@ -225,7 +240,7 @@ record OpenedNode(
                         scheduler,
                         tasks);
         return new NodeContext(
-                options.operations().settings(),
+                options.settings(),
                 environment.nanoTime(),
                 wallMicros(),
                 environment.random(),
@@ -266,7 +281,7 @@ record OpenedNode(
                         loops.timer(NodeThreads.timer(threads.ticks())),
                         new SystemCpuLoad(),
                         environment.processors(),
-                        options.readerThreads()));
+                        options.settings().concurrentReads()));
     }
 
     /// Which no other node may use meanwhile.

@@ -1,9 +1,10 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.config.Setting;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.NewerVersionException;
-import io.helenus.engine.node.options.OperationsOptions;
 import io.helenus.engine.replication.view.TableViews;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
@@ -50,15 +51,15 @@ final class StoredTables implements TableLifecycle {
 
     private final StorageEngine storage;
     private final NodeCompaction compaction;
-    private final OperationsOptions options;
+    private final Settings settings;
 
     /// Whose files the last process had not removed when it ended.
     private final List<TableSchema> halfDropped = new ArrayList<>();
 
-    StoredTables(StorageEngine storage, NodeCompaction compaction, OperationsOptions options) {
+    StoredTables(StorageEngine storage, NodeCompaction compaction, Settings settings) {
         this.storage = storage;
         this.compaction = compaction;
-        this.options = options;
+        this.settings = settings;
     }
 
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
@@ -316,8 +317,8 @@ final class StoredTables implements TableLifecycle {
                 table.options().memtableFlushPeriodMillis(),
                 new TableBackup(
                         () -> SnapshotText.of(table, keyspace),
-                        options.autoSnapshot() && table.options().allowAutoSnapshot(),
-                        options.autoSnapshotTimeToLive(),
+                        settings.get(Setting.AUTO_SNAPSHOT) && table.options().allowAutoSnapshot(),
+                        settings.get(Setting.AUTO_SNAPSHOT_TTL),
                         table.options().incrementalBackups()),
                 ColumnIndex.stored(table),
                 table.keepsSiblings());
@@ -480,7 +481,7 @@ final class StoredTables implements TableLifecycle {
     /// One that could not be opened. Which of its files are live nobody can say, so there is no snapshot
     /// of it: what one would have kept is put aside.
     private void dropUnopened(TableSchema table) {
-        boolean kept = options.autoSnapshot() && table.options().allowAutoSnapshot();
+        boolean kept = settings.get(Setting.AUTO_SNAPSHOT) && table.options().allowAutoSnapshot();
         try {
             storage.dropUnopened(name(table), kept);
         } catch (IOException | RuntimeException e) {

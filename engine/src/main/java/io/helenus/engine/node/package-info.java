@@ -9,7 +9,7 @@
 /// | `OpenedNode` | first phase of startup: reads metadata and tables, and replays the commit log |
 /// | `Node` | second phase: the ordered list of services; joins the cluster and opens the ports |
 /// | `NodeEnvironment`, `NodeFiles` | clocks, randomness, executors, file systems and the object store |
-/// | `NodeOptions`, `ClusterOptions`, `OperationsOptions`, `CompactionOptions`, `BroadcastAddresses` | configuration |
+/// | `NodeOptions`, `ClusterOptions`,  `BroadcastAddresses` | configuration |
 /// | `DataDirectory`, `DirectoryParts` | the directory lock and the startup consistency check |
 /// | `NodeStorage`, `NodeCompaction`, `StoredTables` | storage, compaction and the life cycle of tables |
 /// | `NodeMetadata`, `NodeReplicas` | the metadata log, the node's identity, and replica placement |
@@ -39,7 +39,7 @@
 /// | `helenus-seeds` | 0 or 1 | resolves seed host names |
 /// | `helenus-metadata` | 1 | consensus on membership, tokens and schema; writes the metadata log |
 /// | `helenus-metadata-apply` | 1 | applies committed metadata changes |
-/// | `helenus-metrics-loop` | 1 | the metrics port; answers probes |
+/// | `helenus-metrics-loop` | 1 | the metrics port; serves probes |
 /// | `helenus-metrics` | 0 or 1 | executes scrapes |
 /// | `helenus-admin-loop` | 1 | reads admin requests |
 /// | `helenus-admin-…` | 0 to 4 | executes admin requests |

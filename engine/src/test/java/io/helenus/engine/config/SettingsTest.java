@@ -88,9 +88,13 @@ class SettingsTest {
                 new Accepted(
                         "endpoint_snitch",
                         "org.apache.cassandra.locator.SimpleSnitch",
-                        Settings::endpointSnitch,
+                        settings -> settings.get(Setting.ENDPOINT_SNITCH),
                         EndpointSnitch.SIMPLE),
-                new Accepted("phi_convict_threshold", "8.5", Settings::phiConvictThreshold, 8.5),
+                new Accepted(
+                        "phi_convict_threshold",
+                        "8.5",
+                        settings -> settings.get(Setting.PHI_CONVICT_THRESHOLD),
+                        8.5),
                 new Accepted(
                         "commitlog_sync", "group", s -> s.commitLog().syncMode(), SyncMode.GROUP),
                 new Accepted(
@@ -131,12 +135,12 @@ class SettingsTest {
                 new Accepted(
                         "rpc_address",
                         "0.0.0.0",
-                        Settings::broadcastRpcAddress,
+                        settings -> settings.get(Setting.BROADCAST_RPC_ADDRESS),
                         InetAddress.ofLiteral("127.0.0.1")),
                 new Accepted(
                         "broadcast_address",
                         "10.0.0.1",
-                        Settings::broadcastAddress,
+                        settings -> settings.get(Setting.BROADCAST_ADDRESS),
                         InetAddress.ofLiteral("10.0.0.1")),
                 new Accepted(
                         "start_native_transport", "false", s -> s.nativeAddress().isEmpty(), true),
@@ -177,7 +181,10 @@ class SettingsTest {
                         s -> s.requestTimeouts().truncate(),
                         Duration.ofMinutes(2)),
                 new Accepted(
-                        "request_timeout", "1s", Settings::schemaTimeout, Duration.ofSeconds(1)));
+                        "request_timeout",
+                        "1s",
+                        settings -> settings.get(Setting.REQUEST_TIMEOUT),
+                        Duration.ofSeconds(1)));
     }
 
     @ParameterizedTest
@@ -433,8 +440,9 @@ class SettingsTest {
 
     @Test
     void theSnitchFollowsThePlaceUnlessItIsSaid() {
-        assertThat(Settings.defaults(MACHINE).endpointSnitch()).isEqualTo(EndpointSnitch.SIMPLE);
-        assertThat(with("rack", "r2").endpointSnitch())
+        assertThat(Settings.defaults(MACHINE).get(Setting.ENDPOINT_SNITCH))
+                .isEqualTo(EndpointSnitch.SIMPLE);
+        assertThat(with("rack", "r2").get(Setting.ENDPOINT_SNITCH))
                 .isEqualTo(EndpointSnitch.GOSSIPING_PROPERTY_FILE);
     }
 

@@ -2,14 +2,11 @@ package io.helenus.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.commitlog.CommitLogOptions;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.node.options.NodeOptions;
-import io.helenus.engine.server.transport.TransportOptions;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,25 +50,14 @@ class NodeAccessTest {
     }
 
     private static List<String> exposed(String listenAddress, int storagePort, String rpcAddress) {
-        Path directory = Path.of("unused");
-        return NodeAccess.exposedAddresses(
-                new NodeOptions(
-                        "helenus",
-                        "datacenter1",
-                        "rack1",
-                        directory,
-                        CommitLogOptions.defaults(directory),
-                        false,
-                        InetAddress.ofLiteral(listenAddress),
-                        storagePort,
-                        new InetSocketAddress(InetAddress.ofLiteral(rpcAddress), 9042),
-                        TransportOptions.defaults(),
-                        4,
-                        List.of(),
-                        4 << 20,
-                        1 << 20,
-                        2,
-                        100,
-                        100));
+        Settings settings =
+                Settings.builder(Machine.ofProcess())
+                        .set("listen_address", listenAddress)
+                        .set("broadcast_address", "127.0.0.1")
+                        .set("storage_port", Integer.toString(storagePort))
+                        .set("start_admin", "false")
+                        .build();
+        InetSocketAddress clients = new InetSocketAddress(InetAddress.ofLiteral(rpcAddress), 9042);
+        return NodeAccess.exposedAddresses(NodeOptions.of(settings, clients, () -> {}));
     }
 }

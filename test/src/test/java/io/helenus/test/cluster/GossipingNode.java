@@ -9,6 +9,8 @@ import io.helenus.engine.cluster.messaging.connection.MessagingOptions;
 import io.helenus.engine.cluster.metadata.ClusterListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.config.Setting;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.maintenance.repair.RepairSettings;
@@ -17,7 +19,6 @@ import io.helenus.engine.node.Node;
 import io.helenus.engine.node.options.BroadcastAddresses;
 import io.helenus.engine.node.options.ClusterOptions;
 import io.helenus.engine.node.options.NodeOptions;
-import io.helenus.engine.node.options.OperationsOptions;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
@@ -141,7 +142,7 @@ final class GossipingNode implements AutoCloseable {
 
     private static NodeOptions options(
             String cluster, Path directory, Endpoint address, List<Endpoint> seeds, Extras extras) {
-        int tokens = TestNode.options(directory, 0).tokenCount();
+        int tokens = TestNode.options(directory, 0).settings().get(Setting.NUM_TOKENS);
         Joining usual = new Joining(MembershipOptions.DEFAULT, RepairSettings.DEFAULT, tokens, 0);
         return options(cluster, directory, address, seeds, extras, usual);
     }
@@ -154,34 +155,21 @@ final class GossipingNode implements AutoCloseable {
             Extras extras,
             Joining joining) {
         NodeOptions usual = TestNode.options(directory, 0);
+        Settings settings =
+                TestNode.memberSettings(directory, address, joining.tokens())
+                        .set("cluster_name", cluster)
+                        .set("rack", extras.rack())
+                        .set("start_admin", "true")
+                        .set("admin_address", address.address().getHostAddress())
+                        .set("admin_port", Integer.toString(joining.adminPort()))
+                        .set("auto_snapshot", "false")
+                        .build();
         return new NodeOptions(
-                cluster,
-                usual.datacenter(),
-                extras.rack(),
-                directory,
+                settings,
                 usual.commitLog(),
-                false,
-                address.address(),
-                address.port(),
                 extras.nativeAddress(),
                 usual.transport(),
-                joining.tokens(),
-                List.of(),
                 8 << 20,
-                1 << 20,
-                2,
-                100,
-                100,
-                new OperationsOptions(
-                        new InetSocketAddress(address.address(), joining.adminPort()),
-                        false,
-                        false,
-                        usual.operations().compaction(),
-                        usual.operations().diskFailurePolicy(),
-                        usual.operations().commitFailurePolicy(),
-                        0,
-                        usual.operations().readLimits(),
-                        usual.operations().death()),
                 new ClusterOptions(
                         seeds,
                         extras.seedNames(),
@@ -205,7 +193,8 @@ final class GossipingNode implements AutoCloseable {
                         HintsOptions.defaults(Path.of("hints")),
                         timeouts(extras.writeTimeout()),
                         joining.membership(),
-                        joining.repair()));
+                        joining.repair()),
+                usual.death());
     }
 
     private static RequestTimeouts timeouts(Duration write) {

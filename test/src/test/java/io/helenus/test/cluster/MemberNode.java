@@ -1,9 +1,6 @@
 package io.helenus.test.cluster;
 
-import io.helenus.engine.cluster.agreement.AgreementSettings;
-import io.helenus.engine.cluster.messaging.connection.MessagingOptions;
 import io.helenus.engine.node.Node;
-import io.helenus.engine.node.options.ClusterOptions;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
@@ -34,29 +31,20 @@ record MemberNode(
     private NodeOptions options() {
         NodeOptions usual = TestNode.options(directory, 0);
         return new NodeOptions(
-                "Test",
-                location.dataCenter(),
-                location.rack(),
-                directory,
+                TestNode.memberSettings(directory, address, TOKENS)
+                        .set("cluster_name", "Test")
+                        .set("data_center", location.dataCenter())
+                        .set("rack", location.rack())
+                        .build(),
                 usual.commitLog(),
-                false,
-                address.address(),
-                address.port(),
                 nativeAddress(),
                 usual.transport(),
-                TOKENS,
-                List.of(),
                 8 << 20,
-                1 << 20,
-                2,
-                100,
-                100,
-                usual.operations(),
-                new ClusterOptions(
+                TestNode.cluster(
                         seeds,
                         GossipingNode.gossip(DISCOVERY_NANOS),
-                        MessagingOptions.of(32 << 20),
-                        AgreementSettings.DEFAULT,
-                        "GossipingPropertyFileSnitch"));
+                        32 << 20,
+                        "GossipingPropertyFileSnitch"),
+                usual.death());
     }
 }

@@ -4,10 +4,8 @@ import io.helenus.commitlog.CommitLogOptions;
 import io.helenus.engine.node.Node;
 import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.node.options.NodeOptions;
-import io.helenus.engine.node.options.OperationsOptions;
 import io.helenus.test.node.TestNode;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -45,38 +43,15 @@ final class CrashServer {
         CommitLogOptions log =
                 usual.commitLog().withSegmentBytes(SEGMENT_BYTES).withTotalBytesMax(LOG_BYTES);
         return new NodeOptions(
-                usual.clusterName(),
-                usual.datacenter(),
-                usual.rack(),
-                usual.dataDirectory(),
+                TestNode.settings(directory)
+                        .set("start_admin", "true")
+                        .set("admin_port", "0")
+                        .build(),
                 log,
-                usual.ignoreCommitLogDamage(),
-                usual.listenAddress(),
-                usual.storagePort(),
                 usual.nativeAddress(),
                 usual.transport(),
-                usual.tokenCount(),
-                usual.tokens(),
                 MEMTABLE_BYTES,
-                usual.blockCacheBytes(),
-                usual.readerThreads(),
-                usual.readerQueue(),
-                usual.preparedMax(),
-                operations(),
-                usual.cluster());
-    }
-
-    private static OperationsOptions operations() {
-        OperationsOptions usual = OperationsOptions.defaults();
-        return new OperationsOptions(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                usual.autoSnapshot(),
-                usual.incrementalBackups(),
-                usual.compaction(),
-                usual.diskFailurePolicy(),
-                usual.commitFailurePolicy(),
-                usual.roomBytesMin(),
-                usual.readLimits(),
+                usual.cluster(),
                 usual.death());
     }
 }

@@ -2,11 +2,24 @@ package io.helenus.test.node;
 
 import io.helenus.commitlog.CommitLogOptions;
 import io.helenus.commitlog.SyncMode;
+import io.helenus.engine.cluster.agreement.AgreementSettings;
+import io.helenus.engine.cluster.identity.SeedNames;
+import io.helenus.engine.cluster.messaging.connection.MessagingOptions;
+import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.config.Machine;
+import io.helenus.engine.config.Settings;
+import io.helenus.engine.maintenance.repair.RepairSettings;
+import io.helenus.engine.maintenance.topology.MembershipOptions;
 import io.helenus.engine.node.Node;
+import io.helenus.engine.node.options.BroadcastAddresses;
+import io.helenus.engine.node.options.ClusterOptions;
 import io.helenus.engine.node.options.NodeOptions;
+import io.helenus.engine.replication.hints.HintsOptions;
 import io.helenus.engine.server.transport.TransportOptions;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.gossip.Endpoint;
+import io.helenus.gossip.exchange.GossipSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,13 +34,7 @@ import java.util.concurrent.CompletableFuture;
 public final class TestNode implements AutoCloseable {
     public static final String DATACENTER = "datacenter1";
     private static final int SEGMENT_BYTES = 8 << 20;
-    private static final int STORAGE_PORT = 0; // it does not listen for other nodes
     private static final long MEMTABLE_BYTES = 128L << 20;
-    private static final long CACHE_BYTES = 64L << 20;
-    private static final int READER_THREADS = 4;
-    private static final int READER_QUEUE = 4_096;
-    private static final int PREPARED_MAX = 10_000;
-    private static final int TOKENS = 16;
 
     private final Path directory;
     private Node node;
@@ -60,23 +67,58 @@ public final class TestNode implements AutoCloseable {
     private static NodeOptions options(Path directory, int port, CommitLogOptions log) {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         return new NodeOptions(
-                "helenus",
-                DATACENTER,
-                "rack1",
-                directory,
+                settings(directory).build(),
                 log,
-                false,
-                loopback,
-                STORAGE_PORT,
                 new InetSocketAddress(loopback, port),
                 TransportOptions.defaults(),
-                TOKENS,
-                List.of(),
                 MEMTABLE_BYTES,
-                CACHE_BYTES,
-                READER_THREADS,
-                READER_QUEUE,
-                PREPARED_MAX);
+                cluster(List.of(), GossipSettings.DEFAULT, 64 << 20, "SimpleSnitch"),
+                () -> {});
+    }
+
+    /// For a node without admin, metrics and storage ports.
+    public static Settings.Builder settings(Path directory) {
+        return Settings.builder(new Machine(4L << 30, 2, directory))
+                .set("cluster_name", "helenus")
+                .set("data_file_directories", directory.toString())
+                .set("start_admin", "false")
+                .set("start_metrics", "false")
+                .set("disk_failure_policy", "best_effort")
+                .set("commit_failure_policy", "ignore")
+                .set("min_free_space_per_drive", "0")
+                .set("slow_query_log_timeout", "0")
+                .set("storage_port", "0")
+                .set("block_cache_size", "64MiB")
+                .set("concurrent_reads", "4");
+    }
+
+    /// For one of several small nodes in this JVM.
+    public static Settings.Builder memberSettings(Path directory, Endpoint address, int tokens) {
+        return settings(directory)
+                .set("listen_address", address.address().getHostAddress())
+                .set("storage_port", Integer.toString(address.port()))
+                .set("num_tokens", Integer.toString(tokens))
+                .set("block_cache_size", "1MiB")
+                .set("concurrent_reads", "2")
+                .set("concurrent_reads_queue", "100")
+                .set("prepared_statements_max", "100");
+    }
+
+    public static ClusterOptions cluster(
+            List<Endpoint> seeds, GossipSettings gossip, long messageBytes, String snitch) {
+        return new ClusterOptions(
+                seeds,
+                SeedNames.NONE,
+                gossip,
+                MessagingOptions.of(messageBytes),
+                AgreementSettings.DEFAULT,
+                BroadcastAddresses.NONE,
+                0,
+                snitch,
+                HintsOptions.defaults(Path.of("hints")),
+                RequestTimeouts.DEFAULT,
+                MembershipOptions.DEFAULT,
+                RepairSettings.DEFAULT);
     }
 
     public InetSocketAddress address() {

@@ -61,7 +61,7 @@ public final class NodeEncryption {
                                         ? CompletableFuture.completedStage(List.of())
                                         : location.storedKeyUses(),
                         engine,
-                        options.operations().roomBytesMin(),
+                        options.settings().freeSpaceMin(),
                         environment.executors().threadPerTask("helenus-reencrypt"))
                 .routes();
     }

@@ -1,8 +1,9 @@
 package io.helenus.engine.node.monitoring;
 
+import io.helenus.engine.config.Setting;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.threads.NodeThreads;
-import io.helenus.engine.server.monitoring.MetricsOptions;
 import io.helenus.engine.server.monitoring.MetricsServer;
 import io.helenus.engine.server.monitoring.Readiness;
 import io.helenus.engine.server.monitoring.sources.JvmSource;
@@ -34,7 +35,7 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
     private record Attached(MetricRegistry registry, Readiness readiness, RequestBudget budget) {}
 
     private final NodeOptions options;
-    private final MetricsOptions settings;
+    private final Settings settings;
     private volatile @Nullable Attached attached;
     private volatile boolean isStopping;
     private @Nullable ThreadPoolExecutor scraper;
@@ -42,14 +43,14 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
 
     public NodeMonitoring(NodeOptions options) {
         this.options = options;
-        settings = options.operations().metrics();
+        settings = options.settings();
     }
 
     /// Opens the port, if the node has one.
     ///
     /// @throws IOException if a `metrics_port` that the operator has set cannot be bound
     public void listen() throws IOException {
-        InetSocketAddress address = settings.address();
+        InetSocketAddress address = settings.metricsAddress().orElse(null);
         if (address == null) {
             return;
         }
@@ -73,7 +74,7 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
                             this);
             LOG.info("Listening for metrics and probes on {}", server.address());
         } catch (IOException e) {
-            if (settings.isPortRequired()) {
+            if (settings.isMetricsPortSet()) {
                 throw e;
             }
             LOG.warn(
@@ -87,7 +88,7 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
             NodeSources.Components components, Readiness readiness, RequestBudget budget) {
         MetricRegistry registry = components.metrics().registry();
         registry.register(this::collectProcess);
-        registry.register(new NodeSources(components, settings.tablesMax()));
+        registry.register(new NodeSources(components, settings.get(Setting.METRICS_MAX_TABLES)));
         attached = new Attached(registry, readiness, budget);
     }
 
@@ -103,7 +104,11 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
                         "cluster",
                         "datacenter",
                         "rack")
-                .add(1, options.clusterName(), options.datacenter(), options.rack());
+                .add(
+                        1,
+                        options.settings().clusterName(),
+                        options.settings().dataCenter(),
+                        options.settings().rack());
         out.gauge("helenus_ready", "1 if /health/ready succeeds, otherwise 0.")
                 .add(unreadyReason() == null ? 1 : 0);
         new JvmSource().collect(out);

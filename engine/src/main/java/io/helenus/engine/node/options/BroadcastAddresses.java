@@ -3,8 +3,8 @@ package io.helenus.engine.node.options;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
-/// Where others are told to connect, if that is not where the node listens: a container's address is known
-/// only within its machine, and 0.0.0.0 is nobody's.
+/// The addresses that a node advertises, if they differ from its listen addresses: a container's address is local to
+/// its host, and 0.0.0.0 cannot be connected to.
 ///
 /// @param nodes for other nodes; null for the address that the node listens at
 /// @param clients for clients; null for the address that it listens at for them, and if that stands for all

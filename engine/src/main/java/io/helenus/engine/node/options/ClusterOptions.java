@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.cluster.identity.SeedNames;
 import io.helenus.engine.cluster.messaging.connection.MessagingOptions;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.maintenance.repair.RepairSettings;
 import io.helenus.engine.maintenance.topology.MembershipOptions;
@@ -13,7 +14,6 @@ import io.helenus.gossip.detector.DetectorSettings;
 import io.helenus.gossip.exchange.GossipSettings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -21,15 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /// The configuration of gossip, messaging, hints, streaming and repair.
 ///
-/// @param seeds nodes that are asked at the start who is in the cluster; the node itself may be one
+/// @param seeds the contact points for discovering the cluster; the node itself may be one
 /// @param seedNames further seeds, given by host name
 /// @param messaging limits of what nodes send each other
 /// @param agreement times and limits of how nodes agree on metadata
-/// @param broadcast where others are told to connect
-/// @param streamBytesPerSecond what the node may fetch from others when rows are moved; 0 for no
-///     limit
+/// @param broadcast the addresses that the node advertises
+/// @param streamBytesPerSecond the limit on streaming to this node; 0 for none
 /// @param snitch name of Cassandra's class for the way in which the node knows where it is
-/// @param hints what is kept for nodes that are away; a relative directory is one of the node's own
+/// @param hints hinted handoff; a relative directory is one of the node's own
 /// @param timeouts how long requests wait for other nodes
 /// @param membership how the node joins, and when a metadata member is replaced
 public record ClusterOptions(
@@ -45,9 +44,6 @@ public record ClusterOptions(
         RequestTimeouts timeouts,
         MembershipOptions membership,
         RepairSettings repair) {
-    private static final String SIMPLE_SNITCH = "SimpleSnitch";
-    private static final String HINTS_DIRECTORY = "hints";
-    private static final long MESSAGE_BYTES = 64 << 20;
 
     /// Messages to and from other nodes may take the node's memory divided by this.
     private static final int MESSAGES_SHARE = 12;
@@ -65,7 +61,7 @@ public record ClusterOptions(
     }
 
     /// @param nativeAddress where the node listens for clients; null if it does not
-    static ClusterOptions of(Settings settings, @Nullable InetSocketAddress nativeAddress) {
+    public static ClusterOptions of(Settings settings, @Nullable InetSocketAddress nativeAddress) {
         return new ClusterOptions(
                 settings.seeds().stream()
                         .filter(seed -> !seed.isUnresolved())
@@ -76,60 +72,29 @@ public record ClusterOptions(
                         name -> List.of(InetAddress.getAllByName(name))),
                 GossipSettings.DEFAULT.withDetector(
                         DetectorSettings.DEFAULT.withConvictThreshold(
-                                settings.phiConvictThreshold())),
+                                settings.get(Setting.PHI_CONVICT_THRESHOLD))),
                 MessagingOptions.of(settings.memoryBytes() / MESSAGES_SHARE),
-                AgreementSettings.DEFAULT.withClientTimeout(settings.schemaTimeout().toNanos()),
+                AgreementSettings.DEFAULT.withClientTimeout(
+                        settings.get(Setting.REQUEST_TIMEOUT).toNanos()),
                 new BroadcastAddresses(
-                        settings.broadcastAddress(),
+                        settings.get(Setting.BROADCAST_ADDRESS),
                         settings.nativeAddress()
                                 .filter(configured -> configured.equals(nativeAddress))
-                                .map(_ -> settings.broadcastRpcAddress())
+                                .map(_ -> settings.get(Setting.BROADCAST_RPC_ADDRESS))
                                 .orElse(null)),
-                settings.streamBytesPerSecond(),
-                settings.endpointSnitch().className(),
+                settings.get(Setting.STREAM_THROUGHPUT_OUTBOUND),
+                settings.get(Setting.ENDPOINT_SNITCH).className(),
                 settings.hints(),
                 settings.requestTimeouts(),
                 new MembershipOptions(
                         settings.replaceAddress().orElse(null),
-                        settings.tokenAllocationFactor(),
-                        settings.metadataMemberReplaceAfter()),
+                        settings.get(Setting.ALLOCATE_TOKENS_FOR_LOCAL_REPLICATION_FACTOR),
+                        settings.get(Setting.METADATA_MEMBER_REPLACE_AFTER)),
                 new RepairSettings(
-                        settings.autoRepair(),
-                        settings.autoRepairBytesPerSecond(),
-                        settings.autoRepairFullInterval(),
-                        settings.repairBytesPerSecond()));
-    }
-
-    /// With the defaults for everything else: others connect where the node listens, and streaming is not throttled.
-    public ClusterOptions(
-            List<Endpoint> seeds,
-            GossipSettings gossip,
-            MessagingOptions messaging,
-            AgreementSettings agreement,
-            String snitch) {
-        this(
-                seeds,
-                SeedNames.NONE,
-                gossip,
-                messaging,
-                agreement,
-                BroadcastAddresses.NONE,
-                0,
-                snitch,
-                HintsOptions.defaults(Path.of(HINTS_DIRECTORY)),
-                RequestTimeouts.DEFAULT,
-                MembershipOptions.DEFAULT,
-                RepairSettings.DEFAULT);
-    }
-
-    /// A node that looks for no others.
-    public static ClusterOptions alone() {
-        return new ClusterOptions(
-                List.of(),
-                GossipSettings.DEFAULT,
-                MessagingOptions.of(MESSAGE_BYTES),
-                AgreementSettings.DEFAULT,
-                SIMPLE_SNITCH);
+                        settings.get(Setting.AUTO_REPAIR_ENABLED),
+                        settings.get(Setting.AUTO_REPAIR_THROUGHPUT),
+                        settings.get(Setting.AUTO_REPAIR_FULL_INTERVAL),
+                        settings.get(Setting.REPAIR_THROUGHPUT)));
     }
 
     /// The configured seeds as `host:port`.

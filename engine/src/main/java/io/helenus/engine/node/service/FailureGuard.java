@@ -2,7 +2,8 @@ package io.helenus.engine.node.service;
 
 import io.helenus.engine.config.CommitFailurePolicy;
 import io.helenus.engine.config.DiskFailurePolicy;
-import io.helenus.engine.node.options.OperationsOptions;
+import io.helenus.engine.config.Setting;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.storage.StorageEngine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,13 +16,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides what becomes of the node when its disks fail or fill: does what the policies say, and
-/// refuses writes while there is too little room. Failures are reported by any thread and acted on by
-/// the executor; room is looked at by the tick.
+/// Applies the disk and commit log failure policies, and rejects writes while free disk space is too low. Any thread
+/// reports failures, and the executor acts on them; the tick thread checks the free space.
 public final class FailureGuard {
     /// Bytes that can still be written where a directory lies.
     @FunctionalInterface
-    public interface Room {
+    public interface FreeSpace {
         long usableBytes(Path directory) throws IOException;
     }
 
@@ -36,9 +36,9 @@ public final class FailureGuard {
 
     private final DiskFailurePolicy diskPolicy;
     private final CommitFailurePolicy commitPolicy;
-    private final long roomBytesMin;
+    private final long freeBytesMin;
     private final List<Path> directories;
-    private final Room room;
+    private final FreeSpace room;
     private final Executor executor;
     private final Runnable death;
 
@@ -55,14 +55,18 @@ public final class FailureGuard {
     /// @param directories that must have room
     /// @param executor may wait
     public FailureGuard(
-            OperationsOptions options, List<Path> directories, Room room, Executor executor) {
-        diskPolicy = options.diskFailurePolicy();
-        commitPolicy = options.commitFailurePolicy();
-        roomBytesMin = options.roomBytesMin();
+            Settings settings,
+            Runnable death,
+            List<Path> directories,
+            FreeSpace room,
+            Executor executor) {
+        diskPolicy = settings.get(Setting.DISK_FAILURE_POLICY);
+        commitPolicy = settings.get(Setting.COMMIT_FAILURE_POLICY);
+        freeBytesMin = settings.freeSpaceMin();
         this.directories = List.copyOf(directories);
         this.room = room;
         this.executor = executor;
-        death = options.death();
+        this.death = death;
     }
 
     public void guard(StorageEngine engine) {
@@ -194,7 +198,7 @@ public final class FailureGuard {
 
     private void lookAtRoom() {
         StorageEngine engine = storage;
-        if (roomBytesMin == 0 || engine == null) {
+        if (freeBytesMin == 0 || engine == null) {
             return;
         }
         Path fullest = null;
@@ -213,14 +217,14 @@ public final class FailureGuard {
         if (fullest == null) {
             return;
         }
-        if (!tooFull && least < roomBytesMin) {
+        if (!tooFull && least < freeBytesMin) {
             tooFull = true;
             String reason =
                     "%s has %.1f MiB of free space left, min_free_space_per_drive is %.1f MiB"
-                            .formatted(fullest, least / MIB, roomBytesMin / MIB);
+                            .formatted(fullest, least / MIB, freeBytesMin / MIB);
             LOG.error("Rejecting writes until disk space is freed: {}", reason);
             engine.refuseWrites(NO_ROOM, reason);
-        } else if (tooFull && least >= roomBytesMin + roomBytesMin / 10) {
+        } else if (tooFull && least >= freeBytesMin + freeBytesMin / 10) {
             tooFull = false;
             LOG.info("Accepting writes again: {} has enough free disk space", fullest);
             engine.allowWrites(NO_ROOM);
@@ -232,7 +236,7 @@ public final class FailureGuard {
 
     private void flushEarly(StorageEngine engine, Path fullest, long usable) {
         long unflushed = engine.memtableBytes();
-        if (unflushed < EARLY_FLUSH_BYTES_MIN || usable - unflushed >= roomBytesMin) {
+        if (unflushed < EARLY_FLUSH_BYTES_MIN || usable - unflushed >= freeBytesMin) {
             if (earlyFlush.isDone()) {
                 earlyFlush = CompletableFuture.completedFuture(null);
             }

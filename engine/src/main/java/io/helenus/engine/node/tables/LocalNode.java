@@ -79,12 +79,12 @@ public final class LocalNode {
         InetSocketAddress listening = nativeAddress.get();
         return new NodeInfo(
                 schemas.hostId(),
-                options.datacenter(),
-                options.rack(),
+                options.settings().dataCenter(),
+                options.settings().rack(),
                 forNodes.getAddress(),
                 forNodes.getPort(),
-                options.listenAddress(),
-                options.storagePort(),
+                options.settings().listenAddress(),
+                options.settings().storagePort(),
                 configured == null
                         ? forNodes.getAddress()
                         : options.addressForClients(configured).getAddress(),
@@ -98,7 +98,7 @@ public final class LocalNode {
     List<VirtualTable> virtualTables() {
         NodeTables.ClusterInfo constants =
                 new NodeTables.ClusterInfo(
-                        options.clusterName(),
+                        options.settings().clusterName(),
                         PARTITIONER,
                         CQL_VERSION,
                         PROTOCOL_VERSION,
@@ -109,7 +109,7 @@ public final class LocalNode {
                         node.schemas()::current,
                         node.cluster()::current,
                         node.schemas().hostId(),
-                        options.datacenter());
+                        options.settings().dataCenter());
         List<VirtualTable> tables =
                 new ArrayList<>(NodeTables.tables(constants, this::info, cluster::peers));
         tables.addAll(EstimateTables.tables(estimates::rows));

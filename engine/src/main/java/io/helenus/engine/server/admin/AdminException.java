@@ -94,4 +94,9 @@ public final class AdminException extends RuntimeException {
     public Reason reason() {
         return reason;
     }
+
+    /// A required parameter is not given.
+    public static AdminException missing(String parameter) {
+        return invalid("parameter '%s' is missing".formatted(parameter));
+    }
 }

@@ -105,8 +105,7 @@ public final class AdminRequest {
     public String requiredText(String name) {
         return text(name)
                 .filter(value -> !value.isEmpty())
-                .orElseThrow(
-                        () -> AdminException.invalid("parameter '%s' is missing".formatted(name)));
+                .orElseThrow(() -> AdminException.missing(name));
     }
 
     /// A list of texts; in a query, separated by commas. Empty if it is left out.
@@ -163,11 +162,7 @@ public final class AdminRequest {
 
     /// A whole number that must be there, within limits.
     public long whole(String name, long min, long max) {
-        long value =
-                whole(name)
-                        .orElseThrow(() ->
-                                AdminException.invalid(
-                                        "parameter '%s' is missing".formatted(name)));
+        long value = whole(name).orElseThrow(() -> AdminException.missing(name));
         if (value < min || value > max) {
             throw AdminException.invalid(
                     "%s is %d, must be from %d to %d".formatted(name, value, min, max));

@@ -3,7 +3,6 @@
 ///
 /// | class | role |
 /// |---|---|
-/// | [MetricsOptions] | the address, and the limit on per-table series |
 /// | [MetricsServer] | listens, and bounds connections and scrapes |
 /// | `MetricsConnection` | reads one request, responds and closes |
 /// | `PrometheusText` | formats a snapshot with Prometheus' Java client, which the first scrape loads |

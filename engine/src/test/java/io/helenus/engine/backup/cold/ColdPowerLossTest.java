@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.commitlog.CommitLogOptions;
 import io.helenus.commitlog.SegmentKind;
 import io.helenus.engine.EmbeddedSession;
+import io.helenus.engine.SmallNode;
 import io.helenus.engine.TestSessions;
 import io.helenus.engine.backup.cold.files.ChunkCache;
 import io.helenus.engine.backup.cold.files.ColdFiles;
@@ -17,16 +18,13 @@ import io.helenus.engine.node.environment.ColdLayer;
 import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.node.environment.NodeLocation;
 import io.helenus.engine.node.options.NodeOptions;
-import io.helenus.engine.server.transport.TransportOptions;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.SimulatedDisk;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,26 +78,12 @@ final class ColdPowerLossTest {
         /// The node gets no location, so only the test moves SSTables.
         private Node start() throws IOException {
             NodeOptions options =
-                    new NodeOptions(
-                            "helenus",
-                            "datacenter1",
-                            "rack1",
+                    SmallNode.options(
                             data,
                             CommitLogOptions.defaults(data.resolve("commitlog"))
                                     .withSegmentKind(SegmentKind.CHANNEL)
                                     .withSegmentBytes(64 << 10),
-                            false,
-                            InetAddress.getLoopbackAddress(),
-                            7000,
-                            null,
-                            TransportOptions.defaults(),
-                            4,
-                            List.of(),
-                            4 << 20,
-                            0,
-                            2,
-                            100,
-                            100);
+                            "0");
             return Node.start(
                     options, Clock.systemUTC(), new NodeFiles(files, disk, disk::metadata));
         }

@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.config.CommitFailurePolicy;
 import io.helenus.engine.config.DiskFailurePolicy;
+import io.helenus.engine.config.Machine;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
-import io.helenus.engine.node.options.CompactionOptions;
-import io.helenus.engine.node.options.OperationsOptions;
-import io.helenus.engine.query.select.ReadLimits;
 import io.helenus.engine.storage.StorageEngine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -32,16 +32,12 @@ class FailureGuardTest {
 
     private FailureGuard guard(DiskFailurePolicy disk, CommitFailurePolicy log) {
         return new FailureGuard(
-                new OperationsOptions(
-                        null,
-                        true,
-                        false,
-                        CompactionOptions.defaults(),
-                        disk,
-                        log,
-                        100 * MIB,
-                        ReadLimits.defaults(),
-                        () -> deaths++),
+                Settings.builder(Machine.ofProcess())
+                        .set("disk_failure_policy", disk.name().toLowerCase(Locale.ROOT))
+                        .set("commit_failure_policy", log.name().toLowerCase(Locale.ROOT))
+                        .set("min_free_space_per_drive", "100MiB")
+                        .build(),
+                () -> deaths++,
                 List.of(directory),
                 _ -> free.get(),
                 Runnable::run);

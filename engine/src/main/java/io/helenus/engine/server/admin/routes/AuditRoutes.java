@@ -16,14 +16,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /// Shows, enables and disables the audit log. Changes last until the node restarts.
-public final class AuditRoutes {
+public record AuditRoutes(AuditLog log) {
     private static final String PATH = "/v1/audit-log";
-
-    private final AuditLog log;
-
-    public AuditRoutes(AuditLog log) {
-        this.log = log;
-    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -18,14 +18,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /// Shows and changes the CIDR groups that `ACCESS FROM CIDRS` names. A change applies to the whole cluster.
-public final class CidrRoutes {
+public record CidrRoutes(Roles roles) {
     private static final String PATH = "/v1/cidr-groups";
-
-    private final Roles roles;
-
-    public CidrRoutes(Roles roles) {
-        this.roles = roles;
-    }
 
     public List<AdminRoute> routes() {
         return List.of(
@@ -75,7 +69,7 @@ public final class CidrRoutes {
             throw AdminException.invalid(String.valueOf(e.getMessage()));
         }
         if (cidrs.isEmpty()) {
-            throw AdminException.invalid("parameter 'cidrs' is missing");
+            throw AdminException.missing("cidrs");
         }
         return change(_ -> List.of(new RoleChange.PutCidrGroup(group, cidrs)));
     }

@@ -23,19 +23,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The routes that start, list, stop and throttle compactions.
-public final class CompactionRoutes {
+public record CompactionRoutes(Compactions compactions, TableSelection tables) {
     private static final int THROUGHPUT_MAX = 1 << 20;
     private static final int CONCURRENCY_MAX = 1024;
 
-    private final Compactions compactions;
-    private final TableSelection tables;
-
-    CompactionRoutes(Compactions compactions, TableSelection tables) {
-        this.compactions = compactions;
-        this.tables = tables;
-    }
-
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.post("/v1/compact", this::compact, "keyspace", "tables", "split_output"),
                 AdminRoute.post("/v1/compact/files", this::compactFiles, "files"),

@@ -16,16 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The routes that list damaged SSTables and check them again.
-final class DamageRoutes {
-    private final StorageEngine storage;
-    private final TableSelection tables;
+public record DamageRoutes(StorageEngine storage, TableSelection tables) {
 
-    DamageRoutes(StorageEngine storage, TableSelection tables) {
-        this.storage = storage;
-        this.tables = tables;
-    }
-
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/v1/sstables/damaged", _ -> damaged()),
                 AdminRoute.change("POST", "/v1/sstables/recheck", this::recheck, "files"));

@@ -15,14 +15,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /// The routes that show each node's gossip state and internode message statistics, and enable or disable gossip.
-final class GossipRoutes {
-    private final NodeControl node;
+public record GossipRoutes(NodeControl node) {
 
-    GossipRoutes(NodeControl node) {
-        this.node = node;
-    }
-
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(
                 new AdminRoute("GET", "/v1/gossip", Set.of(), _ -> gossip()),
                 AdminRoute.post("/v1/gossip/enable", _ -> setGossiping(true)),

@@ -13,18 +13,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /// Shows and changes the node's guardrails. The parameters of a change are the settings' names.
-public final class GuardrailRoutes {
+///
+/// @param parser reads settings, and throws an [IllegalArgumentException] if they are invalid
+public record GuardrailRoutes(
+        Guardrails guardrails, Function<Map<String, String>, GuardrailLimits> parser) {
     private static final String PATH = "/v1/guardrails";
-
-    private final Guardrails guardrails;
-    private final Function<Map<String, String>, GuardrailLimits> parser;
-
-    /// @param parser reads settings, and throws an [IllegalArgumentException] if they are invalid
-    public GuardrailRoutes(
-            Guardrails guardrails, Function<Map<String, String>, GuardrailLimits> parser) {
-        this.guardrails = guardrails;
-        this.parser = parser;
-    }
 
     public List<AdminRoute> routes() {
         String[] names = guardrails.limits().settings().keySet().toArray(String[]::new);

@@ -23,20 +23,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The routes of hinted handoff: list and delete pending hints, and enable, pause or throttle the handoff.
-final class HintRoutes {
+public record HintRoutes(NodeControl node, Hints hints) {
     private static final long KIB = 1 << 10;
     private static final long THROTTLE_KIB_MAX = Integer.MAX_VALUE;
     private static final long WINDOW_MILLIS_MAX = TimeUnit.DAYS.toMillis(36_500);
 
-    private final NodeControl node;
-    private final Hints hints;
-
-    HintRoutes(NodeControl node, Hints hints) {
-        this.node = node;
-        this.hints = hints;
-    }
-
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/v1/hints", _ -> state()),
                 new AdminRoute("DELETE", "/v1/hints", Set.of("endpoints"), this::truncate),
@@ -179,11 +171,7 @@ final class HintRoutes {
     }
 
     private static long whole(AdminRequest request, String name, long max) {
-        long value =
-                request.whole(name)
-                        .orElseThrow(() ->
-                                AdminException.invalid(
-                                        "parameter '%s' is missing".formatted(name)));
+        long value = request.whole(name).orElseThrow(() -> AdminException.missing(name));
         if (value < 0 || value > max) {
             throw AdminException.invalid(
                     "parameter '%s' is %d, must be from 0 to %d".formatted(name, value, max));

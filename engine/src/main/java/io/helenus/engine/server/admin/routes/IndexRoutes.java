@@ -13,14 +13,9 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /// The route that rebuilds a table's secondary indexes.
-final class IndexRoutes {
-    private final TableSelection tables;
+public record IndexRoutes(TableSelection tables) {
 
-    IndexRoutes(TableSelection tables) {
-        this.tables = tables;
-    }
-
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.post(
                         "/v1/indexes/rebuild", this::rebuild, "keyspace", "table", "indexes"));
@@ -30,7 +25,7 @@ final class IndexRoutes {
         TableSelection.Stored table = tables.one(request);
         List<String> names = request.texts("indexes");
         if (names.isEmpty()) {
-            throw AdminException.invalid("parameter 'indexes' is missing");
+            throw AdminException.missing("indexes");
         }
         Set<Integer> ids = new HashSet<>();
         for (String name : names) {

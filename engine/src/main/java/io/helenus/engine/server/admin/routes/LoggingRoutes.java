@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /// The routes that show and change log levels.
-final class LoggingRoutes {
+public final class LoggingRoutes {
 
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/v1/logging", _ -> levels(find())),
                 AdminRoute.change("POST", "/v1/logging", LoggingRoutes::change, "logger", "level"));
@@ -38,7 +38,7 @@ final class LoggingRoutes {
         String level = request.text("level").orElse("");
         if (logger.isEmpty()) {
             if (!level.isEmpty()) {
-                throw AdminException.invalid("parameter 'logger' is missing");
+                throw AdminException.missing("logger");
             }
             log.reset();
             return levels(log);

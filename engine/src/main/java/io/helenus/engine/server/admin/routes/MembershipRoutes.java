@@ -10,14 +10,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
 /// The routes that decommission this node and remove a dead one.
-final class MembershipRoutes {
-    private final NodeControl node;
+public record MembershipRoutes(NodeControl node) {
 
-    MembershipRoutes(NodeControl node) {
-        this.node = node;
-    }
-
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.post("/v1/decommission", this::decommission, "force"),
                 AdminRoute.post("/v1/removenode", this::removeNode, "host_id"));

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /// The routes for request histograms, thread pool statistics and the sampling of top partitions.
-final class MetricsRoutes {
+public final class MetricsRoutes {
     private static final double[] PERCENTILES = {0.5, 0.75, 0.95, 0.98, 0.99};
     private static final long SAMPLE_MILLIS = 10_000;
     private static final long SAMPLE_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
@@ -43,7 +43,7 @@ final class MetricsRoutes {
     private final Supplier<List<NodeViews.PoolRow>> pools;
     private final Timer timer;
 
-    MetricsRoutes(
+    public MetricsRoutes(
             TableSelection tables,
             NodeMetrics metrics,
             Supplier<List<NodeViews.PoolRow>> pools,
@@ -54,7 +54,7 @@ final class MetricsRoutes {
         this.timer = timer;
     }
 
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/v1/histograms", _ -> ofNode()),
                 AdminRoute.get("/v1/tables/histograms", this::ofTable, "keyspace", "table"),

@@ -24,20 +24,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// The node-wide routes: version, info, clients, flush, drain and the native transport.
-final class NodeRoutes {
+public record NodeRoutes(NodeControl node, StorageEngine storage, TableSelection tables) {
     private static final double MIB = 1 << 20;
 
-    private final NodeControl node;
-    private final StorageEngine storage;
-    private final TableSelection tables;
-
-    NodeRoutes(NodeControl node, StorageEngine storage, TableSelection tables) {
-        this.node = node;
-        this.storage = storage;
-        this.tables = tables;
-    }
-
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/v1/version", _ -> version()),
                 AdminRoute.get("/v1/info", _ -> info()),

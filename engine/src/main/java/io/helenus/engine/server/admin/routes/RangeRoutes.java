@@ -16,12 +16,7 @@ import java.util.List;
 import java.util.Objects;
 
 /// Lists the token ranges of a keyspace with their replicas, as repair and backup tools need them.
-public final class RangeRoutes {
-    private final NodeControl node;
-
-    public RangeRoutes(NodeControl node) {
-        this.node = node;
-    }
+public record RangeRoutes(NodeControl node) {
 
     public List<AdminRoute> routes() {
         return List.of(AdminRoute.get("/v1/ring/ranges", this::ranges, "keyspace"));

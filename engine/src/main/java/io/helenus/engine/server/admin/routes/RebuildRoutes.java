@@ -18,16 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The routes that start and abort a rebuild of this node.
-public final class RebuildRoutes {
+public record RebuildRoutes(NodeControl node, Rebuild rebuild) {
     private static final Pattern RANGE = Pattern.compile("\\G,?\\((-?\\d+),(-?\\d+)]");
-
-    private final NodeControl node;
-    private final Rebuild rebuild;
-
-    public RebuildRoutes(NodeControl node, Rebuild rebuild) {
-        this.node = node;
-        this.rebuild = rebuild;
-    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -145,9 +145,7 @@ public final class RepairRoutes {
     }
 
     private CompletionStage<Json> await(AdminRequest request) {
-        long id =
-                request.whole("id")
-                        .orElseThrow(() -> AdminException.invalid("parameter 'id' is missing"));
+        long id = request.whole("id").orElseThrow(() -> AdminException.missing("id"));
         CompletionStage<RepairProgress> progress = repair.await(id, POLL.toNanos());
         if (progress == null) {
             throw AdminException.invalid("This node has no repair with id " + id);

@@ -27,14 +27,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /// The routes that show the cluster's nodes, their tokens and ownership, and the replicas of a key.
-final class RingRoutes {
-    private final NodeControl node;
+public record RingRoutes(NodeControl node) {
 
-    RingRoutes(NodeControl node) {
-        this.node = node;
-    }
-
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/v1/status", request -> status(request), "keyspace"),
                 AdminRoute.get("/v1/ring", this::ring, "keyspace"),

@@ -25,14 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /// Verifies, rewrites and locates SSTables.
-public final class SSTableRoutes {
-    private final TableSelection tables;
-    private final Compactions compactions;
-
-    public SSTableRoutes(TableSelection tables, Compactions compactions) {
-        this.tables = tables;
-        this.compactions = compactions;
-    }
+public record SSTableRoutes(TableSelection tables, Compactions compactions) {
 
     public List<AdminRoute> routes() {
         return List.of(

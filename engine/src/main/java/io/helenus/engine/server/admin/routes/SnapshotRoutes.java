@@ -40,7 +40,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The routes for snapshots, incremental backups and the import of SSTables.
-final class SnapshotRoutes {
+public final class SnapshotRoutes {
     private static final long SECONDS_MIN = 60;
     private static final long SECONDS_MAX = 100L * 366 * 24 * 3600;
 
@@ -54,7 +54,7 @@ final class SnapshotRoutes {
     private final Set<UUID> unrecorded = new HashSet<>();
 
     /// @param wallMillis milliseconds since 1970, for the names of snapshots
-    SnapshotRoutes(
+    public SnapshotRoutes(
             NodeControl node,
             StorageEngine storage,
             TableSelection tables,
@@ -65,7 +65,7 @@ final class SnapshotRoutes {
         this.wallMillis = wallMillis;
     }
 
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/v1/snapshots", _ -> list()),
                 AdminRoute.post(
@@ -317,7 +317,7 @@ final class SnapshotRoutes {
         TableSelection.Stored table = tables.one(request);
         List<String> directories = request.texts("directories");
         if (directories.isEmpty()) {
-            throw AdminException.invalid("parameter 'directories' is missing");
+            throw AdminException.missing("directories");
         }
         boolean copy = request.flag("copy");
         List<String> imported = new ArrayList<>();
@@ -438,9 +438,7 @@ final class SnapshotRoutes {
     /// Only what is damaged: a sound file is taken away by DROP and TRUNCATE, which say what they do.
     private Json discard(AdminRequest request) throws IOException {
         TableStore table = tables.one(request).store();
-        String name =
-                request.text("file")
-                        .orElseThrow(() -> AdminException.invalid("parameter 'file' is missing"));
+        String name = request.text("file").orElseThrow(() -> AdminException.missing("file"));
         for (SSTable sstable : table.sstables()) {
             if (!sstable.file().fileName().equals(name)) {
                 continue;

@@ -14,13 +14,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /// The progress of streaming, on this node and in the whole cluster.
-public final class StreamRoutes {
-    private final @Nullable Transfers transfers;
-
-    /// @param transfers null on a node without a storage port
-    public StreamRoutes(@Nullable Transfers transfers) {
-        this.transfers = transfers;
-    }
+///
+/// @param transfers null on a node without a storage port
+public record StreamRoutes(@Nullable Transfers transfers) {
 
     public List<AdminRoute> routes() {
         return List.of(

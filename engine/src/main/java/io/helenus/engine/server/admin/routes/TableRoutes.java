@@ -23,30 +23,19 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /// The routes that report table statistics and compaction thresholds.
-final class TableRoutes {
+///
+/// @param wallMillis milliseconds since 1970
+public record TableRoutes(
+        StorageEngine storage,
+        TableSelection tables,
+        NodeMetrics metrics,
+        LongSupplier wallMillis) {
     private static final double MICROS_PER_MILLI = 1_000;
     private static final long MILLIS_PER_SECOND = 1_000;
     private static final int LEVELS = 9;
     private static final int FANOUT_DEFAULT = 10;
 
-    private final StorageEngine storage;
-    private final TableSelection tables;
-    private final NodeMetrics metrics;
-    private final LongSupplier wallMillis;
-
-    /// @param wallMillis milliseconds since 1970
-    TableRoutes(
-            StorageEngine storage,
-            TableSelection tables,
-            NodeMetrics metrics,
-            LongSupplier wallMillis) {
-        this.storage = storage;
-        this.tables = tables;
-        this.metrics = metrics;
-        this.wallMillis = wallMillis;
-    }
-
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/v1/tables", this::tables, "keyspace", "tables", "names"),
                 AdminRoute.get("/v1/tables/thresholds", this::thresholds, "keyspace", "table"));

@@ -25,16 +25,7 @@ import java.util.concurrent.CompletionStage;
 
 /// The routes that move a token, assassinate a node, list and abort topology operations, and recover the
 /// metadata log.
-public final class TopologyRoutes {
-    private final NodeControl node;
-    private final TopologyOperator operator;
-    private final QuorumRecovery recovery;
-
-    public TopologyRoutes(NodeControl node, TopologyOperator operator, QuorumRecovery recovery) {
-        this.node = node;
-        this.operator = operator;
-        this.recovery = recovery;
-    }
+public record TopologyRoutes(NodeControl node, TopologyOperator operator, QuorumRecovery recovery) {
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -8,14 +8,9 @@ import io.helenus.engine.util.tracing.TraceSampling;
 import java.util.List;
 
 /// The routes that show and set the probability of tracing a request whose client did not ask for a trace.
-final class TracingRoutes {
-    private final TraceSampling sampling;
+public record TracingRoutes(TraceSampling sampling) {
 
-    TracingRoutes(TraceSampling sampling) {
-        this.sampling = sampling;
-    }
-
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/v1/tracing", _ -> state()),
                 AdminRoute.change("POST", "/v1/tracing", this::set, "probability"));
@@ -28,8 +23,7 @@ final class TracingRoutes {
     private Json set(AdminRequest request) {
         double probability =
                 request.number("probability")
-                        .orElseThrow(
-                                () -> AdminException.invalid("parameter 'probability' is missing"));
+                        .orElseThrow(() -> AdminException.missing("probability"));
         if (probability < 0 || probability > 1) {
             throw AdminException.invalid(
                     "Trace probability must be between 0 and 1, is " + probability);

@@ -14,20 +14,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /// The route that compares a materialized view with its base table, and optionally repairs it.
-public final class ViewCheckRoutes {
+public record ViewCheckRoutes(Supplier<Schema> schema, Checks checks) {
     /// Compares views with their tables.
     @FunctionalInterface
     public interface Checks {
         /// @param repairs whether the view is made what it should be
         CompletionStage<ViewCheck.Report> check(TableSchema view, boolean repairs);
-    }
-
-    private final Supplier<Schema> schema;
-    private final Checks checks;
-
-    public ViewCheckRoutes(Supplier<Schema> schema, Checks checks) {
-        this.schema = schema;
-        this.checks = checks;
     }
 
     public List<AdminRoute> routes() {

@@ -11,16 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The route that reports the build status of a materialized view.
-final class ViewRoutes {
-    private final NodeControl node;
-    private final TableSelection tables;
+public record ViewRoutes(NodeControl node, TableSelection tables) {
 
-    ViewRoutes(NodeControl node, TableSelection tables) {
-        this.node = node;
-        this.tables = tables;
-    }
-
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return List.of(AdminRoute.get("/v1/views/build", this::build, "keyspace", "view"));
     }
 
