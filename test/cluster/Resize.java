@@ -79,10 +79,17 @@ public final class Resize {
                         .withConfigLoader(
                                 DriverConfigLoader.programmaticBuilder()
                                         .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, patient)
-                                        .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, patient)
-                                        .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, patient)
-                                        .withString(DefaultDriverOption.REQUEST_CONSISTENCY, "QUORUM")
-                                        .withBoolean(DefaultDriverOption.REQUEST_DEFAULT_IDEMPOTENCE, true)
+                                        .withDuration(
+                                                DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT,
+                                                patient)
+                                        .withDuration(
+                                                DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT,
+                                                patient)
+                                        .withString(
+                                                DefaultDriverOption.REQUEST_CONSISTENCY, "QUORUM")
+                                        .withBoolean(
+                                                DefaultDriverOption.REQUEST_DEFAULT_IDEMPOTENCE,
+                                                true)
                                         .build())
                         .build();
     }
@@ -124,7 +131,8 @@ public final class Resize {
         try (Writer out = Files.newBufferedWriter(csv)) {
             out.write("k,checksum,payload\n");
             for (long k = 0; k < rows; k++) {
-                String payload = hex.toHexDigits(random.nextLong()) + hex.toHexDigits(random.nextLong());
+                String payload =
+                        hex.toHexDigits(random.nextLong()) + hex.toHexDigits(random.nextLong());
                 out.write(k + "," + checksum(k) + "," + payload + "\n");
             }
         }
@@ -147,7 +155,7 @@ public final class Resize {
     }
 
     private static Json.Members get(String address, String path) throws AdminFailure {
-        return new AdminClient(address, 7199).get(path);
+        return new AdminClient(address, 7199, 0).get(path);
     }
 
     private TreeMap<Long, String> ring() throws AdminFailure {
@@ -211,7 +219,8 @@ public final class Resize {
                             .formatted(wrong.get(), worstRatio));
         }
         System.out.printf(
-                "No acknowledged write is lost, and each of the %d rows is on all its replicas%n", rows);
+                "No acknowledged write is lost, and each of the %d rows is on all its replicas%n",
+                rows);
     }
 
     /// A replica that coordinates a read at ONE reads its own copy.
@@ -253,7 +262,10 @@ public final class Resize {
     /// Waits until the driver has connected to a new node.
     private Node node(String address) throws InterruptedException {
         for (int attempt = 0; attempt < 300; attempt++) {
-            Node node = session.getMetadata().findNode(new InetSocketAddress(address, 9042)).orElse(null);
+            Node node =
+                    session.getMetadata()
+                            .findNode(new InetSocketAddress(address, 9042))
+                            .orElse(null);
             if (node != null && node.getOpenConnections() > 0) {
                 return node;
             }
@@ -265,8 +277,10 @@ public final class Resize {
     /// The only writer of some rows, so it knows which versions a read may return.
     private final class Client {
         final Thread thread = Thread.ofPlatform().unstarted(this::run);
-        private final PreparedStatement update = session.prepare("UPDATE resize.t SET version = ? WHERE k = ?");
-        private final PreparedStatement select = session.prepare("SELECT version, checksum FROM resize.t WHERE k = ?");
+        private final PreparedStatement update =
+                session.prepare("UPDATE resize.t SET version = ? WHERE k = ?");
+        private final PreparedStatement select =
+                session.prepare("SELECT version, checksum FROM resize.t WHERE k = ?");
         private final long firstKey;
         private final int[] acknowledged = new int[ROWS_PER_CLIENT];
         private final int[] tried = new int[ROWS_PER_CLIENT];
@@ -282,7 +296,8 @@ public final class Resize {
                 int version = ++tried[row];
                 try {
                     Thread.sleep(PAUSE);
-                    session.execute(update.bind(version % DELETION == 0 ? null : version, firstKey + row));
+                    session.execute(
+                            update.bind(version % DELETION == 0 ? null : version, firstKey + row));
                     acknowledged[row] = version;
                     read(random.nextInt(ROWS_PER_CLIENT));
                     answered.addAndGet(2);
@@ -306,7 +321,9 @@ public final class Resize {
                 wrong.incrementAndGet();
                 System.out.printf(
                         "Row %d is %s, but version %d was acknowledged%n",
-                        key, found == null ? "missing" : found.getFormattedContents(), acknowledged[row]);
+                        key,
+                        found == null ? "missing" : found.getFormattedContents(),
+                        acknowledged[row]);
             }
         }
     }

@@ -4,7 +4,6 @@ import io.helenus.shell.client.ClientFactory;
 import io.helenus.shell.client.ClientFactory.Target;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.CqlException;
-import io.helenus.shell.client.DriverClient;
 import io.helenus.shell.completion.CqlCompleter;
 import io.helenus.shell.execution.CommandRunner;
 import io.helenus.shell.execution.Dialog;
@@ -35,11 +34,7 @@ import java.util.function.Consumer;
 import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 
-/// The entry point for programs that run the shell.
-///
-/// ```
-/// int exitCode = Shell.run(ShellOptions.of("127.0.0.1", 9042), ShellEnvironment.ofProcess());
-/// ```
+/// One session of the shell, interactive or on a script.
 public final class Shell {
     public static final int DONE = 0;
 
@@ -64,10 +59,6 @@ public final class Shell {
     }
 
     /// Runs a shell until its input ends, and returns its exit code.
-    public static int run(ShellOptions options, ShellEnvironment environment) {
-        return run(options, environment, DriverClient::connect);
-    }
-
     static int run(ShellOptions options, ShellEnvironment environment, ClientFactory clients) {
         return new Shell(options, environment, clients).run();
     }

@@ -21,8 +21,8 @@
 /// | `copy`       | the service interface of COPY                                    |
 /// | `text`       | decoding input files                                             |
 ///
-/// [ShellCommand] is the command line, mounted by the launcher as `helenus shell` and `cqlsh`; [Shell#run] is the
-/// same without a command line. Everything runs on the thread that called it; the driver's own threads only
+/// [ShellCommand] is the command line, mounted by the launcher as `helenus shell` and `cqlsh`.
+///  Everything runs on the thread that called it; the driver's own threads only
 /// complete the future that this thread waits for, and a Ctrl-C interrupts that wait. Streams, environment
 /// variables, terminal and clock come in as a `ShellEnvironment`, so that tests can replace them. `CqlClient` is
 /// the seam to the server.

@@ -18,7 +18,6 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -30,12 +29,6 @@ public final class ValueFormatter {
     private final TextEscaper escaper;
     private final DisplayStyle style;
     private final boolean color;
-
-    /// @param charset what the output is encoded in; characters that it lacks are escaped
-    /// @param zone of timestamps
-    public ValueFormatter(Charset charset, ZoneId zone, boolean color) {
-        this(charset, DisplayStyle.of(zone), color);
-    }
 
     public ValueFormatter(Charset charset, DisplayStyle style, boolean color) {
         this.escaper = new TextEscaper(charset, color);

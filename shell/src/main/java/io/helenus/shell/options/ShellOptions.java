@@ -4,14 +4,13 @@ import io.helenus.shell.format.DisplayStyle;
 import io.helenus.shell.format.TimePattern;
 import io.helenus.shell.tls.TlsOptions;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
-/// The validated options of a shell. Start from [#of] and change what differs.
+/// The validated options of a shell.
 ///
 /// @param keyspace the exact name of the initial keyspace
 /// @param password null to prompt for it when there is a user name
@@ -80,29 +79,6 @@ public record ShellOptions(
                         .formatted(protocolVersion, PROTOCOL_VERSION_MIN, PROTOCOL_VERSION_MAX));
         var _ = style(configuration, ZoneOffset.UTC); // says what is wrong before anything is done
         var _ = traceWait(configuration);
-    }
-
-    /// A shell on a server, with a default for everything else.
-    public static ShellOptions of(String host, int port) {
-        return new ShellOptions(
-                host,
-                port,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                DEFAULT_CONNECT_TIMEOUT,
-                DEFAULT_REQUEST_TIMEOUT,
-                null,
-                false,
-                StandardCharsets.UTF_8,
-                StandardCharsets.UTF_8,
-                null,
-                false,
-                null,
-                Cqlshrc.EMPTY);
     }
 
     /// How long a trace is waited for.

@@ -20,7 +20,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /// Presents one certificate chain to every server, as OpenSSL does. The JDK's key manager would silently present none
-/// if the server does not list its issuer, and the user would be told that a certificate is missing.
+/// if the server does not list its issuer, and the error would say that a certificate is missing.
 final class ClientCertificate extends X509ExtendedKeyManager {
     private static final String ALIAS = "client";
     private static final String USERCERT = "usercert in [ssl] of the cqlshrc";

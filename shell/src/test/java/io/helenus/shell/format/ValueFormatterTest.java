@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ValueFormatterTest {
     private static final ValueFormatter PLAIN =
-            new ValueFormatter(StandardCharsets.UTF_8, ZoneOffset.UTC, false);
+            new ValueFormatter(StandardCharsets.UTF_8, DisplayStyle.of(ZoneOffset.UTC), false);
     private static final UserDefinedType ADDRESS =
             new UserDefinedTypeBuilder(
                             CqlIdentifier.fromInternal("ks"), CqlIdentifier.fromInternal("address"))
@@ -201,7 +201,10 @@ class ValueFormatterTest {
     @Test
     void timestampsAreShownInTheZone() {
         ValueFormatter formatter =
-                new ValueFormatter(StandardCharsets.UTF_8, ZoneId.of("America/Sao_Paulo"), false);
+                new ValueFormatter(
+                        StandardCharsets.UTF_8,
+                        DisplayStyle.of(ZoneId.of("America/Sao_Paulo")),
+                        false);
         ByteBuffer bytes = requireNonNull(Shown.of(DataTypes.TIMESTAMP, MAY, "").bytes());
         assertThat(formatter.value(DataTypes.TIMESTAMP, bytes).plain())
                 .isEqualTo("2024-05-01 07:00:00.123000-0300");
@@ -209,7 +212,8 @@ class ValueFormatterTest {
 
     @Test
     void colorsTellKindsApartAndEscapesFromText() {
-        ValueFormatter formatter = new ValueFormatter(StandardCharsets.UTF_8, ZoneOffset.UTC, true);
+        ValueFormatter formatter =
+                new ValueFormatter(StandardCharsets.UTF_8, DisplayStyle.of(ZoneOffset.UTC), true);
         String text = Paint.TEXT.code();
         String scalar = Paint.SCALAR.code();
         String blue = Paint.COLLECTION.code();
@@ -235,7 +239,8 @@ class ValueFormatterTest {
     @Test
     void whatTheEncodingLacksIsEscaped() {
         ValueFormatter formatter =
-                new ValueFormatter(StandardCharsets.US_ASCII, ZoneOffset.UTC, false);
+                new ValueFormatter(
+                        StandardCharsets.US_ASCII, DisplayStyle.of(ZoneOffset.UTC), false);
         assertThat(formatter.text("é漢😀").plain()).isEqualTo("\\xe9\\u6f22\\U0001f600");
     }
 

@@ -1,5 +1,7 @@
 package io.helenus.tools.command.backup;
 
+import static io.helenus.tools.lib.cli.Command.WRONG_USAGE;
+
 import io.helenus.engine.backup.BackupException;
 import io.helenus.tools.lib.output.EscapingWriter;
 import java.io.PrintWriter;
@@ -24,7 +26,6 @@ import picocli.CommandLine.Option;
 public final class BackupTool {
     static final int DONE = 0;
     static final int FAILED = 1;
-    private static final int WRONG_USAGE = 2;
 
     @Option(names = "--help", usageHelp = true, description = "Print this help.")
     boolean help;

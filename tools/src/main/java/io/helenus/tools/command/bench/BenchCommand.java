@@ -1,5 +1,8 @@
 package io.helenus.tools.command.bench;
 
+import static io.helenus.tools.lib.cli.Command.FAILED;
+import static io.helenus.tools.lib.cli.Command.WRONG_USAGE;
+
 import com.datastax.oss.driver.api.core.CqlIdentifier;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
@@ -12,9 +15,9 @@ import io.helenus.tools.command.bench.result.TextSummary;
 import io.helenus.tools.command.bench.run.LoadShape;
 import io.helenus.tools.command.bench.run.Runner;
 import io.helenus.tools.command.bench.run.ServerCpu;
-import io.helenus.tools.command.bench.workload.BenchException;
 import io.helenus.tools.command.bench.workload.BenchKeyspace;
 import io.helenus.tools.command.bench.workload.Workload;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.cli.Interruption;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.output.ProgressReporter;
@@ -66,8 +69,6 @@ import picocli.CommandLine.Parameters;
         footer =
                 "%nExit codes: 0 success, 1 failed requests, wrong results or a rate that was not sustained, 2 invalid command line.")
 public final class BenchCommand {
-    private static final int FAILED = 1;
-    private static final int WRONG_USAGE = 2;
 
     @Parameters(paramLabel = "WORKLOAD", hidden = true)
     List<String> workloads = new ArrayList<>();
@@ -149,7 +150,7 @@ public final class BenchCommand {
             complain(e.getMessage());
             err.println("Try '%s --help'.".formatted(line.getCommandName()));
             return WRONG_USAGE;
-        } catch (BenchException e) {
+        } catch (CommandFailure e) {
             complain(e.getMessage());
             return FAILED;
         } catch (DriverException e) {

@@ -4,7 +4,7 @@ import io.helenus.shell.format.ControlCharacters;
 import io.helenus.tools.command.bench.result.HtmlReport;
 import io.helenus.tools.command.bench.result.ResultFile;
 import io.helenus.tools.command.bench.result.RunResult;
-import io.helenus.tools.command.bench.workload.BenchException;
+import io.helenus.tools.lib.cli.CommandFailure;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ final class ReportCommand {
 
     static void checkDistinct(Path html, Path results) {
         if (html.toAbsolutePath().normalize().equals(results.toAbsolutePath().normalize())) {
-            throw new BenchException("--html %s would overwrite the result file".formatted(html));
+            throw new CommandFailure("--html %s would overwrite the result file".formatted(html));
         }
     }
 }

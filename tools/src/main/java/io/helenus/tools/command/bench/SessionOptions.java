@@ -5,7 +5,7 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBuilder;
 import io.helenus.shell.ClientSecurity;
-import io.helenus.tools.command.bench.workload.BenchException;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.DriverSessions;
 import io.helenus.tools.lib.client.HostAddress;
 import io.helenus.tools.lib.client.LoginOptions;
@@ -94,7 +94,7 @@ final class SessionOptions {
         try {
             return DriverSessions.connect(node, security, timeout, this::configure);
         } catch (IOException e) {
-            throw new BenchException(String.valueOf(e.getMessage()), e);
+            throw new CommandFailure(String.valueOf(e.getMessage()), e);
         }
     }
 

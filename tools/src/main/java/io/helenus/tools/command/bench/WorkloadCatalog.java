@@ -5,6 +5,7 @@ import io.helenus.tools.command.bench.profile.ProfileWorkloads;
 import io.helenus.tools.command.bench.workload.BenchKeyspace;
 import io.helenus.tools.command.bench.workload.StandardWorkload;
 import io.helenus.tools.command.bench.workload.Workload;
+import io.helenus.tools.lib.cli.CommandFailure;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ final class WorkloadCatalog {
     private final DataOptions data;
     private final @Nullable Profile profile;
 
-    /// @throws BenchException if the profile is invalid
+    /// @throws CommandFailure if the profile is invalid
     WorkloadCatalog(DataOptions data) {
         this.data = data;
         Profile read = data.profile == null ? null : Profile.read(data.profile);

@@ -1,5 +1,8 @@
 package io.helenus.tools.command.bulk;
 
+import static io.helenus.tools.lib.cli.Command.FAILED;
+import static io.helenus.tools.lib.cli.Command.WRONG_USAGE;
+
 import io.helenus.engine.error.CqlException;
 import io.helenus.tools.lib.cli.ByteSize;
 import io.helenus.tools.lib.cli.Interruption;
@@ -39,8 +42,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
             SstableLoaderCommand.class
         })
 public final class BulkTool implements Runnable {
-    private static final int FAILED = 1;
-    private static final int WRONG_USAGE = 2;
 
     @Option(names = "--help", usageHelp = true, description = "Print this help.")
     boolean help;

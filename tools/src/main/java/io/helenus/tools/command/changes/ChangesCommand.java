@@ -1,5 +1,8 @@
 package io.helenus.tools.command.changes;
 
+import static io.helenus.tools.lib.cli.Command.FAILED;
+import static io.helenus.tools.lib.cli.Command.WRONG_USAGE;
+
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
@@ -8,6 +11,7 @@ import com.datastax.oss.driver.internal.core.specex.ConstantSpeculativeExecution
 import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.format.ControlCharacters;
 import io.helenus.shell.options.ShellOptions.InvalidOptionException;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.cli.Interruption;
 import io.helenus.tools.lib.client.CqlContact;
 import io.helenus.tools.lib.client.DriverFailures;
@@ -37,8 +41,6 @@ import picocli.CommandLine.ParameterException;
                 "Follows the change feed of a table WITH cdc = {'enabled': true}, and prints each change as a JSON line in Debezium's envelope.",
         footer = "%nExit codes: 0 --until was reached, 1 failure, 2 invalid command line.")
 public final class ChangesCommand {
-    private static final int FAILED = 1;
-    private static final int WRONG_USAGE = 2;
     private static final Duration SPECULATION_DELAY = Duration.ofSeconds(1);
 
     @Mixin private FollowOptions options = new FollowOptions();
@@ -109,7 +111,7 @@ public final class ChangesCommand {
             log.accept(String.valueOf(e.getMessage()));
             err.println("Try 'helenus changes --help'.");
             return WRONG_USAGE;
-        } catch (ChangesException e) {
+        } catch (CommandFailure e) {
             log.accept(String.valueOf(e.getMessage()));
         } catch (DriverException e) {
             String cause = DriverFailures.describe(e);
@@ -164,7 +166,7 @@ public final class ChangesCommand {
                 failures.add(String.valueOf(e.getMessage()));
             }
         }
-        throw new ChangesException(String.join(" ", failures));
+        throw new CommandFailure(String.join(" ", failures));
     }
 
     /// A coordinator that hangs would otherwise stop the output for the whole request timeout.

@@ -1,6 +1,7 @@
 package io.helenus.tools.command.changes;
 
 import io.helenus.engine.util.json.Json;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.CheckpointFile;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,7 @@ final class FeedCheckpoint implements AutoCloseable {
         String inUse =
                 "another process is using the checkpoint %s; give each consumer its own"
                         .formatted(path);
-        file = new CheckpointFile(path, () -> new ChangesException(inUse), ChangesException::new);
+        file = new CheckpointFile(path, () -> new CommandFailure(inUse), CommandFailure::new);
     }
 
     /// @return null if the file does not exist yet
@@ -82,7 +83,7 @@ final class FeedCheckpoint implements AutoCloseable {
                         .text();
         try {
             file.write(List.of(HEADER, content, checksum(content)));
-        } catch (ChangesException e) {
+        } catch (CommandFailure e) {
             if (e.getCause() instanceof ClosedByInterruptException) {
                 boolean _ = Thread.interrupted();
                 throw new InterruptedException();
@@ -97,8 +98,8 @@ final class FeedCheckpoint implements AutoCloseable {
         return HexFormat.of().toHexDigits((int) crc.getValue());
     }
 
-    private ChangesException refusal(String cause) {
-        return new ChangesException(
+    private CommandFailure refusal(String cause) {
+        return new CommandFailure(
                 "%s %s; name another file with --checkpoint, or delete it to start again"
                         .formatted(path, cause));
     }

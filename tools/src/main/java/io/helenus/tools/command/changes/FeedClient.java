@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Retries;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ final class FeedClient {
         if (!table.kinds().keySet().containsAll(layout.columns())) {
             FeedTable altered = retries.run(_ -> FeedTable.read(session, options.table));
             if (!altered.id().equals(table.id())) {
-                throw new ChangesException(
+                throw new CommandFailure(
                         "table %s was dropped and created again".formatted(options.table));
             }
             table = altered;

@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.helenus.cql.CqlWords;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.client.Cql;
 import java.util.HashMap;
@@ -41,7 +42,7 @@ record FeedTable(TableOption name, UUID id, List<String> partitionKey, Map<Strin
             }
         }
         if (table == null || kinds.isEmpty()) {
-            throw new ChangesException("table %s does not exist".formatted(name));
+            throw new CommandFailure("table %s does not exist".formatted(name));
         }
         return new FeedTable(
                 name,

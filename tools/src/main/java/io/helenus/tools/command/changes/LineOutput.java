@@ -1,6 +1,7 @@
 package io.helenus.tools.command.changes;
 
 import io.helenus.shell.format.ControlCharacters;
+import io.helenus.tools.lib.cli.CommandFailure;
 import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -76,9 +77,8 @@ public final class LineOutput {
         }
     }
 
-    private ChangesException fail(IOException cause) {
+    private CommandFailure fail(IOException cause) {
         failure = cause;
-        return new ChangesException(
-                "cannot write to standard output: " + cause.getMessage(), cause);
+        return new CommandFailure("cannot write to standard output: " + cause.getMessage(), cause);
     }
 }

@@ -2,6 +2,7 @@ package io.helenus.tools.command.changes;
 
 import com.datastax.oss.driver.api.core.cql.ColumnDefinitions;
 import io.helenus.engine.types.CqlType;
+import io.helenus.tools.lib.cli.CommandFailure;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +44,7 @@ final class ResultLayout {
     int function(String name) {
         Integer index = indexes.get(name);
         if (index == null) {
-            throw new ChangesException("the node's result has no column %s()".formatted(name));
+            throw new CommandFailure("the node's result has no column %s()".formatted(name));
         }
         return index;
     }

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.migrate;
 
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.CheckpointFile;
 import io.helenus.tools.lib.client.Cql;
 import java.math.BigInteger;
@@ -40,8 +41,7 @@ final class Checkpoint implements AutoCloseable {
                 "another migration is using %s; wait for it, or give this one its own --checkpoint"
                         .formatted(file);
         CheckpointFile stored =
-                new CheckpointFile(
-                        file, () -> new MigrationException(inUse), MigrationException::new);
+                new CheckpointFile(file, () -> new CommandFailure(inUse), CommandFailure::new);
         Checkpoint checkpoint = new Checkpoint(file, stored);
         try {
             checkpoint.load();
@@ -60,7 +60,7 @@ final class Checkpoint implements AutoCloseable {
         if (lines.isEmpty()
                 || !lines.getFirst().equals(HEADER)
                 || !lines.stream().skip(1).allMatch(LINE.asMatchPredicate())) {
-            throw new MigrationException(
+            throw new CommandFailure(
                     file
                             + " is not a checkpoint of this release; delete it, or name another file with --checkpoint");
         }

@@ -2,6 +2,7 @@ package io.helenus.tools.command.migrate;
 
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.tools.command.migrate.SchemaObject.Kind;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Cql;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +45,7 @@ record ClusterSchema(
                     cluster.readIfPresent("system_schema." + table, DefaultConsistencyLevel.ONE));
         }
         if (rows.getOrDefault("keyspaces", List.of()).isEmpty()) {
-            throw new MigrationException(
+            throw new CommandFailure(
                     "the %s has no system_schema tables; releases before Cassandra 3.0 are not supported"
                             .formatted(cluster.name()));
         }

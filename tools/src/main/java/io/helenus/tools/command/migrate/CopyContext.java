@@ -3,6 +3,7 @@ package io.helenus.tools.command.migrate;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.DriverFailures;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ record CopyContext(
     ///
     /// @return false if it was read back rather than acknowledged
     /// @throws DriverException if it has certainly not been applied
-    /// @throws MigrationException if its outcome is still unknown after all retries
+    /// @throws CommandFailure if its outcome is still unknown after all retries
     boolean writeOnce(RowImage row, Statement<?> statement, ReadBack readBack)
             throws InterruptedException {
         try {
@@ -88,7 +89,7 @@ record CopyContext(
                                 return true;
                             });
         } catch (DriverException e) {
-            throw new MigrationException(
+            throw new CommandFailure(
                     ("the write to %s may still be applied, so it is not repeated (%s);"
                                     + " run the same command when all nodes of the target respond")
                             .formatted(
@@ -99,8 +100,8 @@ record CopyContext(
     }
 
     /// @param others names further rows of the request
-    MigrationException rejected(RowImage row, String others, QueryValidationException cause) {
-        return new MigrationException(
+    CommandFailure rejected(RowImage row, String others, QueryValidationException cause) {
+        return new CommandFailure(
                 "the target rejected %s%s: %s"
                         .formatted(comparison(true).location(row), others, cause.getMessage()),
                 cause);

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.migrate;
 
+import io.helenus.tools.lib.cli.CommandFailure;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +15,7 @@ record DatacenterMap(Map<String, String> names, Set<String> targetDatacenters) {
     static DatacenterMap of(Map<String, String> given, Set<String> source, Set<String> target) {
         given.forEach((from, to) -> {
             if (!to.isEmpty() && !target.contains(to)) {
-                throw new MigrationException(
+                throw new CommandFailure(
                         "--map-dc %s=%s: the target's data centres are %s"
                                 .formatted(from, to, target));
             }
@@ -37,13 +38,13 @@ record DatacenterMap(Map<String, String> names, Set<String> targetDatacenters) {
                             ? key
                             : factor.equals("0") ? "" : translate(key, "keyspace " + keyspace);
             if (!name.isEmpty() && mapped.put(name, factor) != null) {
-                throw new MigrationException(
+                throw new CommandFailure(
                         "--map-dc maps two data centres of keyspace %s to %s; drop one with --map-dc %s="
                                 .formatted(keyspace, name, key));
             }
         });
         if (mapped.size() == 1) {
-            throw new MigrationException(
+            throw new CommandFailure(
                     "keyspace %s would have no replicas on the target; exclude it, or create it there first"
                             .formatted(keyspace));
         }
@@ -56,7 +57,7 @@ record DatacenterMap(Map<String, String> names, Set<String> targetDatacenters) {
         datacenters.forEach(name -> mapped.add(translate(name, "role " + role)));
         mapped.remove("");
         if (mapped.isEmpty() && !datacenters.isEmpty()) { // an empty set would lift the restriction
-            throw new MigrationException(
+            throw new CommandFailure(
                     "--map-dc drops all data centres to which role %s has access".formatted(role));
         }
         return mapped;
@@ -65,7 +66,7 @@ record DatacenterMap(Map<String, String> names, Set<String> targetDatacenters) {
     private String translate(String datacenter, String user) {
         String name = names.getOrDefault(datacenter, datacenter);
         if (!name.isEmpty() && !targetDatacenters.contains(name)) {
-            throw new MigrationException(
+            throw new CommandFailure(
                     "%s uses data centre %s, and the target has %s; rename it with --map-dc %s=NAME, or drop it with --map-dc %s="
                             .formatted(user, name, targetDatacenters, name, name));
         }

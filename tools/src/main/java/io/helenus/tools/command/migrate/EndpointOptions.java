@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.PasswordArgument;
 import io.helenus.shell.options.ShellOptions.InvalidOptionException;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.DriverSessions;
 import io.helenus.tools.lib.client.HostAddress;
 import io.helenus.tools.lib.client.PageReader;
@@ -138,8 +139,7 @@ final class EndpointOptions {
                     String.valueOf(e.getMessage())
                             .replace("(-u, -p)", "(" + prefix + "-username)")
                             .replace("--ssl", prefix + "-ssl");
-            throw new MigrationException(
-                    "cannot connect to the %s: %s".formatted(name, message), e);
+            throw new CommandFailure("cannot connect to the %s: %s".formatted(name, message), e);
         }
     }
 

@@ -1,9 +1,13 @@
 package io.helenus.tools.command.migrate;
 
+import static io.helenus.tools.lib.cli.Command.FAILED;
+import static io.helenus.tools.lib.cli.Command.WRONG_USAGE;
+
 import com.datastax.oss.driver.api.core.DriverException;
 import io.helenus.cql.CqlWords;
 import io.helenus.shell.format.ControlCharacters;
 import io.helenus.tools.command.migrate.SchemaObject.Kind;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Cql;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.PageReader;
@@ -32,8 +36,6 @@ import picocli.CommandLine.ParameterException;
         footer =
                 "%nExit codes: 0 everything was copied or is equal, 1 errors or differences, 2 invalid command line.")
 public final class MigrateCommand {
-    private static final int FAILED = 1;
-    private static final int WRONG_USAGE = 2;
 
     private enum Part {
         SCHEMA,
@@ -126,7 +128,7 @@ public final class MigrateCommand {
             fail(err, e.getMessage());
             err.println("Try 'helenus migrate --help'.");
             return WRONG_USAGE;
-        } catch (MigrationException e) {
+        } catch (CommandFailure e) {
             fail(err, e.getMessage());
             return FAILED;
         } catch (DriverException e) {
@@ -166,7 +168,7 @@ public final class MigrateCommand {
 
     private int run(Endpoint source, Endpoint target, Report report) throws InterruptedException {
         if (source.isSameClusterAs(target)) {
-            throw new MigrationException("--from and --to are nodes of the same cluster");
+            throw new CommandFailure("--from and --to are nodes of the same cluster");
         }
         Selection selection = new Selection(included, excluded);
         ClusterSchema schema = ClusterSchema.read(source, selection);
@@ -215,14 +217,14 @@ public final class MigrateCommand {
             if (parts.length == 1
                     ? !schema.has(Kind.KEYSPACE, CqlWords.identifier(name))
                     : !schema.has(Kind.TABLE, Cql.name(parts[0], parts[1]))) {
-                throw new MigrationException(
+                throw new CommandFailure(
                         "--include %s: the source has no such user keyspace or table, or it is excluded"
                                 .formatted(name));
             }
         }
         for (String name : excluded) {
             if (!schema.allNames().contains(name)) {
-                throw new MigrationException(
+                throw new CommandFailure(
                         "--exclude %s: the source has no such keyspace, table, index or view"
                                 .formatted(name));
             }

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.migrate;
 
+import io.helenus.tools.lib.cli.CommandFailure;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 
@@ -31,7 +32,7 @@ enum Partitioner {
                 return each;
             }
         }
-        throw new MigrationException(
+        throw new CommandFailure(
                 "cannot split the token ranges of %s; load snapshots with 'helenus bulk load' instead"
                         .formatted(name));
     }

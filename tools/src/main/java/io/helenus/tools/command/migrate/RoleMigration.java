@@ -2,6 +2,7 @@ package io.helenus.tools.command.migrate;
 
 import com.datastax.oss.driver.api.core.DriverException;
 import io.helenus.engine.cluster.auth.PasswordHashes;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.RoleDefinition;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ final class RoleMigration {
             try {
                 roles.add(
                         role.withDatacenters(datacenters.access(role.name(), role.datacenters())));
-            } catch (MigrationException e) {
+            } catch (CommandFailure e) {
                 report.error(String.valueOf(e.getMessage()));
             }
         }

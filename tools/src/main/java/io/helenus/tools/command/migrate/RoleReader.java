@@ -6,6 +6,7 @@ import io.helenus.cql.CqlWords;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.types.definition.TypeParser;
 import io.helenus.tools.command.migrate.SchemaObject.Kind;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Cql;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.RoleDefinition;
@@ -98,7 +99,7 @@ record RoleReader(Endpoint cluster, ClusterSchema schema, Selection selection) {
         try {
             return cluster.readIfPresent(keyspace + "." + table, DefaultConsistencyLevel.QUORUM);
         } catch (DriverException e) {
-            throw new MigrationException(
+            throw new CommandFailure(
                     "cannot read %s.%s on the %s: %s; use --only schema,rows to skip the roles"
                             .formatted(keyspace, table, cluster.name(), DriverFailures.describe(e)),
                     e);

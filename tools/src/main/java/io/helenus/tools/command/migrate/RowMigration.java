@@ -3,6 +3,7 @@ package io.helenus.tools.command.migrate;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
 import io.helenus.cql.CqlWords;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.Retries;
 import java.util.Set;
@@ -66,12 +67,12 @@ record RowMigration(
                 copy(table, other, ids, title);
             }
             return true;
-        } catch (MigrationException e) {
+        } catch (CommandFailure e) {
             report.error(table.name() + ": " + e.getMessage());
         } catch (DriverException e) {
             String message = table.name() + ": " + DriverFailures.describe(e);
             if (DriverFailures.isTransient(e)) {
-                throw new MigrationException(message + "; run the same command to resume", e);
+                throw new CommandFailure(message + "; run the same command to resume", e);
             }
             report.error(message);
         }
@@ -86,7 +87,7 @@ record RowMigration(
             return;
         }
         if (username == null) {
-            throw new MigrationException(
+            throw new CommandFailure(
                     "the table has masked columns, and UNMASK cannot be checked for a certificate; log in to the %s with a password"
                             .formatted(cluster.name()));
         }
@@ -94,7 +95,7 @@ record RowMigration(
         if (cluster.execute("LIST ROLES OF " + role).stream().noneMatch(row -> row.isTrue("super"))
                 && cluster.execute("LIST UNMASK ON TABLE %s OF %s".formatted(table.name(), role))
                         .isEmpty()) {
-            throw new MigrationException(
+            throw new CommandFailure(
                     "the table has masked columns, and role %s lacks UNMASK on the %s"
                             .formatted(username, cluster.name()));
         }
@@ -113,7 +114,7 @@ record RowMigration(
                 (!table.isIdempotent() || other.isTransactional())
                         && WriteIds.areSupported(target, other);
         if (!hasWriteIds && (other.keepsSiblings() || other.isTransactional())) {
-            throw new MigrationException(
+            throw new CommandFailure(
                     "the target's release cannot receive a copy of a table with %s; upgrade it"
                             .formatted(other.keepsSiblings() ? "siblings" : "transactions"));
         }

@@ -2,6 +2,7 @@ package io.helenus.tools.command.migrate;
 
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.helenus.tools.command.migrate.SchemaObject.Kind;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Cql;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +69,7 @@ record SchemaMigration(
                 String message =
                         "the target rejected %s: %s".formatted(object.label(), e.getMessage());
                 if (object.kind() == Kind.KEYSPACE) {
-                    throw new MigrationException(message, e);
+                    throw new CommandFailure(message, e);
                 }
                 report.error(message);
             }

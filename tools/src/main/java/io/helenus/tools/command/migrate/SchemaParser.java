@@ -8,6 +8,7 @@ import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.definition.TypeParser;
 import io.helenus.tools.command.migrate.SchemaObject.Kind;
 import io.helenus.tools.command.migrate.TableDefinition.Column;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Cql;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -277,7 +278,7 @@ final class SchemaParser {
             return;
         }
         if (flags.contains("super")) {
-            throw new MigrationException(
+            throw new CommandFailure(
                     "%s is a Thrift super column family, which cannot be copied; skip it with --exclude"
                             .formatted(name));
         }

@@ -10,6 +10,7 @@ import com.datastax.oss.driver.api.core.type.DataTypes;
 import io.helenus.engine.types.CqlType;
 import io.helenus.tools.command.migrate.RowImage.Cell;
 import io.helenus.tools.command.migrate.TableDefinition.Column;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Cql;
 import io.helenus.tools.lib.client.PageReader;
 import io.helenus.tools.lib.client.Retries;
@@ -147,7 +148,7 @@ final class TableReader {
         for (int i = 0; i < keySize; i++) {
             ByteBuffer component = row.getBytesUnsafe(1 + i);
             if (component == null && table.isCompact()) {
-                throw new MigrationException(
+                throw new CommandFailure(
                         "a row of the compact table has an incomplete clustering key, which cannot be copied");
             }
             if (component == null) {

@@ -76,7 +76,7 @@ final class HintCommands {
         }
     }
 
-    private static void printPending(Json.Members response, PrintWriter out) {
+    static void printPending(Json.Members response, PrintWriter out) {
         List<Json.Members> pending = response.objects("pending");
         if (pending.isEmpty()) {
             out.println("This node does not have any pending hints");

@@ -1,5 +1,8 @@
 package io.helenus.tools.command.nodetool;
 
+import static io.helenus.tools.lib.cli.Command.FAILED;
+import static io.helenus.tools.lib.cli.Command.WRONG_USAGE;
+
 import io.helenus.engine.util.json.Json;
 import io.helenus.shell.format.ControlCharacters;
 import io.helenus.tools.command.nodetool.compat.CassandraCommands;
@@ -25,8 +28,6 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = CommandLine.HelpCommand.class)
 public final class NodeTool implements Runnable {
-    private static final int FAILED = 1;
-    private static final int WRONG_USAGE = 2;
 
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
 

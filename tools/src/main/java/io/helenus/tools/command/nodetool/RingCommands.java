@@ -292,7 +292,7 @@ final class RingCommands {
         }
     }
 
-    private static void printCluster(Json.Members cluster, PrintWriter out) {
+    static void printCluster(Json.Members cluster, PrintWriter out) {
         out.println("Cluster Information:");
         out.println("\tName: " + cluster.text("name"));
         out.println("\tSnitch: " + cluster.text("snitch"));

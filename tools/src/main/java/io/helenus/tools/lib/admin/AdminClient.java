@@ -22,25 +22,20 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// Asks a running node, one request per connection. Speaks just the HTTP that the node's endpoint
-/// answers with: the JDK's client would take longer to load than most requests take.
+/// The client of a node's admin port, with one request per connection. It implements only the HTTP that the port
+/// uses: the JDK's client would take longer to load than most requests take.
 public final class AdminClient {
     private static final int CONNECT_MILLIS = 5_000;
     private static final int HANDSHAKE_MILLIS = 15_000;
     private static final int STATUS_OK = 200;
     private static final int STATUS_UNAUTHENTICATED = 401;
-    private static final byte[] HEAD_END = {'\r', '\n', '\r', '\n'};
+    private static final String HEAD_END = "\r\n\r\n";
 
     private final String host;
     private final int port;
     private final int answerMillis;
     private final ClientSecurity security;
     private @Nullable TlsClient tls; // loaded by the first request
-
-    /// Waits for answers as long as they take.
-    public AdminClient(String host, int port) {
-        this(host, port, 0);
-    }
 
     /// @param answerMillis after which a node that says nothing is given up; 0 for never
     public AdminClient(String host, int port, int answerMillis) {
@@ -198,7 +193,7 @@ public final class AdminClient {
     }
 
     private Json.Members answer(byte[] response) throws AdminFailure {
-        int end = headEnd(response);
+        int end = new String(response, StandardCharsets.ISO_8859_1).indexOf(HEAD_END);
         if (end < 0) {
             throw new AdminFailure(
                     "The node at %s:%d closed the connection without a response%s"
@@ -208,8 +203,8 @@ public final class AdminClient {
         String body =
                 new String(
                         response,
-                        end + HEAD_END.length,
-                        response.length - end - HEAD_END.length,
+                        end + HEAD_END.length(),
+                        response.length - end - HEAD_END.length(),
                         StandardCharsets.UTF_8);
         if (!head.matches("(?s)HTTP/1\\.1 \\d{3} .*")) {
             throw new AdminFailure(
@@ -240,18 +235,5 @@ public final class AdminClient {
             throw new AdminFailure(members.text("error"));
         }
         return members;
-    }
-
-    private static int headEnd(byte[] response) {
-        for (int i = 0; i + HEAD_END.length <= response.length; i++) {
-            boolean found = true;
-            for (int k = 0; k < HEAD_END.length; k++) {
-                found &= response[i + k] == HEAD_END[k];
-            }
-            if (found) {
-                return i;
-            }
-        }
-        return -1;
     }
 }

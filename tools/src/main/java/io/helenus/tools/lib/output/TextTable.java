@@ -36,10 +36,6 @@ public final class TextTable {
         return this;
     }
 
-    boolean isEmpty() {
-        return rows.isEmpty();
-    }
-
     public void print(PrintWriter out) {
         Widths widths = new Widths();
         widths.cover(this);

@@ -67,7 +67,7 @@ record BackupNode(Helenus node, Path directory) implements AutoCloseable {
 
     AdminClient admin() {
         InetSocketAddress address = node.adminAddress().orElseThrow();
-        return new AdminClient(address.getHostString(), address.getPort());
+        return new AdminClient(address.getHostString(), address.getPort(), 0);
     }
 
     /// Runs a command against this node, and checks its exit code.

@@ -72,20 +72,19 @@ class HintCommandsTest {
     void listsForWhomThereAreHints() {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
-        new HintCommands.ListPendingHints()
-                .print(
-                        (Json.Members)
-                                Json.parse(
-                                        """
-                                        {"pending": [
-                                          {"host_id": "6b8e8a4d-5a0b-4cbb-9d52-0a4c63a4a001",
-                                           "address": "127.0.0.2", "port": 7000, "rack": "rack1",
-                                           "data_center": "a", "status": "DOWN", "files": 2, "bytes": 9,
-                                           "newest_millis": 1700000000000, "oldest_millis": 1600000000001},
-                                          {"host_id": "6b8e8a4d-5a0b-4cbb-9d52-0a4c63a4a002",
-                                           "files": 1, "bytes": 9, "newest_millis": 0, "oldest_millis": 0}]}
-                                        """),
-                        out);
+        HintCommands.printPending(
+                (Json.Members)
+                        Json.parse(
+                                """
+                                {"pending": [
+                                  {"host_id": "6b8e8a4d-5a0b-4cbb-9d52-0a4c63a4a001",
+                                   "address": "127.0.0.2", "port": 7000, "rack": "rack1",
+                                   "data_center": "a", "status": "DOWN", "files": 2, "bytes": 9,
+                                   "newest_millis": 1700000000000, "oldest_millis": 1600000000001},
+                                  {"host_id": "6b8e8a4d-5a0b-4cbb-9d52-0a4c63a4a002",
+                                   "files": 1, "bytes": 9, "newest_millis": 0, "oldest_millis": 0}]}
+                                """),
+                out);
         out.flush();
         assertThat(text.toString().replace(System.lineSeparator(), "\n"))
                 .isEqualTo(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.util.json.Json;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
 /// Layouts, as Cassandra 5.0.6's nodetool has them: recorded from one node, and with several data centres
@@ -36,17 +37,18 @@ class RingCommandsTest {
         return (Json.Members) Json.parse(text);
     }
 
-    private static String printed(NodeAction action, Json.Members answer) {
+    private static String printed(
+            BiConsumer<Json.Members, PrintWriter> action, Json.Members answer) {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
-        action.print(answer, out);
+        action.accept(answer, out);
         out.flush();
         return text.toString().replace(System.lineSeparator(), "\n");
     }
 
     @Test
     void statusHasABlockForEachDataCentreWithCommonColumns() {
-        assertThat(printed(new RingCommands.Status(), effective("")))
+        assertThat(printed(new RingCommands.Status()::print, effective("")))
                 .isEqualTo(
                         """
                         Datacenter: a
@@ -74,7 +76,7 @@ class RingCommandsTest {
                         "{\"owns_effective\": false, \"note\": \"it is meaningless\", %s}"
                                 .formatted(NODES.formatted("null", "null")));
 
-        assertThat(printed(new RingCommands.Status(), answer))
+        assertThat(printed(new RingCommands.Status()::print, answer))
                 .contains("--  Address     Load        Tokens  Owns  Host ID")
                 .contains("UN  127.0.0.1   104.35 KiB  2       ?     6b8e8a4d")
                 .endsWith("\n\nNote: it is meaningless\n");
@@ -92,7 +94,7 @@ class RingCommandsTest {
                           {"token": "4000", "address": "127.0.0.1"}],
                         """);
 
-        assertThat(printed(new RingCommands.Ring(), answer).replace(" \n", "\n"))
+        assertThat(printed(new RingCommands.Ring()::print, answer).replace(" \n", "\n"))
                 .containsSubsequence(
                         "\nDatacenter: a\n==========\n",
                         "Address          Rack        Status State   Load            Owns                Token ",
@@ -133,7 +135,7 @@ class RingCommandsTest {
                            {"name": "system", "strategy": "LocalStrategy", "options": {}}]}
                         """);
 
-        assertThat(printed(new RingCommands.DescribeCluster(), answer))
+        assertThat(printed(RingCommands::printCluster, answer))
                 .isEqualTo(
                         """
                         Cluster Information:
@@ -181,7 +183,7 @@ class RingCommandsTest {
                         "{\"endpoints\": [{\"address\": \"127.0.0.2\", \"port\": 7000},"
                                 + " {\"address\": \"127.0.0.1\", \"port\": 7000}]}");
 
-        assertThat(printed(new RingCommands.GetEndpoints(), answer))
+        assertThat(printed(new RingCommands.GetEndpoints()::print, answer))
                 .isEqualTo("127.0.0.2\n127.0.0.1\n");
     }
 }

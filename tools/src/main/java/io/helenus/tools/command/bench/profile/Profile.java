@@ -1,6 +1,7 @@
 package io.helenus.tools.command.bench.profile;
 
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import io.helenus.tools.lib.cli.CommandFailure;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,7 +50,7 @@ public record Profile(
             @Nullable DefaultConsistencyLevel consistency,
             boolean checks) {}
 
-    /// @throws BenchException if the file cannot be read or is invalid
+    /// @throws CommandFailure if the file cannot be read or is invalid
     public static Profile read(Path file) {
         YamlMapping root =
                 YamlMapping.read(file)

@@ -9,11 +9,11 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.metadata.schema.KeyspaceMetadata;
 import com.datastax.oss.driver.api.core.metadata.schema.RelationMetadata;
 import com.datastax.oss.driver.api.core.servererrors.AlreadyExistsException;
-import io.helenus.tools.command.bench.workload.BenchException;
 import io.helenus.tools.command.bench.workload.BenchKeyspace;
 import io.helenus.tools.command.bench.workload.Distribution;
 import io.helenus.tools.command.bench.workload.SimpleWorkload;
 import io.helenus.tools.command.bench.workload.Workload;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.DriverFailures;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +46,7 @@ public final class ProfileWorkloads {
     private final List<PreparedQuery> queries = new ArrayList<>();
 
     /// @param warnings receives what the profile leaves unchecked or unused
-    /// @throws BenchException if the server rejects a statement, or a bind marker has no values
+    /// @throws CommandFailure if the server rejects a statement, or a bind marker has no values
     public ProfileWorkloads(
             BenchKeyspace keyspace, Profile profile, boolean checks, Consumer<String> warnings) {
         this.session = keyspace.session();
@@ -132,7 +132,7 @@ public final class ProfileWorkloads {
                     || EXISTS.matcher(String.valueOf(e.getMessage())).find()) {
                 return; // an earlier run has created it
             }
-            throw new BenchException(
+            throw new CommandFailure(
                     "schema statement '%s' failed: %s"
                             .formatted(
                                     cql.strip().replaceAll("\\s+", " "),
@@ -145,7 +145,7 @@ public final class ProfileWorkloads {
         try {
             return session.prepare(query.cql());
         } catch (DriverException e) {
-            throw new BenchException(
+            throw new CommandFailure(
                     "query %s cannot be prepared: %s"
                             .formatted(query.name(), DriverFailures.describe(e)),
                     e);
@@ -158,7 +158,7 @@ public final class ProfileWorkloads {
             CqlIdentifier name = marker.getName();
             TableModel.Column column = table(marker).column(name);
             if (column == null && !profile.columns().containsKey(name.asInternal())) {
-                throw new BenchException(
+                throw new CommandFailure(
                         "query %s: the bind marker %s is not a column; name it, as in ':n', and describe it under 'columns'"
                                 .formatted(query.name(), name.asInternal()));
             }
@@ -207,7 +207,7 @@ public final class ProfileWorkloads {
         return keyspace.<RelationMetadata>flatMap(each -> each.getTable(column.getTable()))
                 .or(() -> keyspace.flatMap(each -> each.getView(column.getTable())))
                 .orElseThrow(() ->
-                        new BenchException(
+                        new CommandFailure(
                                 "the schema of %s.%s is not visible to this client"
                                         .formatted(column.getKeyspace(), column.getTable())));
     }

@@ -5,8 +5,8 @@ import com.datastax.oss.driver.api.core.metadata.schema.ColumnMetadata;
 import com.datastax.oss.driver.api.core.metadata.schema.RelationMetadata;
 import com.datastax.oss.driver.api.core.type.DataType;
 import com.datastax.oss.driver.api.core.type.DataTypes;
-import io.helenus.tools.command.bench.workload.BenchException;
 import io.helenus.tools.command.bench.workload.Hashing;
+import io.helenus.tools.lib.cli.CommandFailure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -88,7 +88,7 @@ final class TableModel {
         try {
             return ValueGenerator.of(type, spec == null ? Profile.ColumnSpec.DEFAULT : spec);
         } catch (IllegalArgumentException e) {
-            throw new BenchException(
+            throw new CommandFailure(
                     "column %s (%s): %s"
                             .formatted(name.asInternal(), type.asCql(false, true), e.getMessage()),
                     e);
@@ -125,7 +125,7 @@ final class TableModel {
             }
         }
         if (!isEnough) {
-            throw new BenchException(
+            throw new CommandFailure(
                     "the %s of table %s can have %d distinct values, but %s is %d"
                             .formatted(
                                     isPartitionKey ? "partition key" : "clustering key",

@@ -1,6 +1,6 @@
 package io.helenus.tools.command.bench.profile;
 
-import io.helenus.tools.command.bench.workload.BenchException;
+import io.helenus.tools.lib.cli.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class YamlMapping {
         if (value instanceof Map<?, ?> map) {
             map.forEach((key, each) -> entries.put(String.valueOf(key), each));
         } else if (value != null) {
-            throw new BenchException(
+            throw new CommandFailure(
                     "%s: %s must be a mapping"
                             .formatted(file, path.isEmpty() ? "a profile" : path));
         }
@@ -42,10 +42,10 @@ final class YamlMapping {
             Load load = new Load(LoadSettings.builder().setLabel(file.toString()).build());
             return new YamlMapping(file, "", load.loadFromString(Files.readString(file)));
         } catch (IOException e) {
-            throw BenchException.ofFile("read", file, e);
+            throw CommandFailure.ofFile("read", file, e);
         } catch (YamlEngineException e) {
             String problem = String.valueOf(e.getMessage()).strip().replaceAll("[\\s^]+", " ");
-            throw new BenchException("%s is not valid YAML: %s".formatted(file, problem), e);
+            throw new CommandFailure("%s is not valid YAML: %s".formatted(file, problem), e);
         }
     }
 
@@ -111,8 +111,8 @@ final class YamlMapping {
         throw invalid(key, "is '%s', must be from %d to %d".formatted(text, minimum, maximum));
     }
 
-    BenchException invalid(String key, String problem) {
-        return new BenchException("%s: %s %s".formatted(file, pathOf(key), problem));
+    CommandFailure invalid(String key, String problem) {
+        return new CommandFailure("%s: %s %s".formatted(file, pathOf(key), problem));
     }
 
     private String scalar(String key, @Nullable Object value) {

@@ -1,7 +1,7 @@
 package io.helenus.tools.command.bench.result;
 
 import io.helenus.shell.format.ControlCharacters;
-import io.helenus.tools.command.bench.workload.BenchException;
+import io.helenus.tools.lib.cli.CommandFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +42,7 @@ public final class HtmlReport {
         try {
             Files.writeString(file, new HtmlReport(sets).page());
         } catch (IOException e) {
-            throw BenchException.ofFile("write", file, e);
+            throw CommandFailure.ofFile("write", file, e);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.helenus.tools.command.bench.result;
 
 import io.helenus.engine.util.json.Json;
-import io.helenus.tools.command.bench.workload.BenchException;
+import io.helenus.tools.lib.cli.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ public final class ResultFile {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
-            throw BenchException.ofFile("write", file, e);
+            throw CommandFailure.ofFile("write", file, e);
         }
     }
 
@@ -39,7 +39,7 @@ public final class ResultFile {
         try {
             lines = Files.readAllLines(file);
         } catch (IOException e) {
-            throw BenchException.ofFile("read", file, e);
+            throw CommandFailure.ofFile("read", file, e);
         }
         List<RunResult> runs = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
@@ -48,14 +48,14 @@ public final class ResultFile {
                     runs.add(parse(lines.get(i)));
                 }
             } catch (IllegalArgumentException e) {
-                throw new BenchException(
+                throw new CommandFailure(
                         "%s, line %d, is not a result of helenus bench: %s"
                                 .formatted(file, i + 1, e.getMessage()),
                         e);
             }
         }
         if (runs.isEmpty()) {
-            throw new BenchException(file + " has no results");
+            throw new CommandFailure(file + " has no results");
         }
         return runs;
     }

@@ -3,11 +3,11 @@ package io.helenus.tools.command.bench.run;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
-import io.helenus.tools.command.bench.workload.BenchException;
 import io.helenus.tools.command.bench.workload.Hashing;
 import io.helenus.tools.command.bench.workload.MismatchException;
 import io.helenus.tools.command.bench.workload.Request;
 import io.helenus.tools.command.bench.workload.Workload;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.DriverFailures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -85,7 +85,7 @@ final class Phase {
         boolean hasEnded = idle.tryAcquire(shape.concurrency(), nanos, TimeUnit.NANOSECONDS);
         RuntimeException cause = failure;
         if (hasEnded && cause != null) {
-            throw new BenchException(
+            throw new CommandFailure(
                     "a request could not be created: " + cause.getMessage(), cause);
         }
         return hasEnded;

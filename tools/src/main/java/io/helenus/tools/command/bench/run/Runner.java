@@ -4,9 +4,9 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import io.helenus.tools.command.bench.result.Latencies;
 import io.helenus.tools.command.bench.result.RunResult;
-import io.helenus.tools.command.bench.workload.BenchException;
 import io.helenus.tools.command.bench.workload.MismatchException;
 import io.helenus.tools.command.bench.workload.Workload;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.DriverFailures;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +58,7 @@ public final class Runner {
     }
 
     /// @param warnings receives errors of the warm-up; its mismatches count in the result
-    /// @throws BenchException if the warm-up is interrupted, or none of its requests succeeds
+    /// @throws CommandFailure if the warm-up is interrupted, or none of its requests succeeds
     public RunResult run(RunResult.Setup setup, Warmup warmup, Consumer<String> warnings) {
         long warmupStart = System.nanoTime();
         RunResult.Failures earlyMismatches =
@@ -109,10 +109,10 @@ public final class Runner {
         RunResult.Failures errors = tally.errors.total();
         RunResult.Failures mismatches = tally.mismatches.total();
         if (isInterrupted) {
-            throw new BenchException("interrupted during the warm-up");
+            throw new CommandFailure("interrupted during the warm-up");
         }
         if (tally.successes.sum() == 0 && failures(tally) > 0) {
-            throw new BenchException(
+            throw new CommandFailure(
                     "every request of the warm-up failed: " + mismatches.plus(errors).first());
         }
         if (errors.count() > 0) {

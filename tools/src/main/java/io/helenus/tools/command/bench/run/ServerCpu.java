@@ -1,6 +1,6 @@
 package io.helenus.tools.command.bench.run;
 
-import io.helenus.tools.command.bench.workload.BenchException;
+import io.helenus.tools.lib.cli.CommandFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -36,14 +36,14 @@ public final class ServerCpu {
 
     private Set<Path> otherThreads = new HashSet<>();
 
-    /// @throws BenchException if a process does not exist, or hides its CPU time
+    /// @throws CommandFailure if a process does not exist, or hides its CPU time
     public ServerCpu(Collection<Long> pids) {
         for (long pid : pids) {
             processes.add(
                     ProcessHandle.of(pid)
                             .filter(process -> process.info().totalCpuDuration().isPresent())
                             .orElseThrow(() ->
-                                    new BenchException(
+                                    new CommandFailure(
                                             "--server-pid %d: there is no such process on this machine, or its CPU time is not readable"
                                                     .formatted(pid))));
         }

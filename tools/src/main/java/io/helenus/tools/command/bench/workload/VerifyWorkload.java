@@ -3,6 +3,7 @@ package io.helenus.tools.command.bench.workload;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.helenus.tools.lib.cli.CommandFailure;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ final class VerifyWorkload implements Workload {
 
     VerifyWorkload(KeyValueTable table, DataShape shape) {
         if (shape.rows() > Integer.MAX_VALUE) {
-            throw new BenchException(
+            throw new CommandFailure(
                     "verify checks at most %d rows at a time, --rows is %d; use --first-row for the rest"
                             .formatted(Integer.MAX_VALUE, shape.rows()));
         }

@@ -1,4 +1,4 @@
-package io.helenus.tools.command.bench.workload;
+package io.helenus.tools.lib.cli;
 
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -6,20 +6,20 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/// A benchmark cannot start or continue. The message is complete for the user.
-public final class BenchException extends RuntimeException {
+/// A command cannot start or continue. The message is complete for the user.
+public final class CommandFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    public BenchException(String message) {
+    public CommandFailure(String message) {
         super(message);
     }
 
-    public BenchException(String message, Throwable cause) {
+    public CommandFailure(String message, Throwable cause) {
         super(message, cause);
     }
 
     /// @param action as in `read` or `write`
-    public static BenchException ofFile(String action, Path file, IOException cause) {
+    public static CommandFailure ofFile(String action, Path file, IOException cause) {
         String reason =
                 switch (cause) {
                     case NoSuchFileException _ -> "no such file or directory";
@@ -27,6 +27,6 @@ public final class BenchException extends RuntimeException {
                     case CharacterCodingException _ -> "it is not UTF-8 text";
                     default -> String.valueOf(cause.getMessage());
                 };
-        return new BenchException("cannot %s %s: %s".formatted(action, file, reason), cause);
+        return new CommandFailure("cannot %s %s: %s".formatted(action, file, reason), cause);
     }
 }
