@@ -88,13 +88,10 @@ class SettingsTest {
                 new Accepted(
                         "endpoint_snitch",
                         "org.apache.cassandra.locator.SimpleSnitch",
-                        settings -> settings.get(Setting.ENDPOINT_SNITCH),
+                        value(Setting.ENDPOINT_SNITCH),
                         EndpointSnitch.SIMPLE),
                 new Accepted(
-                        "phi_convict_threshold",
-                        "8.5",
-                        settings -> settings.get(Setting.PHI_CONVICT_THRESHOLD),
-                        8.5),
+                        "phi_convict_threshold", "8.5", value(Setting.PHI_CONVICT_THRESHOLD), 8.5),
                 new Accepted(
                         "commitlog_sync", "group", s -> s.commitLog().syncMode(), SyncMode.GROUP),
                 new Accepted(
@@ -131,16 +128,20 @@ class SettingsTest {
                         "rpc_address",
                         "0.0.0.0",
                         s -> s.nativeAddress().orElseThrow().getAddress().isAnyLocalAddress(),
-                        true),
+                        true));
+    }
+
+    static Stream<Accepted> moreAccepted() {
+        return Stream.of(
                 new Accepted(
                         "rpc_address",
                         "0.0.0.0",
-                        settings -> settings.get(Setting.BROADCAST_RPC_ADDRESS),
+                        value(Setting.BROADCAST_RPC_ADDRESS),
                         InetAddress.ofLiteral("127.0.0.1")),
                 new Accepted(
                         "broadcast_address",
                         "10.0.0.1",
-                        settings -> settings.get(Setting.BROADCAST_ADDRESS),
+                        value(Setting.BROADCAST_ADDRESS),
                         InetAddress.ofLiteral("10.0.0.1")),
                 new Accepted(
                         "start_native_transport", "false", s -> s.nativeAddress().isEmpty(), true),
@@ -183,12 +184,12 @@ class SettingsTest {
                 new Accepted(
                         "request_timeout",
                         "1s",
-                        settings -> settings.get(Setting.REQUEST_TIMEOUT),
+                        value(Setting.REQUEST_TIMEOUT),
                         Duration.ofSeconds(1)));
     }
 
     @ParameterizedTest
-    @MethodSource
+    @MethodSource({"accepted", "moreAccepted"})
     void accepted(Accepted row) {
         assertThat(row.reader().apply(with(row.name(), row.value()))).isEqualTo(row.expected());
     }
@@ -533,5 +534,9 @@ class SettingsTest {
         assertThat(SettingsFile.read(file, new ArrayList<>(), new ArrayList<>()))
                 .extracting(SettingsFile.Entry::name)
                 .containsExactlyElementsOf(defaults.texts().keySet());
+    }
+
+    private static Function<Settings, Object> value(Setting<?> setting) {
+        return settings -> settings.get(setting);
     }
 }
