@@ -1,12 +1,11 @@
 package io.helenus.engine.compaction;
 
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
-import io.helenus.engine.storage.OverlapTimestamps;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
-import io.helenus.engine.storage.read.FileRuns;
+import io.helenus.engine.storage.lifecycle.Arrivals;
+import io.helenus.engine.storage.lifecycle.FileRuns;
 import io.helenus.engine.storage.read.RunCursor;
-import io.helenus.engine.storage.verification.Arrivals;
 import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableCursor;

@@ -5,7 +5,6 @@ import io.helenus.engine.compaction.CompactionJob.Plan;
 import io.helenus.engine.compaction.CompactionStrategy.Situation;
 import io.helenus.engine.compaction.Compactions.Kind;
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
-import io.helenus.engine.storage.OverlapTimestamps;
 import io.helenus.engine.storage.SSTable;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package io.helenus.engine.compaction;
 
-import io.helenus.engine.storage.OverlapTimestamps;
 import io.helenus.engine.storage.read.DroppedContent;
 import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.sstable.model.ByteWriter;

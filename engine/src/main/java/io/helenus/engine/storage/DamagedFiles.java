@@ -1,5 +1,6 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.directory.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.index.IndexParts;
 import io.helenus.engine.storage.manifest.Component;
@@ -10,21 +11,34 @@ import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVerifier;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The operator's actions on the corrupt SSTables of a table. Called on any thread that may do I/O.
-final class DamagedFiles {
+/// Checks and discards the corrupt SSTables of a table, and records the token ranges that are missing as a result.
+/// Called on any thread that may do I/O.
+public final class DamagedFiles {
     private final TableStore table;
     private final StorageFiles files;
     private final IndexParts parts;
     private final OrphanFiles remains;
+    private volatile @Nullable MissingRanges missing; // changed under the file lock
 
     DamagedFiles(TableStore table, StorageFiles files, IndexParts parts, OrphanFiles remains) {
         this.table = table;
         this.files = files;
         this.parts = parts;
         this.remains = remains;
+    }
+
+    void load() throws IOException {
+        missing = MissingRanges.read(files, table.directory());
+    }
+
+    @Nullable MissingRanges missingRanges() {
+        return missing;
     }
 
     /// As [TableStore#recheck].
@@ -34,20 +48,20 @@ final class DamagedFiles {
                     sstable + " is not in the table, or is being compacted");
         }
         try {
-            SSTable fresh = table.openSSTable(sstable.file());
+            SSTable fresh = SSTable.open(table, sstable.file());
             parts.open(fresh, fresh.file().components());
             String damage;
             try {
                 damage = damage(fresh);
             } catch (ColdReadException e) {
-                TableStore.closeUnused(fresh);
+                fresh.closeUnused();
                 throw e;
             }
             if (damage != null) {
                 noteDamage(sstable, fresh.damage());
             }
             if (damage != null || !exchange(sstable, fresh)) {
-                TableStore.closeUnused(fresh);
+                fresh.closeUnused();
                 return damage == null ? sstable + " is not in the table any more" : damage;
             }
         } finally {
@@ -57,9 +71,10 @@ final class DamagedFiles {
         return null;
     }
 
-    /// As [TableStore#verify]. The SSTable is not reserved, so an index build may change its components meanwhile: only
+    /// Reads all of a pinned SSTable, which stays in service, and returns what is damaged; null if nothing is.
+    /// The SSTable is not reserved, so an index build may change its components meanwhile: only
     /// a recheck can confirm damage.
-    @Nullable String verify(SSTable sstable) throws IOException {
+    public @Nullable String verify(SSTable sstable) throws IOException {
         if (sstable.isCold() && !sstable.isDamaged()) {
             return verifyCold(sstable);
         }
@@ -115,14 +130,14 @@ final class DamagedFiles {
         if (component != null) {
             return component;
         }
-        boolean isSame = TableImport.checksum(files, fresh.path()) == fresh.file().checksum();
+        boolean isSame = files.checksum(fresh.path()) == fresh.file().checksum();
         return isSame ? null : "it is intact, but not the file that the manifest names";
     }
 
     private @Nullable String damagedComponent(SSTable sstable) throws IOException {
         for (Component component : sstable.file().components()) {
             Path path = sstable.path(component);
-            if (!files.exists(path) || TableImport.checksum(files, path) != component.checksum()) {
+            if (!files.exists(path) || files.checksum(path) != component.checksum()) {
                 return path + " is not the file that the manifest names";
             }
         }
@@ -131,13 +146,11 @@ final class DamagedFiles {
 
     /// Puts the same file, opened anew, in the place of an SSTable.
     private boolean exchange(SSTable old, SSTable fresh) {
-        synchronized (table.fileLock()) {
+        synchronized (table.tracker().fileLock()) {
             if (table.isClosed() || !table.sstables().contains(old)) {
                 return false;
             }
-            synchronized (table.viewLock()) {
-                table.setView(table.view().without(List.of(), List.of(old), List.of(fresh)));
-            }
+            table.tracker().swap(List.of(), List.of(old), List.of(fresh));
             return true;
         }
     }
@@ -146,25 +159,57 @@ final class DamagedFiles {
     ///
     /// @param becomesMissing whether its token range is recorded as missing
     void discard(SSTable sstable, boolean becomesMissing) throws IOException {
-        synchronized (table.fileLock()) {
+        synchronized (table.tracker().fileLock()) {
             if (!table.sstables().contains(sstable)) {
                 throw new IllegalArgumentException(sstable + " is not in the table");
             }
             if (becomesMissing) { // first: no crash and no read may find the range empty
-                table.changeMissing(entries -> entries.add(MissingRanges.Entry.of(sstable.file())));
+                changeMissing(entries -> entries.add(MissingRanges.Entry.of(sstable.file())));
                 table.engine().healer().onDamage();
             }
             table.verification().lapse();
-            table.manifest().append(new ManifestEdit().discard(sstable.generation()));
-            synchronized (table.viewLock()) {
-                table.setView(table.view().without(List.of(), List.of(sstable), List.of()));
-            }
+            table.tracker().manifest().append(new ManifestEdit().discard(sstable.generation()));
+            table.tracker().swap(List.of(), List.of(sstable), List.of());
             if (files.exists(sstable.path())) {
                 remains.putAside(sstable.path());
             }
-            table.deleteComponents(sstable);
-            table.manifest().forget(sstable.generation());
+            table.tracker().deleteComponents(sstable, sstable.file().components());
+            table.tracker().manifest().forget(sstable.generation());
         }
         table.engine().filesChanged(table);
+    }
+
+    /// Moves a damaged file to `lost+found` after its content has been restored to the table.
+    public void retire(SSTable sstable) throws IOException {
+        discard(sstable, false);
+    }
+
+    /// Fails reads of an entry's tokens, durably, until they have been streamed from other replicas.
+    public void markMissing(MissingRanges.Entry entry) throws IOException {
+        changeMissing(entries -> {
+            if (!entries.contains(entry)) {
+                entries.add(entry);
+            }
+        });
+        table.engine().healer().onDamage();
+    }
+
+    /// Serves missing ranges again, durably.
+    public void restoreRanges(Collection<MissingRanges.Entry> restored) throws IOException {
+        changeMissing(entries -> entries.removeAll(restored));
+    }
+
+    private void changeMissing(Consumer<List<MissingRanges.Entry>> change) throws IOException {
+        synchronized (table.tracker().fileLock()) {
+            if (!table.isClosed()) {
+                MissingRanges known = missing;
+                List<MissingRanges.Entry> entries =
+                        new ArrayList<>(known == null ? List.of() : known.entries());
+                change.accept(entries);
+                MissingRanges changed = new MissingRanges(table.directory(), entries);
+                changed.write(files);
+                missing = entries.isEmpty() ? null : changed;
+            }
+        }
     }
 }

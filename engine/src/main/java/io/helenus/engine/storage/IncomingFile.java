@@ -23,7 +23,7 @@ public final class IncomingFile implements AutoCloseable {
     IncomingFile(TableStore table, StorageFiles files, long generation) throws IOException {
         this.table = table;
         this.files = files;
-        path = table.directory().resolve(generation + ".sst" + SSTableDraft.TEMPORARY_ENDING);
+        path = table.directory().resolve(generation + ".sst" + StorageFiles.TEMPORARY_ENDING);
         file = files.create(path);
         table.suspendPurging();
     }

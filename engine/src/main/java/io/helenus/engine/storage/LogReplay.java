@@ -8,6 +8,8 @@ import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.mutation.MutationFormatException;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.ArrivalMarks;
+import io.helenus.engine.storage.write.LogOrigin;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.Executor;

@@ -5,10 +5,12 @@ import io.helenus.commitlog.CommitLogBusyException;
 import io.helenus.commitlog.CommitLogException;
 import io.helenus.commitlog.DurabilityCallback;
 import io.helenus.commitlog.RecordParts;
-import io.helenus.engine.storage.flush.FlushScheduler;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.ArrivalMarks;
+import io.helenus.engine.storage.write.MissingViewUpdatesException;
+import io.helenus.engine.storage.write.WriteRefusals;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +92,7 @@ final class LoggedWrites {
         }
         if (table.followers() != null) {
             memtable.group().leave();
-            throw new MissingViewUpdatesException(table);
+            throw new MissingViewUpdatesException(table.toString());
         }
         if (isDurable) {
             CommitLog appendTo = requireLog(memtable);

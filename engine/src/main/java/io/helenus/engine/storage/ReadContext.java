@@ -1,5 +1,7 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.lifecycle.TableFile;
+import io.helenus.engine.storage.lifecycle.ViewPins;
 import io.helenus.engine.storage.memtable.MemtableCursor;
 import io.helenus.engine.storage.memtable.MemtablePrefetcher;
 import io.helenus.engine.storage.memtable.MemtableReaders;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One thread's cursors, scratch buffers and pins, reused between reads so that reads allocate nothing. Each event loop
@@ -28,6 +31,7 @@ public final class ReadContext implements AutoCloseable {
     private final ViewPins pins;
     private final MemtableReaders readers;
     final ScanMemory scanMemory;
+    final Consumer<TableFile> onRead = this::noteLook;
     private final ReadBuffer buffer = new ReadBuffer();
     private final List<ReadView> freeViews = new ArrayList<>();
     private final List<ReadView> allViews = new ArrayList<>();
@@ -99,7 +103,7 @@ public final class ReadContext implements AutoCloseable {
     }
 
     /// Counts every so many-th look into a file as that many, to leave shared memory alone.
-    public void noteLook(SSTable sstable) {
+    void noteLook(TableFile sstable) {
         if (++looks % LOOKS_PER_SAMPLE == 0) {
             sstable.noteReads(LOOKS_PER_SAMPLE);
         }

@@ -1,24 +1,15 @@
 package io.helenus.engine.storage;
 
-import io.helenus.engine.storage.flush.CountedMemtable;
-import io.helenus.engine.storage.index.NearestRows;
-import io.helenus.engine.storage.index.format.FilePostings;
-import io.helenus.engine.storage.index.format.IndexSearch;
-import io.helenus.engine.storage.index.format.IndexedTerms;
-import io.helenus.engine.storage.index.format.PositionIterator;
-import io.helenus.engine.storage.index.format.PositionList;
-import io.helenus.engine.storage.index.format.Postings;
-import io.helenus.engine.storage.index.format.RangePositions;
-import io.helenus.engine.storage.index.format.TermPositions;
-import io.helenus.engine.storage.index.format.VectorIndex;
+import io.helenus.engine.storage.lifecycle.FileRuns;
+import io.helenus.engine.storage.lifecycle.TableFile;
+import io.helenus.engine.storage.lifecycle.View;
+import io.helenus.engine.storage.lifecycle.ViewPins;
 import io.helenus.engine.storage.manifest.MissingRanges;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.memtable.MemtableCursor;
-import io.helenus.engine.storage.memtable.MemtablePostings;
 import io.helenus.engine.storage.memtable.MemtablePrefetcher;
 import io.helenus.engine.storage.memtable.MemtableRow;
-import io.helenus.engine.storage.read.FileRuns;
-import io.helenus.engine.storage.read.NarrowedCursor;
+import io.helenus.engine.storage.read.RowResult;
 import io.helenus.engine.storage.read.RunCursor;
 import io.helenus.engine.storage.read.ScanMemory;
 import io.helenus.engine.storage.read.UndroppedCursor;
@@ -36,6 +27,7 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A pinned view of a table for reading. Its set of memtables and SSTables stays the same, and none of them is freed,
@@ -44,15 +36,6 @@ import org.jspecify.annotations.Nullable;
 /// the thread of its [ReadContext], which pools it.
 public final class ReadView implements AutoCloseable {
     private static final int[] UNKNOWN = {};
-
-    /// Looked through in less than a millisecond.
-    private static final int FEW_PLACES = 4_096;
-
-    /// A scan takes some six times as long for a row as a look at a posting, and has found a page of a thousand
-    /// rows as soon as those are met among all: so the square of the places is compared with the rows.
-    private static final int PLACES_PER_SCAN = 6_000;
-
-    private static final int COMPARED_MIN = 1_000;
 
     /// Entries that a cursor on an event loop steps over, shadowed ones included.
     private static final int LOOP_STEPS_MAX = 2_048;
@@ -81,7 +64,7 @@ public final class ReadView implements AutoCloseable {
     private final List<MemtableCursor> memtableCursors = new ArrayList<>();
     private final List<MemtableCursor> holders = new ArrayList<>();
     private final List<SSTableCursor> sstableCursors = new ArrayList<>();
-    private final List<@Nullable SSTable> walked = new ArrayList<>();
+    private final List<@Nullable TableFile> walked = new ArrayList<>();
     private int sstablesInWalk;
     private @Nullable MergeCursor merge;
     private long scanBytes;
@@ -97,7 +80,7 @@ public final class ReadView implements AutoCloseable {
         projection = null;
         // Ranges become missing before their file leaves, and present after its replacements come.
         MissingRanges before = of.missingRanges();
-        view = pins.pin(slot, of);
+        view = pins.pin(slot, of.tracker());
         MissingRanges after = of.missingRanges();
         missing = after == null ? before : after;
         TableSettings settings = of.settings();
@@ -115,7 +98,16 @@ public final class ReadView implements AutoCloseable {
         projection = applied;
     }
 
-    private View view() {
+    public TableStore table() {
+        return Objects.requireNonNull(table, "The view is closed");
+    }
+
+    public ReadContext context() {
+        return context;
+    }
+
+    /// The pinned memtables and SSTables.
+    public View view() {
         View open = view;
         if (open == null) {
             throw new IllegalStateException("The view is closed");
@@ -175,7 +167,7 @@ public final class ReadView implements AutoCloseable {
             int last = runs.seekEnd(first, runs.end(run), endArray, endOffset, endBytes);
             if (!onePartition && last - first > 1) {
                 sources[count++] =
-                        new RunCursor(context, nextSSTableCursor(null))
+                        new RunCursor(context.onRead, nextSSTableCursor(null))
                                 .open(
                                         runs,
                                         first,
@@ -191,7 +183,7 @@ public final class ReadView implements AutoCloseable {
                 continue;
             }
             for (int i = first; i < last; i++) {
-                SSTable sstable = runs.file(i);
+                TableFile sstable = runs.file(i);
                 if (onePartition
                         && !sstable.mayHoldPositions(
                                 start, startOffset, startLength, endArray, endOffset, endBytes)) {
@@ -276,7 +268,7 @@ public final class ReadView implements AutoCloseable {
     /// Into how many files a walk has to look turns out on its way.
     private void noteLooks() {
         for (int i = 0; i < walked.size(); i++) {
-            SSTable sstable = walked.get(i);
+            TableFile sstable = walked.get(i);
             if (sstable != null && sstableCursors.get(i).hasLooked()) {
                 context.noteLook(sstable);
             }
@@ -308,7 +300,7 @@ public final class ReadView implements AutoCloseable {
     }
 
     /// @param sstable that it is for; null if it says itself what it looks into
-    private SSTableCursor nextSSTableCursor(@Nullable SSTable sstable) {
+    private SSTableCursor nextSSTableCursor(@Nullable TableFile sstable) {
         walked.add(sstable);
         if (sstablesInWalk == sstableCursors.size()) {
             sstableCursors.add(context.takeSSTableCursor());
@@ -332,7 +324,7 @@ public final class ReadView implements AutoCloseable {
                 && RowKeys.startsWith(end, endOffset, endLength, start, startOffset, prefix);
     }
 
-    private boolean mayHoldPartition(SSTable sstable, byte[] key, int offset, ReadMode mode) {
+    private boolean mayHoldPartition(TableFile sstable, byte[] key, int offset, ReadMode mode) {
         ReadMode filterMode = mode == ReadMode.SCAN ? ReadMode.FILL : mode;
         try {
             return context.point.mayContainPartition(sstable.reader(), key, offset, filterMode);
@@ -342,139 +334,11 @@ public final class ReadView implements AutoCloseable {
         }
     }
 
-    /// Where in the table the rows may be that a search means.
-    ///
-    /// @return null if a part of the table has no part of that index yet; not to be closed after this view
-    public @Nullable PositionIterator places(IndexSearch search, ReadMode mode) {
-        Postings[] parts = postings(search, mode);
-        if (parts == null) {
-            return null;
-        }
-        if (search.isOneTerm()) {
-            return new TermPositions(search.from(), parts);
-        }
-        for (Postings part : parts) {
-            part.close();
-        }
-        return new RangePositions(() -> {
-            Postings[] again = postings(search, mode);
-            if (again == null) {
-                throw new IllegalStateException("An index was dropped while it was read");
-            }
-            return again;
-        });
-    }
-
-    /// Where in a range of keys the rows are whose vectors are nearest to another one.
-    public PositionList nearest(IndexSearch search, byte[] start, byte[] end) {
-        View from = view();
-        requireNothingMissing();
-        TableStore of = table;
-        for (IndexedTerms index : of == null ? List.<IndexedTerms>of() : of.settings().indexes()) {
-            VectorIndex vectors = index.vectors();
-            if (vectors != null && index.id() == search.index()) {
-                return new PositionList(
-                        new NearestRows(this, from, context, index, vectors, search, start, end)
-                                .find());
-            }
-        }
-        throw new IllegalStateException("No vector index has the id " + search.index());
-    }
-
-    /// Up to how many rows it is worth to compare all of some with a vector, instead of looking for some of them among
-    /// the nearest of the table. Of those that have to be looked at there are the more the fewer are meant.
-    public long countToCompare(int wanted) {
-        View from = view();
-        long rows = 0;
-        for (CountedMemtable each : from.memtables) {
-            rows += each.memtable().partitions();
-        }
-        for (SSTable sstable : from.sstables) {
-            rows += sstable.isOpen() ? sstable.reader().metadata().rows() : 0;
-        }
-        return Math.max(COMPARED_MIN, (long) Math.sqrt((double) wanted * rows));
-    }
-
     /// For index searches, which look at the whole table.
-    private void requireNothingMissing() {
+    public void requireNothingMissing() {
         if (missing != null) {
             missing.requirePresent(Long.MIN_VALUE, Long.MAX_VALUE);
         }
-    }
-
-    private Postings @Nullable [] postings(IndexSearch search, ReadMode mode) {
-        View from = view();
-        requireNothingMissing();
-        List<Postings> parts = new ArrayList<>(from.memtables.length + from.sstables.length);
-        for (CountedMemtable each : from.memtables) {
-            Memtable memtable = each.memtable();
-            int index = memtable.indexOf(search.index());
-            if (index >= 0) {
-                parts.add(new MemtablePostings(memtable, index, search));
-            } else if (!memtable.isEmpty()) {
-                return closed(parts);
-            }
-        }
-        for (SSTable sstable : from.sstables) {
-            if (!sstable.isOpen()) {
-                closed(parts);
-                SSTableReader _ = sstable.reader(); // fails, as a scan would
-            }
-            SSTableReader part = sstable.index(search.index());
-            RuntimeException damage = part == null ? sstable.damage() : null;
-            if (damage != null) { // it gets no part before that is dealt with
-                closed(parts);
-                throw damage;
-            }
-            Postings opened =
-                    part == null
-                            ? null
-                            : FilePostings.open(
-                                    part, context.buffer(), search.from(), search.to(), mode);
-            if (opened == null) {
-                return closed(parts);
-            }
-            parts.add(opened);
-        }
-        return parts.toArray(Postings[]::new);
-    }
-
-    private static Postings @Nullable [] closed(List<Postings> parts) {
-        parts.forEach(Postings::close);
-        return null;
-    }
-
-    /// Whether so much meets a search of a range that a scan finds a page of it sooner: its places come term by
-    /// term, so that all have to be looked through before the first is known.
-    public boolean isWide(IndexSearch search) {
-        if (search.isOneTerm()) {
-            return false;
-        }
-        View from = view();
-        long all = 0;
-        long meant = 0;
-        for (CountedMemtable each : from.memtables) {
-            Memtable memtable = each.memtable();
-            int index = memtable.indexOf(search.index());
-            all += memtable.partitions();
-            meant += index < 0 ? 0 : MemtablePostings.count(memtable, index, search);
-        }
-        for (SSTable sstable : from.sstables) {
-            SSTableReader part = sstable.index(search.index());
-            if (part != null && sstable.isOpen()) {
-                long rows = sstable.reader().metadata().rows();
-                all += rows;
-                meant += (long) (rows * FilePostings.share(part, context.buffer(), search));
-            }
-        }
-        return meant > FEW_PLACES && (double) meant * meant > (double) PLACES_PER_SCAN * all;
-    }
-
-    /// As [#cursor], forward and only at some places: their rows, and before those of a partition its static row if
-    /// that is wanted. Closes the places.
-    public RowCursor narrowed(
-            PositionIterator places, byte[] start, byte[] end, boolean withStatics, ReadMode mode) {
-        return new NarrowedCursor(this, places, start, end, withStatics, mode);
     }
 
     /// Reads one row, or the static row, with its simple cells: elements of multi-cell columns are
@@ -510,7 +374,7 @@ public final class ReadView implements AutoCloseable {
         int[] columns = wanted == null ? UNKNOWN : wanted;
         // Those with the newest data first: what settles it for one file does so for the rest.
         if (from.runs.areSingle()) {
-            for (SSTable sstable : from.sstables) {
+            for (TableFile sstable : from.sstables) {
                 if (out.isSettled(sstable.file().maxTimestamp(), columns)) {
                     break;
                 }
@@ -522,7 +386,7 @@ public final class ReadView implements AutoCloseable {
             int[] found = context.found(from.runs.count());
             int count = from.runs.spanning(key, offset, length, found);
             for (int i = 0; i < count; i++) {
-                SSTable sstable = from.sstables[found[i]];
+                TableFile sstable = from.sstables[found[i]];
                 if (out.isSettled(sstable.file().maxTimestamp(), columns)) {
                     break;
                 }
@@ -538,7 +402,7 @@ public final class ReadView implements AutoCloseable {
     }
 
     private void readRow(
-            SSTable sstable, byte[] key, int offset, int length, ReadMode mode, RowResult out) {
+            TableFile sstable, byte[] key, int offset, int length, ReadMode mode, RowResult out) {
         if (!sstable.mayHoldPositions(key, offset, length, key, 0, -1)) {
             return;
         }
@@ -597,7 +461,8 @@ public final class ReadView implements AutoCloseable {
     /// The prefetcher finds the beginning of a partition, which helps little in a wide one. The oldest file, usually the
     /// largest, represents the table.
     private static boolean hasManySmallPartitions(View from) {
-        SSTable oldest = from.sstables.length == 0 ? null : from.sstables[from.sstables.length - 1];
+        TableFile oldest =
+                from.sstables.length == 0 ? null : from.sstables[from.sstables.length - 1];
         if (oldest == null || !oldest.isOpen()) {
             return false;
         }
@@ -608,7 +473,7 @@ public final class ReadView implements AutoCloseable {
 
     /// The SSTables in it, those with the newest data first.
     public List<SSTable> sstables() {
-        return List.of(view().sstables);
+        return SSTable.listOf(view());
     }
 
     /// Hides all SSTables except some of [#sstables] from later reads, which then no longer show the whole table.

@@ -1,5 +1,6 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.directory.ComponentDraft;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.engine.storage.manifest.ManifestFile;
@@ -15,7 +16,6 @@ import java.util.List;
 
 /// An SSTable that is being written under a temporary name. Closing it without [#finish] deletes it. Not thread-safe.
 public final class SSTableDraft implements AutoCloseable {
-    public static final String TEMPORARY_ENDING = ".tmp";
 
     private final TableStore table;
     private final StorageFiles files;
@@ -34,8 +34,8 @@ public final class SSTableDraft implements AutoCloseable {
         this.generation = generation;
         repairedAt = options.repairedAt();
         path = table.directory().resolve(generation + ".sst");
-        table.drafts().add(generation);
-        temporary = table.directory().resolve(generation + ".sst" + TEMPORARY_ENDING);
+        table.tracker().drafts().add(generation);
+        temporary = table.directory().resolve(generation + ".sst" + StorageFiles.TEMPORARY_ENDING);
         BlockFile file = files.create(temporary);
         writer = new SSTableWriter(file, options, table.settings().schemaHeader().get());
     }
@@ -66,7 +66,7 @@ public final class SSTableDraft implements AutoCloseable {
     /// @throws IllegalStateException if the table is closed
     public SSTable finish(int level) throws IOException {
         SSTableMetadata metadata = writer.finish();
-        synchronized (table.fileLock()) {
+        synchronized (table.tracker().fileLock()) {
             // After a DROP no manifest says whose the file is, so a crash would leave it behind.
             if (table.isClosed()) {
                 throw new IllegalStateException("Table " + table.name() + " is closed");
@@ -108,8 +108,8 @@ public final class SSTableDraft implements AutoCloseable {
                         metadata.firstKey(),
                         metadata.lastKey(),
                         components);
-        SSTableReader reader = SSTableReader.open(files, path, table.engine().blockCache());
-        return new SSTable(table, path, file, reader, table.engine().wallMicros() / 1_000);
+        SSTableReader reader = table.engine().resources().open(path);
+        return new SSTable(table, file, reader, table.engine().wallMicros() / 1_000);
     }
 
     @Override
@@ -122,8 +122,8 @@ public final class SSTableDraft implements AutoCloseable {
                 files.delete(temporary);
                 deleteComponents();
             }
-            table.drafts().remove(generation);
-            table.manifest().forget(generation);
+            table.tracker().drafts().remove(generation);
+            table.tracker().manifest().forget(generation);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.snapshot.Snapshot;
 import io.helenus.engine.storage.snapshot.SnapshotFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,8 +32,8 @@ public final class Snapshots {
     /// In order of keyspace, table and tag.
     public List<Snapshot> list() throws IOException {
         List<Snapshot> found = new ArrayList<>();
-        for (Path keyspace : files.entries(engine.dataDirectory())) {
-            for (Path table : files.entries(keyspace)) {
+        for (Path keyspace : engine.files().entries(engine.options().dataDirectory())) {
+            for (Path table : engine.files().entries(keyspace)) {
                 Matcher name = TABLE_DIRECTORY.matcher(String.valueOf(table.getFileName()));
                 if (name.matches()) {
                     found.addAll(
@@ -46,8 +47,8 @@ public final class Snapshots {
 
     /// Deletes what was left of some when the last process ended.
     void tidy() throws IOException {
-        for (Path keyspace : files.entries(engine.dataDirectory())) {
-            for (Path table : files.entries(keyspace)) {
+        for (Path keyspace : engine.files().entries(engine.options().dataDirectory())) {
+            for (Path table : engine.files().entries(keyspace)) {
                 files.tidy(table);
             }
         }
@@ -64,7 +65,7 @@ public final class Snapshots {
             throws IOException {
         SnapshotFiles.requireTag(tag);
         for (TableStore table : tables) {
-            if (files.exists(table, tag)) {
+            if (files.exists(table.directory(), tag)) {
                 throw new IllegalArgumentException("Snapshot %s already exists.".formatted(tag));
             }
         }
@@ -114,7 +115,7 @@ public final class Snapshots {
     /// Deletes those whose time has come. Cheap if there can be none.
     public synchronized int deleteExpired() throws IOException {
         Instant next = nextExpiry;
-        Instant now = engine.now();
+        Instant now = engine.resources().now();
         if (!hasNew && (next == null || now.isBefore(next))) {
             return 0;
         }

@@ -7,23 +7,25 @@ import io.helenus.commitlog.CommitLogStats;
 import io.helenus.commitlog.LogPosition;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.ReplayReport;
-import io.helenus.commitlog.TableId;
+import io.helenus.engine.storage.directory.Generations;
+import io.helenus.engine.storage.directory.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
-import io.helenus.engine.storage.flush.FlushScheduler;
-import io.helenus.engine.storage.flush.MemtableMemory;
-import io.helenus.engine.storage.index.VectorMemory;
-import io.helenus.engine.storage.manifest.Manifest;
+import io.helenus.engine.storage.index.cache.VectorMemory;
+import io.helenus.engine.storage.lifecycle.StorageResources;
+import io.helenus.engine.storage.lifecycle.ViewPins;
 import io.helenus.engine.storage.manifest.ManifestEdit;
-import io.helenus.engine.storage.memtable.ChunkPool;
+import io.helenus.engine.storage.memtable.MemtableMemory;
 import io.helenus.engine.storage.memtable.MemtableReaders;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.read.ScanMemory;
+import io.helenus.engine.storage.write.ArrivalMarks;
+import io.helenus.engine.storage.write.LogOrigin;
+import io.helenus.engine.storage.write.WriteRefusals;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -35,7 +37,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// A node's storage engine: its tables, their shared commit log, and one memory budget for all memtables.
@@ -53,38 +54,22 @@ import org.jspecify.annotations.Nullable;
 /// flushes those whose flush period has elapsed. When the budget is exhausted, [#mayWrite] returns false until a flush
 /// completes.
 public final class StorageEngine implements AutoCloseable {
-    /// Restores damaged data from other replicas. Called on any thread; must not block.
-    public interface Healer {
-        /// Whether the table has other replicas that it can stream from.
-        default boolean canHeal(TableStore table) {
-            return false;
-        }
-
-        /// An SSTable has been found damaged, or has been discarded.
-        default void onDamage() {}
-    }
 
     private volatile Healer healer = new Healer() {};
     private final StorageOptions options;
     private final StorageEnvironment environment;
-    private final BlockCache blockCache;
-    private final VectorMemory vectorMemory;
-    private final MemtableReaders readers = new MemtableReaders();
     private final ScanMemory scanMemory;
-    private final ChunkPool chunks;
     private final MemtableMemory memory;
     private final FlushScheduler flushes;
     private final WriteRefusals refusals = new WriteRefusals();
     private final LoggedWrites writes;
     private final List<Consumer<WriteBatch>> syncedWriteObservers = new CopyOnWriteArrayList<>();
-    private final ViewPins pins;
+    private final StorageResources resources;
     private final Generations generations;
     private final ConcurrentSkipListMap<UUID, TableStore> tables = new ConcurrentSkipListMap<>();
     private final Set<UUID> refused = ConcurrentHashMap.newKeySet();
 
     private final ConcurrentHashMap<UUID, OrphanFiles.Dropped> dropped = new ConcurrentHashMap<>();
-
-    private final LogListener logListener = new LogListener();
 
     private @Nullable LogOrigin logOrigin; // of the thread that starts the node
     private volatile @Nullable CommitLog log; // set once, by start
@@ -102,13 +87,22 @@ public final class StorageEngine implements AutoCloseable {
         this.options = options;
         scanMemory = new ScanMemory(options.scanBytesMax());
         this.environment = environment;
-        this.blockCache = blockCache;
-        vectorMemory = new VectorMemory(blockCache);
-        memory = new MemtableMemory(options.memtableBytesMax(), this);
-        flushes = new FlushScheduler(this, memory);
+        resources =
+                new StorageResources(
+                        environment.files(),
+                        blockCache,
+                        new VectorMemory(blockCache),
+                        new MemtableReaders(),
+                        new ViewPins(environment.executor()),
+                        environment.wallMicros());
+        flushes = new FlushScheduler(this);
+        memory =
+                new MemtableMemory(
+                        options.memtableBytesMax(),
+                        flushes,
+                        resources.readers(),
+                        environment.random());
         writes = new LoggedWrites(refusals, flushes);
-        chunks = new ChunkPool(options.memtableBytesMax() / 2); // as much as is flushed at a time
-        pins = new ViewPins(environment.executor());
         generations = new Generations(environment.wallMicros(), environment.random());
         snapshots = new Snapshots(this);
     }
@@ -140,19 +134,12 @@ public final class StorageEngine implements AutoCloseable {
             throws IOException {
         Path directory = name.directoryIn(options.dataDirectory());
         List<Path> unknown = new ArrayList<>();
-        long next =
-                new OrphanFiles(files(), directory)
-                        .makeRoom(
-                                dropped.getOrDefault(name.id(), OrphanFiles.Dropped.NONE), unknown);
+        OrphanFiles.Dropped earlier = dropped.getOrDefault(name.id(), OrphanFiles.Dropped.NONE);
+        long next = new OrphanFiles(files(), directory).makeRoom(earlier, unknown);
         reportUnknown(name, unknown);
-        TableStore created =
-                open(
-                        name,
-                        settings,
-                        new ManifestEdit()
-                                .replayPosition(logPosition())
-                                .nextGeneration(next)
-                                .incarnation(incarnation));
+        ManifestEdit initial =
+                new ManifestEdit().replayPosition(logPosition()).nextGeneration(next);
+        TableStore created = open(name, settings, initial.incarnation(incarnation));
         unlogged.reset(created);
         return created;
     }
@@ -207,8 +194,10 @@ public final class StorageEngine implements AutoCloseable {
             table.close();
             dropped.put(
                     table.name().id(),
-                    new OrphanFiles.Dropped(table.manifest().nextGeneration(), table.leaving()));
-            markClean(table, logPosition());
+                    new OrphanFiles.Dropped(
+                            table.tracker().manifest().nextGeneration(),
+                            table.tracker().leaving()));
+            markClean(table.name().id(), logPosition());
         }
     }
 
@@ -218,12 +207,8 @@ public final class StorageEngine implements AutoCloseable {
     /// @param kept whether its SSTables and its manifest go to `lost+found` instead
     public void dropUnopened(TableName name, boolean kept) throws IOException {
         new OrphanFiles(files(), name.directoryIn(options.dataDirectory())).removeUnopened(kept);
-        CommitLog opened = log;
-        if (refused.remove(name.id()) && opened != null) {
-            opened.markClean(
-                    name.id().getMostSignificantBits(),
-                    name.id().getLeastSignificantBits(),
-                    logPosition());
+        if (refused.remove(name.id())) {
+            markClean(name.id(), logPosition());
         }
     }
 
@@ -233,8 +218,8 @@ public final class StorageEngine implements AutoCloseable {
     /// @return null if nothing is left of it but snapshots and the like
     public @Nullable TableStore openDropped(TableName name, TableSettings settings)
             throws IOException {
-        Path directory = name.directoryIn(options.dataDirectory());
-        if (!files().exists(directory.resolve(Manifest.FILE_NAME))) {
+        if (!hasFiles(name)) {
+            Path directory = name.directoryIn(options.dataDirectory());
             reportUnknown(name, new OrphanFiles(files(), directory).removeDropped());
             return null;
         }
@@ -250,7 +235,7 @@ public final class StorageEngine implements AutoCloseable {
     public void detachTable(TableStore table) throws IOException {
         tables.remove(table.name().id());
         table.close();
-        markClean(table, logPosition());
+        markClean(table.name().id(), logPosition());
     }
 
     public Snapshots snapshots() {
@@ -283,7 +268,7 @@ public final class StorageEngine implements AutoCloseable {
 
     /// To be given to the commit log when it is opened.
     public CommitLogListener logListener() {
-        return logListener;
+        return new CommitLogEvents(listener(), flushes);
     }
 
     /// Takes the log into use and replays it: each mutation that its table has neither flushed nor
@@ -344,7 +329,7 @@ public final class StorageEngine implements AutoCloseable {
 
     /// For one thread.
     public ReadContext newReadContext() {
-        return new ReadContext(pins, readers, scanMemory);
+        return new ReadContext(resources.pins(), resources.readers(), scanMemory);
     }
 
     /// From now on damage is reported to a healer. It has to look for earlier damage itself.
@@ -372,7 +357,7 @@ public final class StorageEngine implements AutoCloseable {
 
     /// Writes one mutation.
     ///
-    /// @param later told if this returns `LATER`
+    /// @param later notified if this returns `LATER`
     /// @throws CommitLogException if the log has failed or is full: nothing was written
     /// @throws MissingViewUpdatesException if others follow the table: nothing was written
     public WriteOutcome write(TableStore table, ByteWriter mutation, WriteCallback later) {
@@ -384,7 +369,7 @@ public final class StorageEngine implements AutoCloseable {
         return writes.write(table, mutation, offset, length, later);
     }
 
-    /// Writes one mutation and applies it after it has been forced, whatever the log's sync mode is.
+    /// Writes one mutation and applies it after it has been fsynced, whatever the log's sync mode is.
     /// Always `LATER` if the table's writes are durable.
     public WriteOutcome writeForced(
             TableStore table, byte[] mutation, int offset, int length, WriteCallback later) {
@@ -396,7 +381,7 @@ public final class StorageEngine implements AutoCloseable {
         return writes.write(batch, writes.isForcedFirst(), later);
     }
 
-    /// The same, applied after it has been forced, and in its order: who sees a part sees those before it.
+    /// The same, applied after it has been fsynced, and in its order: who sees a part sees those before it.
     public WriteOutcome writeForced(WriteBatch batch, WriteCallback later) {
         if (!syncedWriteObservers.isEmpty()) {
             syncedWriteObservers.forEach(observer -> observer.accept(batch));
@@ -472,55 +457,20 @@ public final class StorageEngine implements AutoCloseable {
         flushes.tick();
     }
 
-    private final class LogListener implements CommitLogListener {
-        @Override
-        public void onFailure(CommitLogException failure) {
-            environment.listener().onCommitLogFailure(failure);
-        }
-
-        @Override
-        public void onPrepareFailure(CommitLogException failure) {
-            environment.listener().onCommitLogDelay(failure);
-        }
-
-        @Override
-        public void onArchiveFailure(Path segment, Exception failure) {
-            environment
-                    .listener()
-                    .onCommitLogDelay(
-                            new CommitLogException(
-                                    "Cannot archive commit log segment %s, which is kept: %s"
-                                            .formatted(segment, failure.getMessage()),
-                                    failure));
-        }
-
-        @Override
-        public void onUnknownRecords(Path keptAs) {
-            environment.listener().onUnknownWrites(keptAs);
-        }
-
-        @Override
-        public void onOverCapacity(long totalBytes, List<TableId> oldestDirtyTables) {
-            executor().execute(() -> flushes.flushForLog(oldestDirtyTables));
-        }
-    }
-
     /// Lets go of what the log has of a table that was dropped while a write was on its way.
-    public void releaseDropped(UUID id) {
-        CommitLog opened = log;
-        if (opened != null && started && !refused.contains(id)) {
-            opened.markClean(
-                    id.getMostSignificantBits(), id.getLeastSignificantBits(), logPosition());
+    void releaseDropped(UUID id) {
+        if (started && !refused.contains(id)) {
+            markClean(id, logPosition());
         }
     }
 
-    /// Has somebody told of each flush, and of all else that changes a table's files. Called by the
+    /// Sets the listener for each flush, and of all else that changes a table's files. Called by the
     /// thread that did it; must not block.
-    public void onFilesChanged(Consumer<TableStore> told) {
-        filesListener = told;
+    public void onFilesChanged(Consumer<TableStore> listener) {
+        filesListener = listener;
     }
 
-    public void filesChanged(TableStore table) {
+    void filesChanged(TableStore table) {
         filesListener.accept(table);
     }
 
@@ -556,10 +506,10 @@ public final class StorageEngine implements AutoCloseable {
         return started;
     }
 
-    public void markClean(TableStore table, long upTo) {
+    void markClean(UUID table, long upTo) {
         CommitLog opened = log;
         if (opened != null) {
-            opened.markClean(table.idHigh(), table.idLow(), upTo);
+            opened.markClean(table.getMostSignificantBits(), table.getLeastSignificantBits(), upTo);
         }
     }
 
@@ -567,31 +517,15 @@ public final class StorageEngine implements AutoCloseable {
         return environment.files();
     }
 
-    Path dataDirectory() {
-        return options.dataDirectory();
-    }
-
     public BlockCache blockCache() {
-        return blockCache;
-    }
-
-    public VectorMemory vectorMemory() {
-        return vectorMemory;
-    }
-
-    public MemtableReaders readers() {
-        return readers;
-    }
-
-    ChunkPool chunks() {
-        return chunks;
+        return resources.blockCache();
     }
 
     MemtableMemory memory() {
         return memory;
     }
 
-    public FlushScheduler flushes() {
+    FlushScheduler flushes() {
         return flushes;
     }
 
@@ -603,15 +537,15 @@ public final class StorageEngine implements AutoCloseable {
     /// How many views may be open at a time without a new one being made: one for each open read
     /// context that has read, or more.
     public int pinSlots() {
-        return pins.slots();
+        return resources.pins().slots();
     }
 
     public StorageOptions options() {
         return options;
     }
 
-    ViewPins pins() {
-        return pins;
+    StorageResources resources() {
+        return resources;
     }
 
     Generations generations() {
@@ -619,12 +553,8 @@ public final class StorageEngine implements AutoCloseable {
     }
 
     /// Until all is replayed, those who apply it also flush.
-    public Executor executor() {
+    Executor executor() {
         return started ? environment.executor() : replayWorkers;
-    }
-
-    RandomGenerator random() {
-        return environment.random();
     }
 
     public StorageListener listener() {
@@ -641,16 +571,12 @@ public final class StorageEngine implements AutoCloseable {
         return environment.nanoClock().getAsLong();
     }
 
-    public Instant now() {
-        return Instant.ofEpochMilli(wallMicros() / 1_000);
-    }
-
     public long wallMicros() {
         return environment.wallMicros().getAsLong();
     }
 
     /// Closes all tables; flushes nothing: for a clean shutdown wait for [#flushAll] before. The commit
-    /// log belongs to whoever opened it.
+    /// log belongs to the caller that opened it.
     @Override
     public void close() throws IOException {
         IOException failure = null;

@@ -1,9 +1,9 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.directory.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.manifest.Manifest;
 import java.io.IOException;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +27,8 @@ public final class TableDirectories {
     /// In order of keyspace and name; also those that hold nothing but snapshots and the like.
     public List<TableName> all() throws IOException {
         List<TableName> found = new ArrayList<>();
-        for (Path keyspace : entries(data)) {
-            for (Path table : entries(keyspace)) {
+        for (Path keyspace : files.entries(data)) {
+            for (Path table : files.entries(keyspace)) {
                 Matcher name = NAME.matcher(String.valueOf(table.getFileName()));
                 if (name.matches()) {
                     UUID id =
@@ -44,14 +44,6 @@ public final class TableDirectories {
         return found;
     }
 
-    private List<Path> entries(Path directory) throws IOException {
-        try {
-            return files.list(directory);
-        } catch (NotDirectoryException e) {
-            return List.of();
-        }
-    }
-
     public Path of(TableName table) {
         return table.directoryIn(data);
     }
@@ -63,7 +55,7 @@ public final class TableDirectories {
 
     /// Whether SSTables lie in it, beside those in its snapshots.
     public boolean hasSSTables(TableName table) throws IOException {
-        return entries(of(table)).stream().anyMatch(path -> OrphanFiles.generation(path) > 0);
+        return files.entries(of(table)).stream().anyMatch(path -> OrphanFiles.generation(path) > 0);
     }
 
     public boolean hasKeyspace(String keyspace) throws IOException {

@@ -1,5 +1,6 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.directory.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.manifest.ManifestFile;
@@ -16,7 +17,6 @@ import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 
 /// Imports SSTables that were written elsewhere into a table: from a snapshot, from a backup, or files that an operator
 /// put into the table's directory. Each file is verified in full and gets a new generation. It is hard-linked, or
@@ -85,13 +84,9 @@ public final class TableImport {
 
     /// The SSTables that lie in a directory, in order of name; none if it is no directory.
     public List<Path> found(Path directory) throws IOException {
-        try {
-            return files.list(directory).stream()
-                    .filter(path -> OrphanFiles.generation(path) > 0)
-                    .toList();
-        } catch (NotDirectoryException e) {
-            return List.of();
-        }
+        return files.entries(directory).stream()
+                .filter(path -> OrphanFiles.generation(path) > 0)
+                .toList();
     }
 
     /// Whether nothing is found there because it is a snapshot of a table that had no rows.
@@ -102,11 +97,11 @@ public final class TableImport {
     /// SSTables in the table's own directory, or in its `lost+found`, that are not the table's.
     public List<Path> foundInPlace() throws IOException {
         List<Path> found = new ArrayList<>();
-        synchronized (table.fileLock()) {
+        synchronized (table.tracker().fileLock()) {
             List<Path> known = table.sstables().stream().map(SSTable::path).toList();
             for (Path path : found(table.directory())) {
                 long generation = OrphanFiles.generation(path);
-                if (!known.contains(path) && !table.drafts().contains(generation)) {
+                if (!known.contains(path) && !table.tracker().drafts().contains(generation)) {
                     found.add(path);
                 }
             }
@@ -138,7 +133,7 @@ public final class TableImport {
     /// Checks a file as [#run] does, then passes its rows to a consumer instead of adding it to the table.
     void read(Path source, RowConsumer consumer) throws IOException {
         int _ = check(source);
-        try (SSTableReader reader = SSTableReader.open(files, source, table.engine().blockCache());
+        try (SSTableReader reader = table.engine().resources().open(source);
                 RowCursor rows = new SSTableCursor().openAll(reader, false, ReadMode.SCAN)) {
             consumer.accept(rows);
         }
@@ -206,18 +201,18 @@ public final class TableImport {
             edit.announce(generation);
         }
         if (count > 0) {
-            table.manifest().append(edit);
+            table.tracker().manifest().append(edit);
         }
         return generations;
     }
 
     private SSTable take(Path source, int checksum, long generation) throws IOException {
         Path path = table.directory().resolve(generation + ".sst");
-        table.drafts().add(generation);
+        table.tracker().drafts().add(generation);
         if (files.needsRewrite(source) || files.coldObject(source) != null || !link(source, path)) {
             copy(source, path);
         }
-        SSTableReader reader = SSTableReader.open(files, path, table.engine().blockCache());
+        SSTableReader reader = table.engine().resources().open(path);
         SSTableMetadata metadata = reader.metadata();
         ManifestFile file =
                 new ManifestFile(
@@ -230,7 +225,7 @@ public final class TableImport {
                         metadata.maxTimestamp(),
                         metadata.firstKey(),
                         metadata.lastKey());
-        return new SSTable(table, path, file, reader, files.lastModifiedMillis(path));
+        return new SSTable(table, file, reader, files.lastModifiedMillis(path));
     }
 
     /// @return false if the source lies on another file system
@@ -245,8 +240,7 @@ public final class TableImport {
 
     /// @return the checksum of the whole file
     private int check(Path source) throws IOException {
-        try (SSTableReader reader =
-                SSTableReader.open(files, source, table.engine().blockCache())) {
+        try (SSTableReader reader = table.engine().resources().open(source)) {
             headerCheck.accept(reader.schemaHeader());
             if (verify) {
                 List<SSTableVerifier.Damage> damage = new SSTableVerifier(reader).verify().damage();
@@ -255,7 +249,7 @@ public final class TableImport {
                 }
             }
             contentCheck.accept(reader);
-            return checksum(files, source);
+            return files.checksum(source);
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException(
                     "%s cannot be imported into %s: the file no longer exists"
@@ -266,22 +260,6 @@ public final class TableImport {
                     "%s cannot be imported into %s: %s".formatted(source, table, e.getMessage()),
                     e);
         }
-    }
-
-    /// CRC32C of all bytes of a file.
-    static int checksum(StorageFiles files, Path source) throws IOException {
-        CRC32C crc = new CRC32C();
-        try (BlockFile file = files.open(source).salvaging()) {
-            ByteBuffer buffer = ByteBuffer.allocate(COPY_BYTES);
-            long position = 0;
-            while (file.read(buffer, position) > 0) {
-                buffer.flip();
-                position += buffer.remaining();
-                crc.update(buffer);
-                buffer.clear();
-            }
-        }
-        return (int) crc.getValue();
     }
 
     private void copy(Path source, Path path) throws IOException {

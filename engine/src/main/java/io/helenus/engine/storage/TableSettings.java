@@ -1,6 +1,7 @@
 package io.helenus.engine.storage;
 
 import io.helenus.engine.storage.index.format.IndexedTerms;
+import io.helenus.engine.storage.snapshot.TableBackup;
 import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.model.DroppedCells;
 import java.util.List;

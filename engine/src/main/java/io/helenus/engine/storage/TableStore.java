@@ -1,49 +1,37 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.directory.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
-import io.helenus.engine.storage.flush.CountedMemtable;
-import io.helenus.engine.storage.flush.ReplayableWrites;
-import io.helenus.engine.storage.flush.TableFlusher;
 import io.helenus.engine.storage.incarnation.EndedIncarnationException;
 import io.helenus.engine.storage.incarnation.Incarnation;
 import io.helenus.engine.storage.index.IndexParts;
 import io.helenus.engine.storage.index.TableIndexes;
-import io.helenus.engine.storage.manifest.Component;
+import io.helenus.engine.storage.lifecycle.Tracker;
+import io.helenus.engine.storage.lifecycle.View;
 import io.helenus.engine.storage.manifest.Manifest;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.manifest.ManifestFile;
 import io.helenus.engine.storage.manifest.MissingRanges;
+import io.helenus.engine.storage.memtable.CountedMemtable;
 import io.helenus.engine.storage.memtable.Memtable;
-import io.helenus.engine.storage.snapshot.SnapshotWriter;
 import io.helenus.engine.storage.verification.TableVerification;
 import io.helenus.engine.util.metrics.TableMetrics;
-import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableOptions;
-import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One table's data on this node: its memtables and SSTables, as a View that readers pin, and its
-/// manifest.
-///
-/// Any thread may read and write. The set of files changes under `fileLock` (a manifest edit, then a View swap), which
-/// only threads that may do I/O take. `viewLock` is nested inside it and held only for the swap. Event loops take
-/// neither lock.
+/// One table's data on this node: the entry point for its reads, flushes, truncations and changes of files. Its [Tracker]
+/// has the memtables and SSTables, and the locks under which they change. Any thread may read and write.
 public final class TableStore {
     /// The log of a table's change feed. Any thread.
     public interface ChangeLog {
@@ -62,9 +50,9 @@ public final class TableStore {
     // Constant after construction.
     private final StorageEngine engine;
     private final TableName name;
-    private final Path directory;
     private final StorageFiles files;
     private final Manifest manifest;
+    private final Tracker tracker;
     private final OrphanFiles remains;
     private final TableFlusher flusher;
     private final TableIndexes indexes;
@@ -77,8 +65,6 @@ public final class TableStore {
     private final long idLow;
 
     private final TableMetrics metrics = new TableMetrics();
-    private final Object fileLock = new Object();
-    private final Object viewLock = new Object();
 
     private volatile long truncatedNanos; // valid if the next is true
     private volatile boolean isTruncated;
@@ -86,15 +72,7 @@ public final class TableStore {
     private volatile @Nullable AttachedViews followers;
     private volatile @Nullable ChangeLog changeLog;
     private volatile boolean mayHaveUnlogged; // since it was opened
-    private volatile View view; // changed under viewLock
-    private volatile @Nullable MissingRanges missing; // changed under fileLock
-    private volatile boolean closed;
-    private final Set<SSTable> reserved = new HashSet<>(); // guarded by itself
-    private final Set<Long> drafts = ConcurrentHashMap.newKeySet();
-    private final Set<Long> leaving = ConcurrentHashMap.newKeySet();
     private final AtomicInteger awaited = new AtomicInteger(); // files on their way here
-    private final ReplayableWrites replayable = new ReplayableWrites();
-    private final List<SSTable> doubtful = new ArrayList<>(); // guarded by fileLock
 
     /// @param initial what the manifest says from the beginning, if there is none yet
     TableStore(StorageEngine engine, TableName name, TableSettings settings, ManifestEdit initial)
@@ -104,20 +82,21 @@ public final class TableStore {
         this.settings = settings;
         mayHaveUnlogged = !settings.durableWrites();
         files = engine.files();
-        directory = name.directoryIn(engine.dataDirectory());
+        Path directory = name.directoryIn(engine.options().dataDirectory());
         files.createDirectories(directory);
         remains = new OrphanFiles(files, directory);
         manifest = Manifest.open(files, directory, name.id(), initial);
         incarnation = new Incarnation(manifest.incarnation(), engine::nanoTime);
         idHigh = name.id().getMostSignificantBits();
         idLow = name.id().getLeastSignificantBits();
+        TableEvents events = new TableEvents(this, engine);
+        tracker = new Tracker(engine.resources(), directory, manifest, events, newMemtable());
         flusher = new TableFlusher(this);
-        parts = new IndexParts(this);
-        indexes = new TableIndexes(this, parts);
+        parts = new IndexParts(tracker, events);
+        indexes = new TableIndexes(tracker, events, parts);
         damaged = new DamagedFiles(this, files, parts, remains);
         copies = new SnapshotWriter(this, files);
-        verification = new TableVerification(this);
-        view = View.of(List.of(newMemtable()), List.of());
+        verification = new TableVerification(tracker, name.id(), flusher::isTruncating);
     }
 
     /// Opens the files that the manifest names and puts aside those that it does not. If it fails, nothing
@@ -127,9 +106,9 @@ public final class TableStore {
     void load() throws IOException {
         List<SSTable> opened = new ArrayList<>();
         try {
-            missing = MissingRanges.read(files, directory);
+            damaged.load();
             for (ManifestFile file : manifest.files()) {
-                SSTable sstable = openSSTable(file);
+                SSTable sstable = SSTable.open(this, file);
                 opened.add(sstable);
                 parts.open(sstable, file.components());
                 if (sstable.damage() instanceof SSTableVersionException newer) {
@@ -139,36 +118,11 @@ public final class TableStore {
             engine.reportUnknown(name, remains.tidy(manifest, engine.generations()));
             verification.load(opened);
         } catch (IOException | RuntimeException e) {
-            opened.forEach(TableStore::closeUnused);
+            opened.forEach(SSTable::closeUnused);
             manifest.close();
             throw e;
         }
-        synchronized (viewLock) {
-            setView(view.without(List.of(), List.of(), opened));
-        }
-    }
-
-    SSTable openSSTable(ManifestFile file) {
-        Path path = directory.resolve(file.fileName());
-        try {
-            long writtenAtMillis = files.lastModifiedMillis(path);
-            SSTableReader reader = SSTableReader.open(files, path, engine.blockCache());
-            if (reader.fileBytes() != file.bytes()) {
-                long found = reader.fileBytes();
-                reader.close();
-                throw new CorruptSSTableException(path, 0, "file length", found, file.bytes());
-            }
-            return new SSTable(this, path, file, reader, writtenAtMillis);
-        } catch (SSTableVersionException e) {
-            return new SSTable(this, path, file, e); // for the caller to refuse
-        } catch (RuntimeException e) {
-            reportDamage(path, e);
-            return new SSTable(this, path, file, e);
-        } catch (IOException e) {
-            UncheckedIOException damage = new UncheckedIOException("Cannot open " + path, e);
-            reportDamage(path, damage);
-            return new SSTable(this, path, file, damage);
-        }
+        tracker.swap(List.of(), List.of(), opened);
     }
 
     // ---- What it is
@@ -178,7 +132,7 @@ public final class TableStore {
     }
 
     public Path directory() {
-        return directory;
+        return tracker.directory();
     }
 
     public StorageEngine engine() {
@@ -245,8 +199,12 @@ public final class TableStore {
         return idLow;
     }
 
-    public Manifest manifest() {
-        return manifest;
+    public Tracker tracker() {
+        return tracker;
+    }
+
+    public DamagedFiles damaged() {
+        return damaged;
     }
 
     public TableFlusher flusher() {
@@ -254,17 +212,7 @@ public final class TableStore {
     }
 
     public boolean isClosed() {
-        return closed;
-    }
-
-    /// Generations of files that this process has made or is making; one leaves with its file.
-    Set<Long> drafts() {
-        return drafts;
-    }
-
-    /// Generations of files that were dropped with the table and are not deleted yet, as they are read.
-    Set<Long> leaving() {
-        return leaving;
+        return tracker.isClosed();
     }
 
     @Override
@@ -279,17 +227,13 @@ public final class TableStore {
         return context.open(this);
     }
 
-    public View view() {
-        return view;
-    }
-
     /// Enters the write group of the active memtable; who applies to it leaves that.
     Memtable enterWrite() {
         while (true) {
-            if (closed) {
+            if (isClosed()) {
                 throw new IllegalStateException("Table " + name + " is closed");
             }
-            Memtable active = view.active();
+            Memtable active = tracker.view().active();
             if (active.group().enter()) {
                 return active;
             }
@@ -300,31 +244,20 @@ public final class TableStore {
 
     /// Whether there is nothing unflushed, and nothing in the log that would be replayed.
     public boolean isClean() {
-        View now = view;
-        return now.memtables.length == 1 && now.active().isEmpty() && replayable.isEmpty();
-    }
-
-    /// Bytes of the memtable that is written to.
-    public long activeBytes() {
-        return view.active().bytes();
+        View now = tracker.view();
+        return now.memtables.length == 1
+                && now.active().isEmpty()
+                && tracker.replayable().isEmpty();
     }
 
     /// Bytes of all memtables.
     public long memtableBytes() {
-        long sum = 0;
-        for (CountedMemtable memtable : view.memtables) {
-            sum += memtable.memtable().bytes();
-        }
-        return sum;
+        return tracker.view().memtableBytes();
     }
 
     /// Of all memtables; about right. One that several have counts several times.
     public long memtablePartitions() {
-        long sum = 0;
-        for (CountedMemtable memtable : view.memtables) {
-            sum += memtable.memtable().partitions();
-        }
-        return sum;
+        return tracker.view().memtablePartitions();
     }
 
     /// The log position up to which all is in SSTables.
@@ -354,12 +287,12 @@ public final class TableStore {
         return isTruncated ? engine.nanoTime() - truncatedNanos : Long.MAX_VALUE;
     }
 
-    public void noteTruncation() {
+    void noteTruncation() {
         truncatedNanos = engine.nanoTime();
         isTruncated = true;
     }
 
-    /// Whether it has been told to, and has not done so yet.
+    /// Whether a truncation has been requested and has not completed.
     public boolean isTruncating() {
         return flusher.isTruncating();
     }
@@ -400,7 +333,7 @@ public final class TableStore {
     /// @param of the [#incarnation] before their source was read
     /// @throws EndedIncarnationException if it has ended; the files are deleted then
     public void addFiles(Collection<SSTable> added, long of) throws IOException {
-        synchronized (fileLock) {
+        synchronized (tracker.fileLock()) {
             if (hasEnded(of)) {
                 giveUp(added);
                 throw new EndedIncarnationException(toString());
@@ -435,37 +368,15 @@ public final class TableStore {
 
     /// The other tables have been truncated.
     public void endTruncations() throws IOException {
-        synchronized (fileLock) {
-            if (!closed) {
+        synchronized (tracker.fileLock()) {
+            if (!isClosed()) {
                 manifest.append(new ManifestEdit().truncationsToFollow(List.of()));
             }
         }
     }
 
-    public CountedMemtable newMemtable() {
-        return new CountedMemtable(
-                engine.readers(),
-                engine.chunks(),
-                engine.random(),
-                engine.memory(),
-                engine.nanoTime(),
-                settings.indexes());
-    }
-
-    public Object fileLock() {
-        return fileLock;
-    }
-
-    public Object viewLock() {
-        return viewLock;
-    }
-
-    /// Under `viewLock`.
-    public void setView(View changed) {
-        verification.numberArrivals(changed.sstables);
-        View old = view;
-        view = changed;
-        engine.pins().retire(old);
+    CountedMemtable newMemtable() {
+        return engine.memory().newMemtable(engine.nanoTime(), settings.indexes());
     }
 
     // ---- Files: for compaction, streaming, repair and tools
@@ -473,46 +384,24 @@ public final class TableStore {
     /// Those that are in the table now, the ones with the newest data first. Read them through a
     /// [ReadView], which keeps them open.
     public List<SSTable> sstables() {
-        return List.of(view.sstables);
+        return SSTable.listOf(tracker.view());
     }
 
     /// Reserves files for one compaction, all or none: if one is reserved, or no longer in the table,
     /// nothing happens. They stay open until they are given back.
     public boolean reserve(Collection<SSTable> wanted) {
-        synchronized (viewLock) {
-            if (!List.of(view.sstables).containsAll(wanted)) {
-                return false;
-            }
-            synchronized (reserved) {
-                for (SSTable sstable : wanted) {
-                    if (reserved.contains(sstable)) {
-                        return false;
-                    }
-                }
-                reserved.addAll(wanted);
-                wanted.forEach(SSTable::retain); // the View holds them at this moment
-            }
-            return true;
-        }
+        return tracker.reserve(wanted);
     }
 
     public void unreserve(Collection<SSTable> given) {
-        synchronized (reserved) {
-            reserved.removeAll(given);
-        }
-        given.forEach(SSTable::release);
+        tracker.unreserve(given);
     }
 
     /// Keeps files open that are in the table now, until [SSTable#release].
     ///
     /// @return those of `wanted` that still are
     public List<SSTable> retain(Collection<SSTable> wanted) {
-        synchronized (viewLock) {
-            List<SSTable> kept = new ArrayList<>(wanted);
-            kept.retainAll(List.of(view.sstables));
-            kept.forEach(SSTable::retain);
-            return kept;
-        }
+        return tracker.retain(wanted);
     }
 
     /// Keeps deletions from being purged until [#resumePurging] is called as often: data that may be
@@ -525,28 +414,12 @@ public final class TableStore {
         awaited.decrementAndGet();
     }
 
-    boolean isPurgingSuspended() {
-        return awaited.get() > 0 || missing != null;
-    }
-
-    public ReplayableWrites replayable() {
-        return replayable;
-    }
-
-    /// For when all of the table that is in the log up to a position is in files.
-    public void setReplayPosition(long position) throws IOException {
-        synchronized (fileLock) {
-            if (!closed) {
-                manifest.append(new ManifestEdit().replayPosition(position));
-                replayable.release(position);
-            }
-        }
+    public boolean isPurgingSuspended() {
+        return awaited.get() > 0 || missingRanges() != null;
     }
 
     public boolean isReserved(SSTable sstable) {
-        synchronized (reserved) {
-            return reserved.contains(sstable);
-        }
+        return tracker.isReserved(sstable);
     }
 
     /// A number for a new file.
@@ -584,8 +457,8 @@ public final class TableStore {
     /// @throws IllegalStateException if one of `gone` is no longer there, because of a truncation; the
     ///     added files are then given up
     public void replace(Collection<SSTable> gone, Collection<SSTable> added) throws IOException {
-        synchronized (fileLock) {
-            if (closed || !List.of(view.sstables).containsAll(gone)) {
+        synchronized (tracker.fileLock()) {
+            if (!tracker.holds(gone)) {
                 giveUp(added);
                 throw new IllegalStateException(
                         "SSTables of %s were removed concurrently".formatted(name));
@@ -596,23 +469,7 @@ public final class TableStore {
             if (gone.isEmpty() && !added.isEmpty()) {
                 engine.unloggedChanges().importing(this, added);
             }
-            ManifestEdit edit = new ManifestEdit();
-            gone.forEach(sstable -> edit.remove(sstable.generation()));
-            added.forEach(sstable -> edit.add(sstable.file()));
-            try {
-                manifest.append(edit);
-            } catch (IOException e) {
-                // It may have arrived: they are closed, and not deleted before it is known that
-                // not.
-                added.forEach(TableStore::closeUnused);
-                doubtful.addAll(added);
-                throw e;
-            }
-            deleteDoubtful();
-            gone.forEach(SSTable::remove);
-            synchronized (viewLock) {
-                setView(view.without(List.of(), gone, added));
-            }
+            tracker.replace(gone, added);
         }
         if (gone.isEmpty()) {
             added.forEach(copies::backUp); // they came from elsewhere
@@ -620,64 +477,31 @@ public final class TableStore {
         engine.filesChanged(this);
     }
 
-    /// After an edit: the manifest is known again, and these are not in it.
-    private void deleteDoubtful() {
-        doubtful.forEach(this::delete);
-        doubtful.clear();
-    }
-
     /// Bytes that can still be written to where the table lies.
     public long usableBytes() throws IOException {
-        return files.usableBytes(directory);
+        return files.usableBytes(directory());
     }
 
     /// Has finished files that never came into the table deleted.
     public void giveUp(Collection<SSTable> finished) {
         for (SSTable sstable : finished) {
             sstable.remove();
-            closeUnused(sstable);
+            sstable.closeUnused();
         }
-    }
-
-    /// Closes a file that no View holds.
-    public static void closeUnused(SSTable sstable) {
-        sstable.retain();
-        sstable.release();
-    }
-
-    /// Starts a component of a file that is in the table; [#change] then makes it known.
-    public ComponentDraft newComponent(SSTable sstable, String kind, int id) throws IOException {
-        return new ComponentDraft(files, sstable.path(), kind, id);
     }
 
     /// Changes what the manifest says of a file: its level, when it was repaired, its components. Those that it
     /// has no longer are deleted.
     public void change(SSTable sstable, ManifestFile changed) throws IOException {
-        if (!changed.equals(sstable.file())) {
-            throw new IllegalArgumentException(
-                    "%s is not %s".formatted(changed.fileName(), sstable));
-        }
-        synchronized (fileLock) {
-            manifest.append(new ManifestEdit().add(changed));
-            List<Component> gone = new ArrayList<>(sstable.file().components());
-            gone.removeIf(each -> isNamed(each, changed));
-            sstable.setFile(changed);
-            for (Component component : gone) {
-                files.delete(sstable.path(component));
-            }
-        }
-    }
-
-    private static boolean isNamed(Component component, ManifestFile file) {
-        return file.componentNames().contains(component.fileName(file.fileName()));
+        tracker.change(sstable, changed);
     }
 
     /// Gives files that are in the table another level, all at once.
     ///
     /// @throws IllegalStateException if one is no longer there
     public void setLevel(Collection<SSTable> moved, int level) throws IOException {
-        synchronized (fileLock) {
-            if (closed || !List.of(view.sstables).containsAll(moved)) {
+        synchronized (tracker.fileLock()) {
+            if (!tracker.holds(moved)) {
                 throw new IllegalStateException(
                         "SSTables of %s were removed concurrently".formatted(name));
             }
@@ -698,13 +522,6 @@ public final class TableStore {
         return damaged.recheck(sstable);
     }
 
-    /// Reads all of a pinned SSTable, which stays in service. One that is corrupt is marked, as by [#recheck].
-    ///
-    /// @return what is damaged; null if nothing is
-    public @Nullable String verify(SSTable sstable) throws IOException {
-        return damaged.verify(sstable);
-    }
-
     /// Gives a damaged file up: it leaves the table and is kept in `lost+found`. If other replicas can restore its
     /// token range, that is [missing][#missingRanges] until they have. Otherwise its rows are lost, and so are its
     /// deletions: what they deleted may come back.
@@ -712,43 +529,9 @@ public final class TableStore {
         damaged.discard(sstable, engine.healer().canHeal(this));
     }
 
-    /// Moves a damaged file to `lost+found` after its content has been restored to the table.
-    public void retire(SSTable sstable) throws IOException {
-        damaged.discard(sstable, false);
-    }
-
     /// The token ranges that reads must not treat as empty; null if there are none.
     public @Nullable MissingRanges missingRanges() {
-        return missing;
-    }
-
-    /// Fails reads of an entry's tokens, durably, until they have been streamed from other replicas.
-    public void markMissing(MissingRanges.Entry entry) throws IOException {
-        changeMissing(entries -> {
-            if (!entries.contains(entry)) {
-                entries.add(entry);
-            }
-        });
-        engine.healer().onDamage();
-    }
-
-    /// Serves missing ranges again, durably.
-    public void restoreRanges(Collection<MissingRanges.Entry> restored) throws IOException {
-        changeMissing(entries -> entries.removeAll(restored));
-    }
-
-    void changeMissing(Consumer<List<MissingRanges.Entry>> change) throws IOException {
-        synchronized (fileLock) {
-            if (!closed) {
-                MissingRanges known = missing;
-                List<MissingRanges.Entry> entries =
-                        new ArrayList<>(known == null ? List.of() : known.entries());
-                change.accept(entries);
-                MissingRanges changed = new MissingRanges(directory, entries);
-                changed.write(files);
-                missing = entries.isEmpty() ? null : changed;
-            }
-        }
+        return damaged.missingRanges();
     }
 
     /// Links the files of this moment into `snapshots/<tag>`. Flush before if what is in memory shall
@@ -761,57 +544,26 @@ public final class TableStore {
         return copies.snapshot(tag, timeToLive);
     }
 
-    public SnapshotWriter copies() {
+    SnapshotWriter copies() {
         return copies;
-    }
-
-    public void reportDamage(Path file, RuntimeException damage) {
-        engine.listener().onDamage(this, file, damage);
-    }
-
-    /// Deletes a file that no View holds any more.
-    void delete(SSTable sstable) {
-        try {
-            deleteComponents(sstable);
-            files.delete(sstable.path());
-            leaving.remove(sstable.generation());
-            drafts.remove(sstable.generation());
-            manifest.forget(sstable.generation());
-        } catch (IOException e) {
-            engine.listener().onDeleteFailure(this, sstable.path(), e);
-        }
-    }
-
-    void deleteComponents(SSTable sstable) throws IOException {
-        deleteComponents(sstable, sstable.file().components());
-    }
-
-    public void deleteComponents(SSTable sstable, List<Component> some) throws IOException {
-        for (Component component : some) {
-            files.delete(sstable.path(component));
-        }
     }
 
     // ---- The end
 
     /// Closes all files once their readers have left. Nothing is flushed.
     void close() throws IOException {
-        synchronized (fileLock) {
-            if (closed) {
+        synchronized (tracker.fileLock()) {
+            if (isClosed()) {
                 return;
             }
             verification.saveAtClose();
-            closed = true;
-            synchronized (viewLock) {
-                setView(View.of(List.of(newMemtable()), List.of()));
-            }
-            manifest.close();
+            tracker.close(newMemtable());
         }
     }
 
     /// Removes all of it but snapshots, backups and `lost+found`. The schema no longer knows the table.
     void drop() throws IOException {
-        synchronized (fileLock) {
+        synchronized (tracker.fileLock()) {
             List<SSTable> kept = settings.backup().snapshotBeforeRemoval() ? present() : List.of();
             if (!kept.isEmpty()) {
                 copies.beforeRemoval("dropped", kept);
@@ -820,12 +572,12 @@ public final class TableStore {
             // The manifest goes before the live files, which stay while they are read: without it
             // nothing opens them, or misses one.
             verification.lapse();
-            files.delete(directory.resolve(Manifest.FILE_NAME));
-            if (missing != null) {
-                files.delete(directory.resolve(MissingRanges.FILE_NAME));
+            files.delete(directory().resolve(Manifest.FILE_NAME));
+            if (missingRanges() != null) {
+                files.delete(directory().resolve(MissingRanges.FILE_NAME));
             }
             for (SSTable sstable : sstables()) {
-                leaving.add(sstable.generation());
+                tracker.leaving().add(sstable.generation());
                 sstable.remove();
             }
             close();

@@ -2,6 +2,7 @@ package io.helenus.engine.storage;
 
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.storage.write.MissingViewUpdatesException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
@@ -87,7 +88,7 @@ public final class WriteBatch {
     void requireFollowed() {
         int lacking = unfollowed();
         if (lacking >= 0) {
-            throw new MissingViewUpdatesException(tables[lacking]);
+            throw new MissingViewUpdatesException(tables[lacking].toString());
         }
     }
 

@@ -4,23 +4,31 @@
 /// The query layer and the replica side of the cluster call it, on event loops and reader threads. Flushes and
 /// other blocking work run on an injected executor. Storage handles bytes only and does not depend on CQL types.
 ///
-/// | class or package | job                                          |
-/// |------------------|----------------------------------------------|
-/// | `StorageEngine`  | entry point: opens tables and accepts writes |
-/// | `LogReplay`      | replays the commit log at startup            |
-/// | `ArrivalMarks`   | times in the commit log, for the archive     |
-/// | `TableStore`     | the memtables and SSTables of one table      |
-/// | `ReadView`       | reads a table's memtables and SSTables       |
-/// | `mutation`       | the encoding of a write                      |
-/// | `memtable`       | recent writes, in memory                     |
-/// | `flush`          | memtable memory accounting and flushing      |
-/// | `manifest`       | the durable list of a table's SSTables       |
-/// | `read`           | cursors over SSTables, and scan memory       |
-/// | `index`          | the index components of SSTables             |
-/// | `snapshot`       | snapshots and incremental backups            |
-/// | `verification`   | which data repair has verified               |
-/// | `incarnation`    | which mutations predate a `TRUNCATE`         |
-/// | `files`          | the file system interface                    |
+/// | class | job |
+/// |---|---|
+/// | `StorageEngine` | entry point: opens tables and accepts writes |
+/// | `LoggedWrites`, `LogReplay` | the write path, and commit log replay at startup |
+/// | `TableStore` | entry point for one table |
+/// | `ReadView` | reads a table's memtables and SSTables |
+/// | `FlushScheduler`, `TableFlusher`, `FlushWriter` | choose tables to flush, switch memtables in order, write them |
+///
+/// These classes assemble the following packages, none of which uses this one.
+///
+/// | package | job |
+/// |---|---|
+/// | `files` | the file system interface |
+/// | `mutation`, `write` | the encoding of a write; rejections and commit log bookkeeping |
+/// | `incarnation` | which mutations predate a `TRUNCATE` |
+/// | `memtable` | recent writes in memory, and their budget |
+/// | `manifest` | the durable list of a table's SSTables |
+/// | `lifecycle` | the live memtables and SSTables of a table, their pins and locks |
+/// | `read` | cursors over SSTables, and scan memory |
+/// | `verification` | which data repair has verified |
+/// | `snapshot`, `directory` | snapshots; file names and orphan files |
+/// | `index` | the index components of SSTables |
+///
+/// `search` (index reads) and `changefeed` (the change log's rows) build on this package. `encryption`, `metadatalog`
+/// and `objectstore` provide encrypted files, the metadata directory and remote objects.
 ///
 /// # Data directory
 ///
@@ -30,7 +38,7 @@
 /// | `data/<keyspace>/<table>-<id>/`          | one table; the id is 32 hexadecimal digits                         |
 /// | `…/manifest`                             | the list of the table's files                                      |
 /// | `…/missing-ranges`                       | token ranges of discarded SSTables, until they are streamed again  |
-/// | `…/<generation>.sst`                     | one SSTable, or its stub ([io.helenus.engine.backup.cold.files])          |
+/// | `…/<generation>.sst`                     | one SSTable, or its stub ([io.helenus.engine.backup.cold.files])   |
 /// | `…/<generation>.sst.<kind>-<number>`     | a component derived from the SSTable, such as an index part        |
 /// | `…/<generation>.sst.tmp`, `manifest.tmp` | a file being written; deleted at startup                           |
 /// | `…/verified`                             | which token ranges and SSTables repair has verified                |

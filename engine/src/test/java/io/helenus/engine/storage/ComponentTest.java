@@ -2,6 +2,7 @@ package io.helenus.engine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.storage.directory.ComponentDraft;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
@@ -38,7 +39,7 @@ class ComponentTest {
 
     private void addIndex() throws IOException {
         SSTable sstable = only();
-        Component component = write(t.store().newComponent(sstable, "index", 7));
+        Component component = write(new ComponentDraft(t.disk, sstable.path(), "index", 7));
         t.store().change(sstable, sstable.file().withComponents(List.of(component)));
     }
 
@@ -53,12 +54,12 @@ class ComponentTest {
     }
 
     private int crc() throws IOException {
-        return TableImport.checksum(t.disk, t.store().directory().resolve(NAME));
+        return t.disk.checksum(t.store().directory().resolve(NAME));
     }
 
     @Test
     void oneThatNobodyNamedIsDeletedAtAStart() throws IOException {
-        write(t.store().newComponent(only(), "index", 7));
+        write(new ComponentDraft(t.disk, only().path(), "index", 7));
         assertThat(t.fileNames()).contains(NAME);
         t.node.restart();
         assertThat(t.fileNames()).contains("1.sst").doesNotContain(NAME);
@@ -101,7 +102,7 @@ class ComponentTest {
 
     @Test
     void anUnfinishedOneLeavesNothingBehind() throws IOException {
-        try (ComponentDraft draft = t.store().newComponent(only(), "index", 7)) {
+        try (ComponentDraft draft = new ComponentDraft(t.disk, only().path(), "index", 7)) {
             draft.append(ByteBuffer.wrap(new byte[100]));
         }
         assertThat(t.fileNames()).noneMatch(name -> name.contains("index"));

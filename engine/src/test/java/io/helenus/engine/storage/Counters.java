@@ -12,6 +12,7 @@ import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.storage.read.RowResult;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowReader;

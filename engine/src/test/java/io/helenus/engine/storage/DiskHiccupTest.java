@@ -3,6 +3,7 @@ package io.helenus.engine.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.engine.storage.write.StorageFullException;
 import java.io.IOException;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;

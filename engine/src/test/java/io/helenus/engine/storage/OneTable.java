@@ -2,6 +2,7 @@ package io.helenus.engine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.storage.read.RowResult;
 import io.helenus.sstable.file.ReadMode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,6 +3,8 @@ package io.helenus.engine.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.commitlog.SyncMode;
+import io.helenus.engine.storage.snapshot.Snapshot;
+import io.helenus.engine.storage.snapshot.TableBackup;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.file.SSTableVerifier;

@@ -3,6 +3,7 @@ package io.helenus.engine.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.storage.read.RowResult;
 import io.helenus.engine.storage.read.ScanMemory;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.storage.files.NioStorageFiles;
+import io.helenus.engine.storage.snapshot.Snapshot;
 import io.helenus.engine.storage.snapshot.SnapshotFiles;
+import io.helenus.engine.storage.snapshot.TableBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

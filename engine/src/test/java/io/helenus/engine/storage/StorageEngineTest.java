@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.storage.manifest.ManifestException;
+import io.helenus.engine.storage.read.RowResult;
+import io.helenus.engine.storage.snapshot.Snapshot;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
@@ -63,7 +65,7 @@ class StorageEngineTest {
         t.put(1, 1, 1, "a");
         t.flush();
         t.put(2, 1, 1, "b");
-        int pins = node.engine().readers().pins();
+        int pins = node.engine().resources().readers().pins();
         int items = 0;
         try (ReadView view = t.store().read(node.context())) {
             for (int partition = 0; partition < 10_000; partition++) {
@@ -83,7 +85,7 @@ class StorageEngineTest {
             }
         }
         assertThat(items).isEqualTo(2);
-        assertThat(node.engine().readers().pins()).isEqualTo(pins);
+        assertThat(node.engine().resources().readers().pins()).isEqualTo(pins);
     }
 
     @Test

@@ -10,10 +10,10 @@ import io.helenus.engine.backup.archive.format.TimelineId;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.maintenance.streaming.RangeSet;
-import io.helenus.engine.storage.ArrivalMarks;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.UnloggedChanges;
+import io.helenus.engine.storage.write.ArrivalMarks;
 import io.helenus.gossip.ring.TokenRange;
 import java.io.IOException;
 import java.util.Collection;
@@ -253,7 +253,7 @@ final class Recorder implements UnloggedChanges {
     ///
     /// @param flushedTo a position of the timeline up to which the table has been flushed
     void snapshot(Timeline owner, TableStore table, long flushedTo) {
-        synchronized (table.fileLock()) {
+        synchronized (table.tracker().fileLock()) {
             synchronized (this) {
                 if (!table.isClosed() && statusOf(owner, table) != null) {
                     long position = Math.max(flushedTo, table.flushedPosition());

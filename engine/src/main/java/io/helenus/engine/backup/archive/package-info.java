@@ -3,7 +3,7 @@
 ///
 /// A node writes a *timeline*: its commit log in chunks, and a catalog of the events that the log does not record. A
 /// table at a moment is its last *base* before it (a set of SSTables and a log position), the imports since, and the
-/// log from that position up to the moment ([io.helenus.engine.storage.ArrivalMarks]). A creation or truncation is a
+/// log from that position up to the moment ([io.helenus.engine.storage.write.ArrivalMarks]). A creation or truncation is a
 /// base too, usually without files. When the log cannot be continued, the node begins a new timeline; the time until
 /// its first bases is a gap.
 ///

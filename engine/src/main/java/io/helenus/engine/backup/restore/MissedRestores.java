@@ -65,7 +65,7 @@ final class MissedRestores implements SchemaListener {
         TableStore store = storage.table(table.id());
         if (store != null && marked.getOrDefault(table.id(), 0L) < epoch) {
             try {
-                store.markMissing(MissingRanges.Entry.ofRestore(epoch));
+                store.damaged().markMissing(MissingRanges.Entry.ofRestore(epoch));
             } catch (IOException e) {
                 throw new UncheckedIOException(
                         "Cannot record that this node has missed the restore of table " + table, e);

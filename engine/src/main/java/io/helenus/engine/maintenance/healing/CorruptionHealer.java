@@ -9,7 +9,7 @@ import io.helenus.engine.maintenance.streaming.Transfers;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.SchemaNames;
-import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.Healer;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.manifest.MissingRanges;
 import io.helenus.engine.util.background.BackgroundTask;
@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Heals a node's tables whenever storage reports damage, and retries with backoff. Any thread.
-public final class CorruptionHealer implements StorageEngine.Healer {
+public final class CorruptionHealer implements Healer {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionHealer.class);
     private static final Backoff BACKOFF = Backoff.ofMillis(1_000, 10_000);
 
@@ -152,7 +152,7 @@ public final class CorruptionHealer implements StorageEngine.Healer {
             return true;
         }
         try {
-            table.restoreRanges(missing.entries());
+            table.damaged().restoreRanges(missing.entries());
             LOG.warn(
                     "Table {} has no other replica: the rows of its discarded SSTables are lost",
                     table);

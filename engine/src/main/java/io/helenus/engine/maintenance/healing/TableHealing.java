@@ -82,7 +82,7 @@ final class TableHealing implements AutoCloseable {
         ClusterState state = transfers.environment().cluster().state();
         refetch.fetch(state, keyspace, missing, true);
         if (discarded(table).stream().anyMatch(discarded::contains)) {
-            table.restoreRanges(discarded);
+            table.damaged().restoreRanges(discarded);
             LOG.info(
                     "Table {}: the ranges of discarded SSTables have been streamed from other replicas",
                     table);
@@ -146,9 +146,9 @@ final class TableHealing implements AutoCloseable {
         if (table.sstables().stream().anyMatch(SSTable::isCold) && !mayHavePurgedData(file)) {
             // All replicas had the verified rows, so streaming has restored them. Verifying the
             // table again would download its cold SSTables on every replica.
-            table.verification().keepAcross(() -> table.retire(file));
+            table.verification().keepAcross(() -> table.damaged().retire(file));
         } else {
-            table.retire(file);
+            table.damaged().retire(file);
         }
         LOG.info(
                 "Table {}: healed {} from other replicas. The damaged file is in lost+found and can be deleted",

@@ -60,7 +60,7 @@ public final class IncomingSSTables implements AutoCloseable {
     }
 
     private SSTableDraft newDraft() throws IOException {
-        synchronized (table.fileLock()) {
+        synchronized (table.tracker().fileLock()) {
             if (table.isClosed()) {
                 throw new IOException("Table %s is closed".formatted(table));
             }
@@ -88,7 +88,7 @@ public final class IncomingSSTables implements AutoCloseable {
         }
         long partitions =
                 files.stream().mapToLong(file -> file.reader().metadata().partitions()).sum();
-        synchronized (table.fileLock()) {
+        synchronized (table.tracker().fileLock()) {
             if (table.hasEnded(incarnation)
                     || table.isTruncatedWithin(table.engine().nanoTime() - startNanos)) {
                 throw new TransferException(

@@ -36,7 +36,7 @@ public record SSTableSlice(SSTable file, RangeSet ranges) {
 
     /// Pins the SSTables that a table has at one moment, until [SSTable#release].
     public static List<SSTable> pinAll(TableStore table) {
-        synchronized (table.viewLock()) { // or a compaction could replace some in between
+        synchronized (table.tracker().viewLock()) { // or a compaction could replace some in between
             return table.retain(table.sstables());
         }
     }

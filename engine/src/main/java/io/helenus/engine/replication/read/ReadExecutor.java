@@ -9,11 +9,13 @@ import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
-import io.helenus.engine.storage.RowResult;
 import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.index.format.PositionIntersection;
 import io.helenus.engine.storage.index.format.PositionIterator;
 import io.helenus.engine.storage.index.format.PositionList;
+import io.helenus.engine.storage.read.RowResult;
+import io.helenus.engine.storage.search.IndexReads;
+import io.helenus.engine.storage.search.NarrowedCursor;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
@@ -265,20 +267,22 @@ public final class ReadExecutor implements AutoCloseable {
             PositionIterator places = places(readMode);
             IndexSearch nearest = command().nearest();
             if (nearest != null && (places == null || areMany(places, nearest.count()))) {
-                PositionList near = view().nearest(nearest, from, to);
+                PositionList near = IndexReads.nearest(view(), nearest, from, to);
                 hasFarther |= near.count() >= nearest.count();
                 places = near;
             } else if (nearest != null) {
                 places = places(readMode); // from the first on
             }
-            return places == null ? null : view().narrowed(places, from, to, withStatics, readMode);
+            return places == null
+                    ? null
+                    : new NarrowedCursor(view(), places, from, to, withStatics, readMode);
         }
 
         /// Whether it takes longer to look at all of these rows than to find some of them among the nearest of the
         /// table. Closes the places.
         private boolean areMany(PositionIterator places, int wanted) {
             try (places) {
-                long few = view().countToCompare(wanted);
+                long few = IndexReads.countToCompare(view(), wanted);
                 long count = 0;
                 while (count <= few && places.next()) {
                     count++;
@@ -292,8 +296,8 @@ public final class ReadExecutor implements AutoCloseable {
             PositionIterator places = null;
             try {
                 for (IndexSearch search : command().searches()) {
-                    boolean isWide = view().isWide(search);
-                    PositionIterator more = view().places(search, readMode);
+                    boolean isWide = IndexReads.isWide(view(), search);
+                    PositionIterator more = IndexReads.places(view(), search, readMode);
                     if (more == null) {
                         throw new IndexNotBuiltException();
                     }

@@ -2,12 +2,12 @@ package io.helenus.engine.replication.replica;
 
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
-import io.helenus.engine.storage.RowResult;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationReader.Operation;
 import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.storage.read.RowResult;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CellView;

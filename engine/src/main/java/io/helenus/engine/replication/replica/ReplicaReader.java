@@ -16,6 +16,7 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.index.format.PositionCursor;
 import io.helenus.engine.storage.index.format.PositionIterator;
+import io.helenus.engine.storage.search.IndexReads;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
@@ -139,7 +140,10 @@ public final class ReplicaReader {
                     break; // who asked goes on here
                 }
                 IndexSearch search = range.search;
-                if (search != null && mayWait && out.length() > 0 && view.isWide(search)) {
+                if (search != null
+                        && mayWait
+                        && out.length() > 0
+                        && IndexReads.isWide(view, search)) {
                     desk.writer.skip(range.start, out); // others find less
                     continue;
                 }
@@ -235,10 +239,11 @@ public final class ReplicaReader {
             throw BlockNotCachedException.INSTANCE; // all of them are looked through
         }
         if (search.isNearest()) {
-            PositionIterator nearest = view.nearest(search, range.start, range.end);
+            PositionIterator nearest = IndexReads.nearest(view, search, range.start, range.end);
             return new PositionCursor(nearest, range.start, range.end);
         }
-        PositionIterator places = view.places(search, mayWait ? ReadMode.FILL : ReadMode.CACHED);
+        PositionIterator places =
+                IndexReads.places(view, search, mayWait ? ReadMode.FILL : ReadMode.CACHED);
         if (places == null) {
             throw new IndexNotBuiltException();
         }

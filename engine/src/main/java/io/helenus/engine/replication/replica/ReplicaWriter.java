@@ -2,13 +2,13 @@ package io.helenus.engine.replication.replica;
 
 import io.helenus.engine.replication.replica.protocol.UnknownTableException;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
-import io.helenus.engine.storage.MissingViewUpdatesException;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
 import io.helenus.engine.storage.incarnation.EndedIncarnationException;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.MissingViewUpdatesException;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.UUID;

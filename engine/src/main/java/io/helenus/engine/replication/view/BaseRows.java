@@ -1,7 +1,7 @@
 package io.helenus.engine.replication.view;
 
 import io.helenus.engine.storage.ReadView;
-import io.helenus.engine.storage.RowResult;
+import io.helenus.engine.storage.read.RowResult;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ElementView;

@@ -2,7 +2,7 @@ package io.helenus.engine.storage.encryption;
 
 import io.helenus.commitlog.CommitLogReplay;
 import io.helenus.commitlog.files.LogFiles;
-import io.helenus.engine.storage.OrphanFiles;
+import io.helenus.engine.storage.directory.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.snapshot.SnapshotFiles;
 import io.helenus.sstable.file.BlockFile;

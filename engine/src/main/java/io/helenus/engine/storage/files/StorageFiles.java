@@ -4,12 +4,17 @@ import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.SSTableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// The file system operations that storage needs. Tests implement it to inject disk failures and crashes.
 public interface StorageFiles extends SSTableFiles {
+    /// Ends the name of a file that is being written.
+    String TEMPORARY_ENDING = ".tmp";
+
     /// Opens an existing file; what is written goes to its end. It can be read, too.
     BlockFile openToAppend(Path path) throws IOException;
 
@@ -74,7 +79,7 @@ public interface StorageFiles extends SSTableFiles {
 
     /// Writes and fsyncs `NAME.tmp`, and renames it. A power loss may bring the old content back.
     default void replaceWithoutDirectorySync(Path path, ByteBuffer content) throws IOException {
-        Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
+        Path temporary = path.resolveSibling(path.getFileName() + TEMPORARY_ENDING);
         delete(temporary); // left by a crash
         try (BlockFile file = create(temporary)) {
             file.write(content);
@@ -91,4 +96,29 @@ public interface StorageFiles extends SSTableFiles {
 
     /// Makes the names in a directory durable.
     void forceDirectory(Path directory) throws IOException;
+
+    /// CRC32C of all bytes of a file.
+    default int checksum(Path source) throws IOException {
+        CRC32C crc = new CRC32C();
+        try (BlockFile file = open(source).salvaging()) {
+            ByteBuffer buffer = ByteBuffer.allocate(1 << 20);
+            long position = 0;
+            while (file.read(buffer, position) > 0) {
+                buffer.flip();
+                position += buffer.remaining();
+                crc.update(buffer);
+                buffer.clear();
+            }
+        }
+        return (int) crc.getValue();
+    }
+
+    /// As [#list], but empty for a path that is not a directory.
+    default List<Path> entries(Path directory) throws IOException {
+        try {
+            return list(directory);
+        } catch (NotDirectoryException _) {
+            return List.of();
+        }
+    }
 }

@@ -1,7 +1,8 @@
 package io.helenus.engine.storage.index;
 
-import io.helenus.engine.storage.ComponentDraft;
-import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.directory.ComponentDraft;
+import io.helenus.engine.storage.index.cache.LoadedVectors;
+import io.helenus.engine.storage.index.cache.VectorMemory;
 import io.helenus.engine.storage.index.format.FilePostings;
 import io.helenus.engine.storage.index.format.GraphFile;
 import io.helenus.engine.storage.index.format.IndexFile;
@@ -9,6 +10,7 @@ import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.engine.storage.index.format.VectorIndex;
 import io.helenus.engine.storage.index.vector.GraphBuild;
 import io.helenus.engine.storage.index.vector.VectorSet;
+import io.helenus.engine.storage.lifecycle.TableFile;
 import io.helenus.sstable.file.ReadBuffer;
 import io.helenus.sstable.file.SSTableReader;
 import java.io.IOException;
@@ -23,7 +25,7 @@ final class GraphDraft implements AutoCloseable {
 
     private final IndexParts parts;
     private final VectorMemory memory;
-    private final SSTable sstable;
+    private final TableFile sstable;
     private final SSTableReader part;
     private final IndexedTerms index;
     private final VectorIndex vectors;
@@ -39,7 +41,7 @@ final class GraphDraft implements AutoCloseable {
     GraphDraft(
             IndexParts parts,
             VectorMemory memory,
-            SSTable sstable,
+            TableFile sstable,
             SSTableReader part,
             IndexedTerms index,
             VectorIndex vectors,

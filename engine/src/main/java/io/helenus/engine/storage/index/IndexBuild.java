@@ -1,11 +1,11 @@
 package io.helenus.engine.storage.index;
 
-import io.helenus.engine.storage.ComponentDraft;
-import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.directory.ComponentDraft;
 import io.helenus.engine.storage.index.format.IndexFile;
 import io.helenus.engine.storage.index.format.IndexedEntry;
 import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.engine.storage.index.format.PostingSorter;
+import io.helenus.engine.storage.lifecycle.TableFile;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
@@ -28,7 +28,7 @@ public final class IndexBuild implements AutoCloseable {
     private record Part(IndexedTerms index, PostingSorter sorter) {}
 
     private final IndexParts ofTable;
-    private final SSTable sstable;
+    private final TableFile sstable;
     private final List<Part> parts = new ArrayList<>();
     private final List<Component> finished = new ArrayList<>();
     private final IndexedEntry entry = new IndexedEntry();
@@ -38,7 +38,7 @@ public final class IndexBuild implements AutoCloseable {
     private @Nullable ComponentDraft draft;
     private @Nullable IndexFile file;
 
-    IndexBuild(IndexParts ofTable, SSTable sstable, List<IndexedTerms> missing) {
+    IndexBuild(IndexParts ofTable, TableFile sstable, List<IndexedTerms> missing) {
         this.ofTable = ofTable;
         this.sstable = sstable;
         for (IndexedTerms index : missing) {

@@ -1,13 +1,12 @@
 package io.helenus.engine.storage.index;
 
-import io.helenus.engine.storage.ComponentDraft;
-import io.helenus.engine.storage.SSTable;
-import io.helenus.engine.storage.StorageEngine;
-import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.directory.ComponentDraft;
 import io.helenus.engine.storage.index.format.GraphFile;
 import io.helenus.engine.storage.index.format.IndexFile;
 import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.engine.storage.index.format.PostingSorter;
+import io.helenus.engine.storage.lifecycle.TableFile;
+import io.helenus.engine.storage.lifecycle.Tracker;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.manifest.ManifestFile;
@@ -21,16 +20,18 @@ import java.util.List;
 
 /// Opens, adds and removes the index parts of a table's SSTables. Called on any thread that may do I/O.
 public final class IndexParts {
-    private final TableStore table;
+    private final Tracker tracker;
+    private final IndexedTable table;
 
-    public IndexParts(TableStore table) {
+    public IndexParts(Tracker tracker, IndexedTable table) {
+        this.tracker = tracker;
         this.table = table;
     }
 
     /// Opens those that are of use. One that is not is made anew.
-    public void open(SSTable sstable, List<Component> from) {
+    public void open(TableFile sstable, List<Component> from) {
         for (Component component : from) {
-            for (IndexedTerms index : table.settings().indexes()) {
+            for (IndexedTerms index : table.indexes()) {
                 if (component.kind().equals(IndexFile.KIND) && component.id() == index.id()) {
                     open(sstable, component, index.description());
                 }
@@ -38,39 +39,37 @@ public final class IndexParts {
         }
     }
 
-    private void open(SSTable sstable, Component component, String description) {
+    private void open(TableFile sstable, Component component, String description) {
         Path path = sstable.path(component);
         try {
-            StorageEngine engine = table.engine();
-            SSTableReader part = SSTableReader.open(engine.files(), path, engine.blockCache());
+            SSTableReader part = tracker.resources().open(path);
             if (IndexFile.isOf(part, description)) {
                 sstable.setIndex(component.id(), part);
             } else {
                 part.close();
             }
         } catch (CorruptSSTableException e) {
-            table.reportDamage(path, e);
+            tracker.listener().onDamage(path, e);
         } catch (IOException e) {
-            table.reportDamage(path, new UncheckedIOException("Cannot open " + path, e));
+            tracker.listener().onDamage(path, new UncheckedIOException("Cannot open " + path, e));
         }
     }
 
     /// Starts one.
-    ComponentDraft create(SSTable sstable, String kind, int index) throws IOException {
-        return table.newComponent(sstable, kind, index);
+    ComponentDraft create(TableFile sstable, String kind, int index) throws IOException {
+        return new ComponentDraft(tracker.resources().files(), sstable.path(), kind, index);
     }
 
     /// @param first number that a file gets
-    PostingSorter.Runs newRuns(SSTable sstable, int first) {
-        StorageEngine engine = table.engine();
-        return new SortedRuns(engine.files(), engine.blockCache(), sstable.path(), first);
+    PostingSorter.Runs newRuns(TableFile sstable, int first) {
+        return new SortedRuns(tracker.resources(), sstable.path(), first);
     }
 
     /// Gives an SSTable those that were made of it, whether it is in the table already or will be. If it has left the
     /// table they are deleted.
-    void add(SSTable sstable, List<Component> made) throws IOException {
-        synchronized (table.fileLock()) {
-            if (table.isClosed() || sstable.isRemoved()) {
+    void add(TableFile sstable, List<Component> made) throws IOException {
+        synchronized (tracker.fileLock()) {
+            if (tracker.isClosed() || sstable.isRemoved()) {
                 delete(sstable, made);
                 return;
             }
@@ -81,8 +80,8 @@ public final class IndexParts {
                 }
             }
             ManifestFile changed = sstable.file().withComponents(all);
-            if (table.sstables().contains(sstable)) {
-                table.manifest().append(new ManifestEdit().add(changed));
+            if (tracker.sstables().contains(sstable)) {
+                tracker.manifest().append(new ManifestEdit().add(changed));
             }
             sstable.setFile(changed);
             open(sstable, made);
@@ -93,50 +92,50 @@ public final class IndexParts {
         return component.kind().equals(IndexFile.KIND) || component.kind().equals(GraphFile.KIND);
     }
 
-    void delete(SSTable sstable, List<Component> some) throws IOException {
-        table.deleteComponents(sstable, some);
+    void delete(TableFile sstable, List<Component> some) throws IOException {
+        tracker.deleteComponents(sstable, some);
     }
 
     /// Forgets the one that is damaged.
     ///
     /// @return whether it was known and sound before
-    boolean giveUp(SSTable sstable, CorruptSSTableException damage) {
+    boolean giveUp(TableFile sstable, CorruptSSTableException damage) {
         for (Component component : sstable.file().components()) {
             if (!sstable.path(component).equals(damage.file())) {
                 continue;
             }
-            synchronized (table.fileLock()) {
+            synchronized (tracker.fileLock()) {
                 if (!component.kind().equals(IndexFile.KIND)
                         || sstable.index(component.id()) == null) {
                     return false;
                 }
                 sstable.setIndex(component.id(), null);
             }
-            table.reportDamage(damage.file(), damage);
+            tracker.listener().onDamage(damage.file(), damage);
             return true;
         }
         return false;
     }
 
     /// Deletes one that is of no use.
-    void remove(SSTable sstable, Component component) throws IOException {
-        synchronized (table.fileLock()) {
+    void remove(TableFile sstable, Component component) throws IOException {
+        synchronized (tracker.fileLock()) {
             List<Component> kept = new ArrayList<>(sstable.file().components());
-            if (kept.remove(component) && table.sstables().contains(sstable)) {
-                table.change(sstable, sstable.file().withComponents(kept));
+            if (kept.remove(component) && tracker.sstables().contains(sstable)) {
+                tracker.change(sstable, sstable.file().withComponents(kept));
             }
         }
     }
 
     /// Deletes those of indexes that the table no longer has.
-    void removeBut(SSTable sstable, List<IndexedTerms> wanted) throws IOException {
-        synchronized (table.fileLock()) {
+    void removeBut(TableFile sstable, List<IndexedTerms> wanted) throws IOException {
+        synchronized (tracker.fileLock()) {
             List<Component> kept = new ArrayList<>(sstable.file().components());
             kept.removeIf(component ->
                     isOfIndex(component)
                             && wanted.stream().noneMatch(index -> index.id() == component.id()));
             if (kept.size() == sstable.file().components().size()
-                    || !table.sstables().contains(sstable)) {
+                    || !tracker.sstables().contains(sstable)) {
                 return;
             }
             for (Component component : sstable.file().components()) {
@@ -144,7 +143,7 @@ public final class IndexParts {
                     sstable.setIndex(component.id(), null);
                 }
             }
-            table.change(sstable, sstable.file().withComponents(kept));
+            tracker.change(sstable, sstable.file().withComponents(kept));
         }
     }
 }

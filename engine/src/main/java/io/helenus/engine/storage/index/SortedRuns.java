@@ -1,11 +1,10 @@
 package io.helenus.engine.storage.index;
 
-import io.helenus.engine.storage.SSTableDraft;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.index.format.IndexFile;
 import io.helenus.engine.storage.index.format.PostingSorter;
+import io.helenus.engine.storage.lifecycle.StorageResources;
 import io.helenus.engine.storage.manifest.Component;
-import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.SSTableReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,16 +16,14 @@ import java.util.List;
 final class SortedRuns implements PostingSorter.Runs {
     private static final String KIND = "sort";
 
-    private final StorageFiles files;
-    private final BlockCache cache;
+    private final StorageResources resources;
     private final Path sstable;
     private final int first;
     private final List<Path> made = new ArrayList<>();
 
     /// @param first number that a file gets, so that several sort beside one SSTable
-    SortedRuns(StorageFiles files, BlockCache cache, Path sstable, int first) {
-        this.files = files;
-        this.cache = cache;
+    SortedRuns(StorageResources resources, Path sstable, int first) {
+        this.resources = resources;
         this.sstable = sstable;
         this.first = first;
     }
@@ -37,20 +34,20 @@ final class SortedRuns implements PostingSorter.Runs {
         Path path =
                 sstable.resolveSibling(
                         name.fileName(String.valueOf(sstable.getFileName()))
-                                + SSTableDraft.TEMPORARY_ENDING);
+                                + StorageFiles.TEMPORARY_ENDING);
         made.add(path);
-        return new IndexFile(files.create(path), "");
+        return new IndexFile(resources.files().create(path), "");
     }
 
     @Override
     public SSTableReader open() throws IOException {
-        return SSTableReader.open(files, made.getLast(), cache);
+        return resources.open(made.getLast());
     }
 
     @Override
     public void deleteAll() throws IOException {
         for (Path path : made) {
-            files.delete(path);
+            resources.files().delete(path);
         }
         made.clear();
     }

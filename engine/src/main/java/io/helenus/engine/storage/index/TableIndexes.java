@@ -1,11 +1,11 @@
 package io.helenus.engine.storage.index;
 
 import io.helenus.engine.error.Callbacks;
-import io.helenus.engine.storage.SSTable;
-import io.helenus.engine.storage.TableStore;
-import io.helenus.engine.storage.View;
-import io.helenus.engine.storage.flush.CountedMemtable;
 import io.helenus.engine.storage.index.format.IndexedTerms;
+import io.helenus.engine.storage.lifecycle.TableFile;
+import io.helenus.engine.storage.lifecycle.Tracker;
+import io.helenus.engine.storage.lifecycle.View;
+import io.helenus.engine.storage.memtable.CountedMemtable;
 import io.helenus.sstable.file.CorruptSSTableException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +24,8 @@ public final class TableIndexes {
     /// A table with less is indexed while its schema changes.
     private static final long BYTES_AT_ONCE = 4 << 20;
 
-    private final TableStore table;
+    private final Tracker tracker;
+    private final IndexedTable table;
     private final IndexParts parts;
     private final VectorGraphs graphs;
     private final AtomicBoolean running = new AtomicBoolean();
@@ -32,24 +33,25 @@ public final class TableIndexes {
 
     // Guarded by this, as steps are.
     private @Nullable IndexBuild build;
-    private volatile @Nullable SSTable building;
+    private volatile @Nullable TableFile building;
     private volatile long scanned; // bytes of it
     private @Nullable GraphDraft linking;
     private final List<CompletableFuture<Void>> rebuilds = new ArrayList<>();
 
-    public TableIndexes(TableStore table, IndexParts parts) {
+    public TableIndexes(Tracker tracker, IndexedTable table, IndexParts parts) {
+        this.tracker = tracker;
         this.table = table;
         this.parts = parts;
-        graphs = new VectorGraphs(table, parts);
+        graphs = new VectorGraphs(tracker, table, parts);
     }
 
-    VectorGraphs graphs() {
+    public VectorGraphs graphs() {
         return graphs;
     }
 
-    private List<IndexedTerms> missing(SSTable sstable) {
+    private List<IndexedTerms> missing(TableFile sstable) {
         List<IndexedTerms> missing = new ArrayList<>();
-        for (IndexedTerms index : table.settings().indexes()) {
+        for (IndexedTerms index : table.indexes()) {
             if (sstable.index(index.id()) == null) {
                 missing.add(index);
             }
@@ -60,12 +62,12 @@ public final class TableIndexes {
     /// Begins to make what a file lacks, that is open and not in the table yet, or reserved.
     ///
     /// @return null if it lacks nothing
-    public @Nullable IndexBuild begin(SSTable sstable) {
+    public @Nullable IndexBuild begin(TableFile sstable) {
         List<IndexedTerms> missing = missing(sstable);
         return missing.isEmpty() ? null : new IndexBuild(parts, sstable, missing);
     }
 
-    public void complete(SSTable sstable) throws IOException {
+    public void complete(TableFile sstable) throws IOException {
         IndexBuild begun = begin(sstable);
         if (begun != null) {
             try (begun) {
@@ -76,16 +78,16 @@ public final class TableIndexes {
 
     /// Whether all that is there can be found by an index; also by one that has no parts.
     public boolean isComplete(int index) {
-        if (table.settings().indexes().stream().noneMatch(each -> each.id() == index)) {
+        if (table.indexes().stream().noneMatch(each -> each.id() == index)) {
             return true;
         }
-        View view = table.view();
+        View view = tracker.view();
         for (CountedMemtable each : view.memtables) {
             if (!each.memtable().isEmpty() && each.memtable().indexOf(index) < 0) {
                 return false;
             }
         }
-        for (SSTable sstable : view.sstables) {
+        for (TableFile sstable : view.sstables) {
             if (sstable.isOpen() && sstable.index(index) == null) {
                 return false;
             }
@@ -104,7 +106,7 @@ public final class TableIndexes {
         long done = 0;
         long total = 0;
         int files = 0;
-        for (SSTable sstable : table.sstables()) {
+        for (TableFile sstable : tracker.sstables()) {
             if (!sstable.isDamaged() && !missing(sstable).isEmpty()) {
                 files++;
                 total += sstable.file().bytes();
@@ -118,15 +120,15 @@ public final class TableIndexes {
     ///
     /// @return whether the table is small: flush it, then call [#completeNow]
     public boolean changed() throws IOException {
-        for (SSTable sstable : table.sstables()) {
-            parts.removeBut(sstable, table.settings().indexes());
+        for (TableFile sstable : tracker.sstables()) {
+            parts.removeBut(sstable, table.indexes());
         }
-        if (table.settings().indexes().isEmpty()) {
+        if (table.indexes().isEmpty()) {
             endRebuilds(null);
             return false;
         }
-        long bytes = table.memtableBytes();
-        for (SSTable sstable : table.sstables()) {
+        long bytes = tracker.view().memtableBytes();
+        for (TableFile sstable : tracker.sstables()) {
             bytes += sstable.file().bytes();
         }
         if (bytes <= BYTES_AT_ONCE) {
@@ -149,11 +151,11 @@ public final class TableIndexes {
     public CompletableFuture<Void> rebuild(Set<Integer> some) throws IOException {
         CompletableFuture<Void> done = new CompletableFuture<>();
         synchronized (this) {
-            List<IndexedTerms> kept = new ArrayList<>(table.settings().indexes());
+            List<IndexedTerms> kept = new ArrayList<>(table.indexes());
             if (!kept.removeIf(index -> some.contains(index.id()))) {
                 return CompletableFuture.completedFuture(null);
             }
-            for (SSTable sstable : table.sstables()) {
+            for (TableFile sstable : tracker.sstables()) {
                 parts.removeBut(sstable, kept);
             }
             rebuilds.add(done);
@@ -179,13 +181,13 @@ public final class TableIndexes {
     /// Has whatever is missing made, later.
     public void completeAll() {
         wanted = true;
-        if (!table.settings().indexes().isEmpty() && running.compareAndSet(false, true)) {
-            table.engine().executor().execute(this::step);
+        if (!table.indexes().isEmpty() && running.compareAndSet(false, true)) {
+            table.executor().execute(this::step);
         }
     }
 
     /// Has a part made anew if it is that which is damaged.
-    public void noteDamage(SSTable sstable, CorruptSSTableException damage) {
+    public void noteDamage(TableFile sstable, CorruptSSTableException damage) {
         if (parts.giveUp(sstable, damage)) {
             completeAll();
         }
@@ -193,13 +195,13 @@ public final class TableIndexes {
 
     /// About once a second: goes on after a restart, a failure, or damage.
     public void retry() {
-        if (!running.get() && !table.settings().indexes().isEmpty() && isAnyMissing()) {
+        if (!running.get() && !table.indexes().isEmpty() && isAnyMissing()) {
             completeAll();
         }
     }
 
     private boolean isAnyMissing() {
-        for (IndexedTerms index : table.settings().indexes()) {
+        for (IndexedTerms index : table.indexes()) {
             if (!isComplete(index.id())) {
                 return true;
             }
@@ -209,11 +211,11 @@ public final class TableIndexes {
 
     private void step() {
         if (runStep()) {
-            table.engine().executor().execute(this::step);
+            table.executor().execute(this::step);
             return;
         }
         running.set(false);
-        if (wanted && !table.isClosed()) {
+        if (wanted && !tracker.isClosed()) {
             completeAll();
         }
     }
@@ -221,19 +223,19 @@ public final class TableIndexes {
     private synchronized boolean runStep() {
         boolean hasMore = false;
         try {
-            if (table.isClosed()) {
-                endRebuilds(new IOException("Table %s is closed".formatted(table.name())));
+            if (tracker.isClosed()) {
+                endRebuilds(new IOException("Table %s is closed".formatted(table)));
             } else {
                 hasMore = advance();
             }
         } catch (CorruptSSTableException e) {
-            table.engine().noteDamage(e);
+            table.noteDamage(e);
             hasMore = true; // with other files
             giveUp();
             giveUpLinking();
         } catch (IOException | RuntimeException e) {
-            if (!table.isClosed()) {
-                table.engine().listener().onIndexFailure(table, e);
+            if (!tracker.isClosed()) {
+                table.onIndexFailure(e);
             }
             endRebuilds(e);
         } finally {
@@ -269,9 +271,9 @@ public final class TableIndexes {
         boolean isDone = open.step(ITEMS_PER_STEP);
         scanned = open.bytesScanned();
         if (isDone) {
-            SSTable indexed = building;
+            TableFile indexed = building;
             if (indexed != null) {
-                table.engine().listener().onIndexed(table, indexed);
+                table.onIndexed(indexed);
             }
             giveUp();
         }
@@ -306,8 +308,8 @@ public final class TableIndexes {
     }
 
     private boolean isAnyMemtableWithout() {
-        for (CountedMemtable each : table.view().memtables) {
-            for (IndexedTerms index : table.settings().indexes()) {
+        for (CountedMemtable each : tracker.view().memtables) {
+            for (IndexedTerms index : table.indexes()) {
                 if (!each.memtable().isEmpty() && each.memtable().indexOf(index.id()) < 0) {
                     return true;
                 }
@@ -317,10 +319,10 @@ public final class TableIndexes {
     }
 
     private @Nullable IndexBuild beginNext() {
-        for (SSTable sstable : table.sstables()) {
+        for (TableFile sstable : tracker.sstables()) {
             if (!sstable.isDamaged()
                     && !missing(sstable).isEmpty()
-                    && !table.retain(List.of(sstable)).isEmpty()) {
+                    && !tracker.retain(List.of(sstable)).isEmpty()) {
                 building = sstable;
                 return begin(sstable);
             }
@@ -332,14 +334,14 @@ public final class TableIndexes {
         try {
             endLinking();
         } catch (IOException e) {
-            table.engine().listener().onIndexFailure(table, e);
+            table.onIndexFailure(e);
         }
     }
 
     /// Closes what is being built, finished or not.
     private void giveUp() {
         IndexBuild open = build;
-        SSTable pinned = building;
+        TableFile pinned = building;
         build = null;
         building = null;
         try {
@@ -347,7 +349,7 @@ public final class TableIndexes {
                 open.close();
             }
         } catch (IOException e) {
-            table.engine().listener().onIndexFailure(table, e);
+            table.onIndexFailure(e);
         } finally {
             if (pinned != null) {
                 pinned.release();

@@ -1,12 +1,13 @@
 package io.helenus.engine.storage.index;
 
-import io.helenus.engine.storage.SSTable;
-import io.helenus.engine.storage.StorageEngine;
-import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.index.cache.LoadedVectors;
+import io.helenus.engine.storage.index.cache.VectorMemory;
 import io.helenus.engine.storage.index.format.GraphFile;
 import io.helenus.engine.storage.index.format.IndexFile;
 import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.engine.storage.index.format.VectorIndex;
+import io.helenus.engine.storage.lifecycle.TableFile;
+import io.helenus.engine.storage.lifecycle.Tracker;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadBuffer;
@@ -18,14 +19,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Manages the vector search graphs of a table's SSTables. A search works without a graph, only more slowly, so
 /// graphs are built last and an unusable one is discarded. Called on any thread that may do I/O.
-final class VectorGraphs {
+public final class VectorGraphs {
     /// As many vectors are looked at one by one as soon as a graph leads to the nearest.
     private static final int VECTORS_MIN = 20_000;
 
-    private final TableStore table;
+    private final Tracker tracker;
+    private final IndexedTable table;
     private final IndexParts parts;
 
-    VectorGraphs(TableStore table, IndexParts parts) {
+    VectorGraphs(Tracker tracker, IndexedTable table, IndexParts parts) {
+        this.tracker = tracker;
         this.table = table;
         this.parts = parts;
     }
@@ -37,8 +40,8 @@ final class VectorGraphs {
     /// @param part of the index
     /// @param buffer of the thread
     /// @throws CorruptSSTableException if the part is damaged
-    LoadedVectors load(
-            SSTable sstable,
+    public LoadedVectors load(
+            TableFile sstable,
             SSTableReader part,
             IndexedTerms index,
             VectorIndex vectors,
@@ -58,7 +61,7 @@ final class VectorGraphs {
     /// @return graphs that are damaged, or not of these vectors: others are to be made
     private @Nullable Component load(
             LoadedVectors loaded,
-            SSTable sstable,
+            TableFile sstable,
             IndexedTerms index,
             VectorIndex vectors,
             ReadBuffer buffer) {
@@ -76,22 +79,22 @@ final class VectorGraphs {
                 if (!e.file().equals(path)) {
                     throw e;
                 }
-                table.reportDamage(path, e);
+                tracker.listener().onDamage(path, e);
                 loaded.load(null, buffer);
                 return component;
             }
         }
     }
 
-    private void remove(SSTable sstable, Component useless) {
+    private void remove(TableFile sstable, Component useless) {
         try {
             parts.remove(sstable, useless);
         } catch (IOException e) {
-            table.engine().listener().onIndexFailure(table, e); // a search does without
+            table.onIndexFailure(e); // a search does without
         }
     }
 
-    private static @Nullable Component component(SSTable sstable, String kind, int id) {
+    private static @Nullable Component component(TableFile sstable, String kind, int id) {
         for (Component component : sstable.file().components()) {
             if (component.kind().equals(kind) && component.id() == id) {
                 return component;
@@ -102,15 +105,14 @@ final class VectorGraphs {
 
     /// @return null if these are no such graphs
     private @Nullable GraphFile open(Path path, String description, ReadBuffer buffer) {
-        StorageEngine engine = table.engine();
-        try (SSTableReader file = SSTableReader.open(engine.files(), path, engine.blockCache())) {
+        try (SSTableReader file = tracker.resources().open(path)) {
             return IndexFile.isOf(file, description) ? GraphFile.open(file, buffer) : null;
         } catch (IOException e) {
             throw new CorruptSSTableException(path, 0, String.valueOf(e.getMessage()));
         }
     }
 
-    private static String description(SSTable sstable, IndexedTerms index, VectorIndex vectors) {
+    private static String description(TableFile sstable, IndexedTerms index, VectorIndex vectors) {
         Component part = component(sstable, IndexFile.KIND, index.id());
         return GraphFile.description(index, vectors, part == null ? 0 : part.checksum());
     }
@@ -119,9 +121,9 @@ final class VectorGraphs {
 
     /// Whether a file is large enough for graphs, and has none.
     boolean isAnyMissing() {
-        for (IndexedTerms index : table.settings().indexes()) {
+        for (IndexedTerms index : table.indexes()) {
             VectorIndex vectors = index.vectors();
-            for (SSTable sstable : vectors == null ? List.<SSTable>of() : table.sstables()) {
+            for (TableFile sstable : vectors == null ? List.<TableFile>of() : tracker.sstables()) {
                 if (vectors != null && isMissing(sstable, index, vectors)) {
                     return true;
                 }
@@ -130,12 +132,13 @@ final class VectorGraphs {
         return false;
     }
 
-    private boolean isMissing(SSTable sstable, IndexedTerms index, VectorIndex vectors) {
+    private boolean isMissing(TableFile sstable, IndexedTerms index, VectorIndex vectors) {
         SSTableReader part = sstable.index(index.id());
         return part != null
                 && !sstable.isDamaged()
                 && LoadedVectors.count(part) >= VECTORS_MIN
-                && GraphDraft.countMax(table.engine().vectorMemory(), vectors) >= VECTORS_MIN / 2
+                && GraphDraft.countMax(tracker.resources().vectorMemory(), vectors)
+                        >= VECTORS_MIN / 2
                 && component(sstable, GraphFile.KIND, index.id()) == null;
     }
 
@@ -143,13 +146,13 @@ final class VectorGraphs {
     ///
     /// @return null if nothing is missing, or it has to wait: for memory, or for a compaction that replaces the file
     @Nullable GraphDraft begin() throws IOException {
-        for (IndexedTerms index : table.settings().indexes()) {
+        for (IndexedTerms index : table.indexes()) {
             VectorIndex vectors = index.vectors();
-            for (SSTable sstable : vectors == null ? List.<SSTable>of() : table.sstables()) {
+            for (TableFile sstable : vectors == null ? List.<TableFile>of() : tracker.sstables()) {
                 if (vectors != null
                         && isMissing(sstable, index, vectors)
-                        && !table.isReserved(sstable)
-                        && !table.retain(List.of(sstable)).isEmpty()) {
+                        && !tracker.isReserved(sstable)
+                        && !tracker.retain(List.of(sstable)).isEmpty()) {
                     GraphDraft begun = null;
                     try {
                         begun = begin(sstable, index, vectors);
@@ -165,10 +168,10 @@ final class VectorGraphs {
         return null;
     }
 
-    private @Nullable GraphDraft begin(SSTable sstable, IndexedTerms index, VectorIndex vectors)
+    private @Nullable GraphDraft begin(TableFile sstable, IndexedTerms index, VectorIndex vectors)
             throws IOException {
         SSTableReader part = sstable.index(index.id());
-        VectorMemory memory = table.engine().vectorMemory();
+        VectorMemory memory = tracker.resources().vectorMemory();
         if (part == null || !memory.beginGraph()) {
             return null;
         }

@@ -1,4 +1,4 @@
-/// Builds, opens and removes the index components of SSTables, and runs vector searches. The formats are in
+/// Builds, opens and removes the index components of SSTables. The formats are in
 /// [io.helenus.engine.storage.index.format]. Internal to [io.helenus.engine.storage]; builds run on threads that may do I/O.
 ///
 /// | class                           | job                                                           |
@@ -7,8 +7,6 @@
 /// | `IndexParts`                    | opens, adds and removes index parts                           |
 /// | `IndexBuild`, `SortedRuns`      | build the missing parts of one SSTable, with an external sort |
 /// | `VectorGraphs`, `GraphDraft`    | manage and build the graphs for vector search                 |
-/// | `LoadedVectors`, `VectorMemory` | cache vectors within a memory budget                          |
-/// | `NearestRows`                   | approximate nearest neighbour (ANN) search                    |
 @NullMarked
 package io.helenus.engine.storage.index;
 

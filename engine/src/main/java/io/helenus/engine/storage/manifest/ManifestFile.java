@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.manifest;
 
+import io.helenus.sstable.model.RowKeys;
 import java.util.List;
 import java.util.Objects;
 
@@ -113,6 +114,16 @@ public record ManifestFile(
                 none,
                 none,
                 components);
+    }
+
+    /// Whether the file may have a part of a partition, by its first and last key.
+    ///
+    /// @param prefixLength of token, length and partition key
+    public boolean touchesPartition(byte[] key, int offset, int prefixLength) {
+        return RowKeys.compare(key, offset, prefixLength, lastKey, 0, lastKey.length) <= 0
+                && (RowKeys.compare(key, offset, prefixLength, firstKey, 0, firstKey.length) >= 0
+                        || RowKeys.startsWith(
+                                firstKey, 0, firstKey.length, key, offset, prefixLength));
     }
 
     public String fileName() {

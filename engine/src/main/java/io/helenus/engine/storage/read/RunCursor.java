@@ -1,11 +1,12 @@
 package io.helenus.engine.storage.read;
 
-import io.helenus.engine.storage.ReadContext;
-import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.lifecycle.FileRuns;
+import io.helenus.engine.storage.lifecycle.TableFile;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.CursorItem;
 import io.helenus.sstable.model.RowCursor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A cursor over a sorted run of SSTables. It opens each file when it reaches it, so a scan holds one block per run
@@ -15,7 +16,7 @@ public final class RunCursor implements RowCursor {
     private static final byte[] NOTHING = {};
 
     private final SSTableCursor cursor;
-    private final @Nullable ReadContext context;
+    private final Consumer<TableFile> onRead;
     private @Nullable FileRuns runs;
 
     /// The files that are left, the current one included.
@@ -36,16 +37,16 @@ public final class RunCursor implements RowCursor {
     private ReadMode mode = ReadMode.SCAN;
     private long bytesPassed;
 
-    /// @param context told which files were looked into
+    /// @param onRead called for each file that is read
     /// @param cursor walks each file
-    public RunCursor(@Nullable ReadContext context, SSTableCursor cursor) {
-        this.context = context;
+    public RunCursor(Consumer<TableFile> onRead, SSTableCursor cursor) {
+        this.onRead = onRead;
         this.cursor = cursor;
     }
 
     /// All of a run, forwards, past the cache.
     public static RunCursor all(FileRuns runs, int run, SSTableCursor cursor) {
-        return new RunCursor(null, cursor)
+        return new RunCursor(_ -> {}, cursor)
                 .open(
                         runs,
                         runs.begin(run),
@@ -100,7 +101,7 @@ public final class RunCursor implements RowCursor {
         return open;
     }
 
-    private SSTable current() {
+    private TableFile current() {
         return runs().file(reversed ? to - 1 : from);
     }
 
@@ -143,10 +144,7 @@ public final class RunCursor implements RowCursor {
     private Kind step() {
         if (isFresh) {
             isFresh = false;
-            ReadContext reading = context;
-            if (reading != null) {
-                reading.noteLook(current());
-            }
+            onRead.accept(current());
         }
         return cursor.next();
     }

@@ -1,6 +1,5 @@
 package io.helenus.engine.storage.read;
 
-import io.helenus.engine.storage.RowResult;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.model.RowCursor;

@@ -6,9 +6,8 @@
 ///
 /// | class             | job                                                               |
 /// |-------------------|-------------------------------------------------------------------|
-/// | `FileRuns`        | groups SSTables into sorted runs                                  |
+/// | `RowResult`       | reconciles the versions of one row for a point read               |
 /// | `RunCursor`       | iterates over one run                                             |
-/// | `NarrowedCursor`  | restricts a cursor to given positions, such as an index's matches |
 /// | `UndroppedCursor` | hides the cells of dropped columns from reads                     |
 /// | `DroppedContent`  | purges the cells of dropped columns from new SSTables             |
 /// | `ScanMemory`      | the memory budget of scans                                        |

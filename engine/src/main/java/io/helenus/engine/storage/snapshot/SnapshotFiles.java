@@ -1,8 +1,7 @@
 package io.helenus.engine.storage.snapshot;
 
-import io.helenus.engine.storage.Snapshot;
-import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.lifecycle.Tracker;
 import io.helenus.engine.storage.manifest.ManifestFile;
 import io.helenus.engine.util.json.Json;
 import io.helenus.sstable.file.BlockFile;
@@ -11,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -54,28 +52,30 @@ public final class SnapshotFiles {
         }
     }
 
-    static Path directory(TableStore table, String tag) {
-        return table.directory().resolve(DIRECTORY).resolve(tag);
+    private static Path directory(Path tableDirectory, String tag) {
+        return tableDirectory.resolve(DIRECTORY).resolve(tag);
     }
 
-    public boolean exists(TableStore table, String tag) throws IOException {
-        return files.exists(directory(table, tag));
+    public boolean exists(Path tableDirectory, String tag) throws IOException {
+        return files.exists(directory(tableDirectory, tag));
     }
 
     /// Makes one of the given files. Under the table's file lock, so that none of them goes meanwhile.
     /// If it fails, nothing is left of it.
-    Path create(
-            TableStore table,
+    public Path create(
+            Tracker table,
+            String tableName,
+            TableBackup settings,
             String tag,
             List<ManifestFile> linked,
             Instant now,
             @Nullable Instant expiresAt)
             throws IOException {
         requireTag(tag);
-        Path to = directory(table, tag);
+        Path to = directory(table.directory(), tag);
         if (files.exists(to)) {
             throw new IllegalArgumentException(
-                    "Snapshot %s of %s already exists".formatted(tag, table));
+                    "Snapshot %s of %s already exists".formatted(tag, tableName));
         }
         Path making = unfinished(to);
         try {
@@ -87,7 +87,7 @@ public final class SnapshotFiles {
                     link(table, component, making);
                 }
             }
-            String schema = table.settings().backup().schemaText().get();
+            String schema = settings.schemaText().get();
             if (!schema.isEmpty()) {
                 write(making.resolve(SCHEMA_FILE), schema + "\n");
             }
@@ -113,7 +113,7 @@ public final class SnapshotFiles {
         return to;
     }
 
-    private void link(TableStore table, String name, Path into) throws IOException {
+    private void link(Tracker table, String name, Path into) throws IOException {
         files.link(table.directory().resolve(name), into.resolve(name));
     }
 
@@ -160,7 +160,7 @@ public final class SnapshotFiles {
 
     /// Deletes what a process left that ended while it made or deleted a snapshot.
     public void tidy(Path tableDirectory) throws IOException {
-        for (Path directory : entries(tableDirectory.resolve(DIRECTORY))) {
+        for (Path directory : files.entries(tableDirectory.resolve(DIRECTORY))) {
             if (isUnfinished(directory) && files.isDirectory(directory)) {
                 remove(directory);
             }
@@ -183,7 +183,7 @@ public final class SnapshotFiles {
     public List<Snapshot> list(Path tableDirectory, String keyspace, String table)
             throws IOException {
         List<Snapshot> found = new ArrayList<>();
-        for (Path directory : entries(tableDirectory.resolve(DIRECTORY))) {
+        for (Path directory : files.entries(tableDirectory.resolve(DIRECTORY))) {
             if (isUnfinished(directory) || !files.isDirectory(directory)) {
                 continue; // somebody may have put a file there: not ours to list or to delete
             }
@@ -195,20 +195,11 @@ public final class SnapshotFiles {
         return found;
     }
 
-    /// What is in a directory; nothing if it is none.
-    public List<Path> entries(Path directory) throws IOException {
-        try {
-            return files.list(directory);
-        } catch (NotDirectoryException e) {
-            return List.of();
-        }
-    }
-
     private Snapshot read(Path directory, Path tableDirectory, String keyspace, String table)
             throws IOException {
         long bytes = 0;
         long ownBytes = 0;
-        for (Path path : entries(directory)) {
+        for (Path path : files.entries(directory)) {
             String name = String.valueOf(path.getFileName());
             long size = size(path);
             bytes += size;

@@ -1,5 +1,5 @@
-/// Creates and reads snapshots and incremental backups, which are hard links to SSTables. `SnapshotWriter` links a
-/// table's files, and `SnapshotFiles` manages the directory of one snapshot. Internal to
+/// Creates and reads snapshots, which are hard links to SSTables. `TableBackup` has a table's settings, and
+/// `SnapshotFiles` manages the directory of one snapshot. Internal to
 /// [io.helenus.engine.storage]; called on any thread that may do I/O.
 ///
 /// # Snapshot directory

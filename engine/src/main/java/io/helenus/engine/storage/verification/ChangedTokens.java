@@ -1,8 +1,8 @@
 package io.helenus.engine.storage.verification;
 
-import io.helenus.engine.storage.SSTable;
-import io.helenus.engine.storage.TableStore;
-import io.helenus.engine.storage.flush.CountedMemtable;
+import io.helenus.engine.storage.lifecycle.TableFile;
+import io.helenus.engine.storage.lifecycle.Tracker;
+import io.helenus.engine.storage.memtable.CountedMemtable;
 import io.helenus.engine.storage.memtable.MemtableCursor;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 /// Finds the tokens at which a table has unverified data. It reads only memtables and the SSTables that arrived after
 /// the last verification, and of those only the first entry of each partition. Blocks; used once.
 public final class ChangedTokens {
-    private final TableStore table;
+    private final Tracker table;
     private final int tokensMax;
     private final SortedSet<Long> tokens = new TreeSet<>();
     private final ByteWriter next = new ByteWriter(Long.BYTES);
     private long bytesRead;
 
     /// @param tokensMax beyond which it is cheaper to read everything
-    public ChangedTokens(TableStore table, int tokensMax) {
+    public ChangedTokens(Tracker table, int tokensMax) {
         this.table = table;
         this.tokensMax = tokensMax;
     }
@@ -32,13 +32,13 @@ public final class ChangedTokens {
     /// @return null if there are too many
     public @Nullable SortedSet<Long> find(List<VerifiedRange> ranges) {
         List<CountedMemtable> memtables;
-        List<SSTable> sstables;
+        List<TableFile> sstables;
         synchronized (table.viewLock()) { // a flush must not move data from one list to the other
             memtables = List.of(table.view().memtables);
             memtables.forEach(CountedMemtable::retain);
             sstables = table.retain(table.sstables());
         }
-        MemtableCursor inMemory = new MemtableCursor(table.engine().readers());
+        MemtableCursor inMemory = new MemtableCursor(table.resources().readers());
         try {
             for (VerifiedRange range : ranges) {
                 if (!addFiles(range, sstables) || !addMemtables(range, memtables, inMemory)) {
@@ -49,7 +49,7 @@ public final class ChangedTokens {
         } finally {
             inMemory.unregister();
             memtables.forEach(CountedMemtable::release);
-            sstables.forEach(SSTable::release);
+            sstables.forEach(TableFile::release);
         }
     }
 
@@ -57,9 +57,9 @@ public final class ChangedTokens {
         return bytesRead;
     }
 
-    private boolean addFiles(VerifiedRange range, List<SSTable> sstables) {
+    private boolean addFiles(VerifiedRange range, List<TableFile> sstables) {
         byte[] start = keyAfter(range.left()).toArray();
-        for (SSTable sstable : sstables) {
+        for (TableFile sstable : sstables) {
             if (range.lacks(sstable)) {
                 try (RowCursor cursor =
                         new SSTableCursor()
@@ -97,7 +97,7 @@ public final class ChangedTokens {
     }
 
     /// Whether an SSTable may have tokens after `left` up to and including `right`.
-    public static boolean overlaps(SSTable sstable, long left, long right) {
+    public static boolean overlaps(TableFile sstable, long left, long right) {
         return RowKeys.token(sstable.file().lastKey(), 0) > left
                 && RowKeys.token(sstable.file().firstKey(), 0) <= right;
     }

@@ -1,6 +1,6 @@
 package io.helenus.engine.storage.verification;
 
-import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.lifecycle.TableFile;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 import java.util.Collection;
@@ -21,10 +21,10 @@ public final class PurgeLimits {
     }
 
     /// The limit for each token in the merge of some SSTables.
-    public ByToken of(Collection<SSTable> files) {
+    public ByToken of(Collection<? extends TableFile> files) {
         long[] limits = new long[rights.length];
         Arrays.fill(limits, Long.MAX_VALUE);
-        for (SSTable file : files) {
+        for (TableFile file : files) {
             long last = RowKeys.token(file.file().lastKey(), 0);
             for (int i = first(file); i < limits.length && ranges.get(i).left() < last; i++) {
                 limits[i] = Math.min(limits[i], limit(file, i));
@@ -39,7 +39,7 @@ public final class PurgeLimits {
     }
 
     /// The lowest limit of any token in an SSTable.
-    public long lowest(SSTable file) {
+    public long lowest(TableFile file) {
         long last = RowKeys.token(file.file().lastKey(), 0);
         long lowest = Long.MAX_VALUE;
         for (int i = first(file); i < rights.length && ranges.get(i).left() < last; i++) {
@@ -49,15 +49,15 @@ public final class PurgeLimits {
     }
 
     /// Whether repair has verified all of an SSTable.
-    public boolean isVerified(SSTable file) {
+    public boolean isVerified(TableFile file) {
         return ranges.stream().noneMatch(range -> range.lacks(file));
     }
 
-    private long limit(SSTable file, int range) {
+    private long limit(TableFile file, int range) {
         return file.arrivals().earliestSecondsAfter(ranges.get(range).mark());
     }
 
-    private int first(SSTable file) {
+    private int first(TableFile file) {
         return indexOf(RowKeys.token(file.file().firstKey(), 0));
     }
 

@@ -1,7 +1,8 @@
 package io.helenus.engine.storage.verification;
 
-import io.helenus.engine.storage.SSTable;
-import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.lifecycle.Arrivals;
+import io.helenus.engine.storage.lifecycle.TableFile;
+import io.helenus.engine.storage.lifecycle.Tracker;
 import io.helenus.engine.storage.verification.VerificationFile.Content;
 import io.helenus.engine.storage.verification.VerificationFile.FileKey;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /// Numbers the arrivals of one table, and records which of them repair has verified. Any thread; the methods that change
 /// the record take the table's file lock and block.
@@ -26,19 +28,20 @@ public final class TableVerification {
 
     private record State(VerifiedRanges ranges, long lapses, long truncatedAtMicros) {}
 
-    private final TableStore table;
+    private final Tracker table;
+    private final BooleanSupplier isTruncating;
     private final VerificationFile file;
-    private long lastArrival; // guarded by the table's view lock
     private volatile State state = new State(VerifiedRanges.NONE, 0, 0); // set under the file lock
     private long savedAtMillis; // guarded by the file lock
 
-    public TableVerification(TableStore table) {
+    public TableVerification(Tracker table, UUID tableId, BooleanSupplier isTruncating) {
+        this.isTruncating = isTruncating;
         this.table = table;
-        file = new VerificationFile(table.engine().files(), table.directory(), table.name().id());
+        file = new VerificationFile(table.resources().files(), table.directory(), tableId);
     }
 
     /// Restores the state of the last process, before the SSTables enter the table.
-    public void load(Collection<SSTable> sstables) throws IOException {
+    public void load(Collection<? extends TableFile> sstables) throws IOException {
         Content content;
         try {
             content = file.read();
@@ -53,11 +56,9 @@ public final class TableVerification {
             file.delete(); // the SSTables may have been lost together with the manifest
             return;
         }
-        synchronized (table.viewLock()) {
-            lastArrival = content.lastArrival();
-        }
+        table.resumeArrivals(content.lastArrival());
         state = new State(content.ranges(), 0, content.truncatedAtMicros());
-        for (SSTable sstable : sstables) {
+        for (TableFile sstable : sstables) {
             Arrivals known = content.arrivals().get(key(sstable));
             if (known != null) {
                 sstable.setArrivals(known);
@@ -65,35 +66,24 @@ public final class TableVerification {
         }
     }
 
-    private static FileKey key(SSTable sstable) {
+    private static FileKey key(TableFile sstable) {
         return new FileKey(sstable.generation(), sstable.file().checksum());
     }
 
-    /// Numbers those SSTables of a new View that have inherited no arrivals. Under the table's view lock.
-    public void numberArrivals(SSTable[] sstables) {
-        for (SSTable sstable : sstables) {
-            if (!sstable.hasArrivals()) {
-                long earliest = sstable.isOpen() ? sstable.reader().metadata().minDropTime() : 0;
-                sstable.setArrivals(
-                        new Arrivals(List.of(new Arrivals.Entry(++lastArrival, earliest))));
-            }
-        }
-    }
-
     public Mark mark() {
-        long truncatedAt = table.truncatedAtMicros();
-        long now = TimeUnit.MICROSECONDS.toMillis(table.engine().wallMicros());
+        long truncatedAt = table.manifest().truncatedAtMicros();
+        long now = table.resources().wallMillis();
         synchronized (table.viewLock()) {
-            return new Mark(lastArrival, state.lapses(), truncatedAt, now);
+            return new Mark(table.lastArrival(), state.lapses(), truncatedAt, now);
         }
     }
 
     /// Whether the table still has all rows that it had at a mark.
     public boolean isCurrent(Mark mark) {
         return !table.isClosed()
-                && !table.isTruncating()
+                && !isTruncating.getAsBoolean()
                 && mark.lapses() == state.lapses()
-                && mark.truncatedAtMicros() == table.truncatedAtMicros();
+                && mark.truncatedAtMicros() == table.manifest().truncatedAtMicros();
     }
 
     /// Divides ranges into parts with one verification each, or none.
@@ -105,7 +95,7 @@ public final class TableVerification {
 
     private VerifiedRanges ranges() {
         State now = state;
-        return now.truncatedAtMicros() == table.truncatedAtMicros()
+        return now.truncatedAtMicros() == table.manifest().truncatedAtMicros()
                 ? now.ranges()
                 : VerifiedRanges.NONE;
     }
@@ -149,7 +139,7 @@ public final class TableVerification {
                             .toList());
             save();
         }
-        table.engine().filesChanged(table); // tombstones may have become purgeable
+        table.listener().onFilesChanged(); // tombstones may have become purgeable
     }
 
     /// Records that no replica had received anything in some ranges since their last verification.
@@ -239,11 +229,11 @@ public final class TableVerification {
         Map<FileKey, Arrivals> arrivals = new LinkedHashMap<>();
         long last;
         synchronized (table.viewLock()) {
-            last = lastArrival;
+            last = table.lastArrival();
             table.sstables().forEach(sstable -> arrivals.put(key(sstable), sstable.arrivals()));
         }
         State now = state;
         file.write(new Content(now.truncatedAtMicros(), last, arrivals, now.ranges()));
-        savedAtMillis = TimeUnit.MICROSECONDS.toMillis(table.engine().wallMicros());
+        savedAtMillis = table.resources().wallMillis();
     }
 }

@@ -1,6 +1,7 @@
 package io.helenus.engine.storage.verification;
 
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.lifecycle.Arrivals;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.EOFException;

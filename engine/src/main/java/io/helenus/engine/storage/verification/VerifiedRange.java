@@ -1,6 +1,6 @@
 package io.helenus.engine.storage.verification;
 
-import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.lifecycle.TableFile;
 import java.util.List;
 import java.util.UUID;
 
@@ -34,11 +34,11 @@ public record VerifiedRange(
     }
 
     /// Whether an SSTable has data in this range that the verification does not cover.
-    public boolean lacks(SSTable sstable) {
+    public boolean lacks(TableFile sstable) {
         return sstable.arrivals().hasAnyAfter(mark) && overlaps(sstable);
     }
 
-    public boolean overlaps(SSTable sstable) {
+    public boolean overlaps(TableFile sstable) {
         return ChangedTokens.overlaps(sstable, left, right);
     }
 

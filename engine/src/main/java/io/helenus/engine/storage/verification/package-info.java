@@ -4,7 +4,6 @@
 /// | class | job |
 /// |---|---|
 /// | `TableVerification` | the state of one table; any thread |
-/// | `Arrivals` | when the content of one SSTable arrived on this node |
 /// | `VerifiedRange`, `VerifiedRanges` | the last verification of each token range |
 /// | `ReplicatedRange` | a token range with its current replicas |
 /// | `PurgeLimits` | the deletion times from which the tombstones of some SSTables are unverified |

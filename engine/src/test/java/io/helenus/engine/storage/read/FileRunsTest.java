@@ -6,6 +6,7 @@ import io.helenus.engine.storage.CompactedTable;
 import io.helenus.engine.storage.Cql;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.lifecycle.FileRuns;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.MergeCursor;

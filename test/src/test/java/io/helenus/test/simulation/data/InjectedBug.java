@@ -81,8 +81,8 @@ public record InjectedBug(String name, String file, String right, String wrong) 
     public static final InjectedBug MISSING_RANGES_FORGOTTEN =
             new InjectedBug(
                     "a restart forgets the ranges of a discarded file",
-                    "storage/TableStore.java",
-                    "MissingRanges.read(files, directory)",
+                    "storage/DamagedFiles.java",
+                    "MissingRanges.read(files, table.directory())",
                     "null");
     public static final InjectedBug HEALED_FROM_ONE_REPLICA =
             new InjectedBug(

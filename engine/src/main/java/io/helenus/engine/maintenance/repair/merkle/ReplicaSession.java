@@ -111,7 +111,7 @@ final class ReplicaSession {
     void describe(ByteWriter out) {
         List<VerifiedRange> verified = environment.topology().verifications(table, ranges);
         long fingerprint = fingerprint(verified);
-        ChangedTokens search = new ChangedTokens(table, CHANGED_TOKENS_MAX);
+        ChangedTokens search = new ChangedTokens(table.tracker(), CHANGED_TOKENS_MAX);
         SortedSet<Long> changed = isFull || fingerprint == 0 ? null : search.find(verified);
         out.writeLong(environment.nowMillis() / 1_000).writeLong(table.nanosSinceTruncation());
         out.writeLong(fingerprint).writeLong(search.bytesRead()).writeByte(changed == null ? 0 : 1);

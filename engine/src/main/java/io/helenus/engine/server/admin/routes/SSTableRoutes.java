@@ -85,7 +85,7 @@ public final class SSTableRoutes {
             List<SSTable> pinned = table.retain(table.sstables());
             try {
                 for (SSTable sstable : pinned) {
-                    String damage = table.verify(sstable);
+                    String damage = table.damaged().verify(sstable);
                     if (damage != null) {
                         damaged.add(describe(sstable).put("damage", damage));
                     } else if (isOutdated(sstable)) {
@@ -159,12 +159,7 @@ public final class SSTableRoutes {
     }
 
     private static boolean spans(SSTable sstable, ByteWriter prefix) {
-        return SSTable.touchesPartition(
-                sstable.file().firstKey(),
-                sstable.file().lastKey(),
-                prefix.array(),
-                0,
-                prefix.length());
+        return sstable.file().touchesPartition(prefix.array(), 0, prefix.length());
     }
 
     /// Whether it has a row or a tombstone of the partition. A corrupt file may, if it spans the key.

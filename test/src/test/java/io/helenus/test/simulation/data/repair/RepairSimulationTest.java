@@ -29,7 +29,7 @@ final class RepairSimulationTest {
                 ScenarioBug.of(
                         1,
                         "a compaction's output counts as verified",
-                        "storage/verification/Arrivals.java",
+                        "storage/lifecycle/Arrivals.java",
                         "return new Arrivals(kept);",
                         "return new Arrivals(List.of(new Entry(0, 0)));"),
                 ScenarioBug.of(
@@ -72,7 +72,7 @@ final class RepairSimulationTest {
                         1,
                         "verification never advances",
                         "storage/verification/TableVerification.java",
-                        "return new Mark(lastArrival,",
+                        "return new Mark(table.lastArrival(),",
                         "return new Mark(0,"));
     }
 

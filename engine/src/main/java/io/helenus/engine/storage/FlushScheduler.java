@@ -1,0 +1,134 @@
+package io.helenus.engine.storage;
+
+import io.helenus.commitlog.TableId;
+import io.helenus.engine.storage.memtable.CountedMemtable;
+import io.helenus.engine.storage.memtable.MemtableMemory;
+import io.helenus.engine.storage.write.StorageFullException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Decides which tables to flush, and when; [TableFlusher] performs the flush. Also tracks whether flushes are
+/// failing, in which case a wait for memtable memory might never end. Called on any thread that may take a lock;
+/// event loops only check whether flushing is stuck.
+final class FlushScheduler implements MemtableMemory.Flusher {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private final StorageEngine engine;
+    private volatile @Nullable Exception failure; // of the last flush, if it failed
+
+    FlushScheduler(StorageEngine engine) {
+        this.engine = engine;
+    }
+
+    @Override
+    public boolean isStarted() {
+        return engine.isStarted();
+    }
+
+    @Override
+    public Executor executor() {
+        return engine.executor();
+    }
+
+    /// Flushes those of these tables that have something.
+    CompletableFuture<Void> flush(Predicate<TableStore> wanted) {
+        List<CompletableFuture<Void>> flushes = new ArrayList<>();
+        for (TableStore table : engine.tables()) {
+            if (wanted.test(table) && !table.isClean()) {
+                flushes.add(table.flush());
+            }
+        }
+        return allOf(flushes);
+    }
+
+    private static CompletableFuture<Void> allOf(List<CompletableFuture<Void>> flushes) {
+        return CompletableFuture.allOf(flushes.toArray(CompletableFuture<?>[]::new));
+    }
+
+    /// Has the largest memtables flushed until the rest is within its limit. On the executor, as it
+    /// locks.
+    ///
+    /// @return done when they are, also if that failed
+    @Override
+    public CompletableFuture<Void> flushLargest() {
+        List<CompletableFuture<Void>> flushes = new ArrayList<>();
+        while (engine.memory().needsFlush()) {
+            TableStore largest = null;
+            long bytesMax = 0;
+            for (TableStore table : engine.tables()) {
+                long bytes = table.tracker().view().active().bytes();
+                if (bytes > bytesMax) {
+                    largest = table;
+                    bytesMax = bytes;
+                }
+            }
+            if (largest == null || largest.isClosed()) {
+                break;
+            }
+            flushes.add(largest.flush());
+        }
+        return allOf(flushes);
+    }
+
+    /// Flushes those whose writes keep the oldest segments of the commit log.
+    void flushForLog(List<TableId> oldestDirty) {
+        for (TableId each : oldestDirty) {
+            UUID id = new UUID(each.high(), each.low());
+            TableStore table = engine.table(id);
+            if (table != null) {
+                var _ = table.flush();
+            } else {
+                engine.releaseDropped(id);
+            }
+        }
+    }
+
+    /// Tries again what failed, and flushes memtables whose period has passed.
+    void tick() {
+        long now = engine.nanoTime();
+        for (TableStore table : engine.tables()) {
+            table.flusher().retry();
+            table.indexes().retry();
+            long period = table.settings().flushPeriodMillis();
+            CountedMemtable active = table.tracker().view().memtables[0];
+            if (period > 0
+                    && now - active.madeAtNanos() >= period * NANOS_PER_MILLI
+                    && !active.memtable().isEmpty()) {
+                var _ = table.flush();
+            }
+            if (!table.tracker().replayable().isEmpty() && active.memtable().isEmpty()) {
+                // Of nothing: moves the position on from which it is replayed.
+                var _ = table.flush();
+            }
+        }
+    }
+
+    /// Takes note of how a flush ended.
+    void noteEnd(@Nullable Exception met) {
+        if (met != null) {
+            failure = met;
+            engine.memory().wakeWaiters(); // their writes are refused now
+        } else if (isStuck()) {
+            failure = null;
+        }
+    }
+
+    /// Whether flushing fails.
+    @Override
+    public boolean isStuck() {
+        return failure != null;
+    }
+
+    /// @throws StorageFullException if memory is full and will remain so
+    void refuseIfFull() {
+        Exception met = failure;
+        if (met != null && !engine.memory().hasRoom()) {
+            throw new StorageFullException(met);
+        }
+    }
+}

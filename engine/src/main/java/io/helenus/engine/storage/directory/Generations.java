@@ -1,0 +1,51 @@
+package io.helenus.engine.storage.directory;
+
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/// Allocates SSTable generations that are unique across tables and nodes, so that a file can be copied to any directory
+/// without replacing another. Generations increase with time, and therefore within each table. Thread-safe.
+///
+/// | bits | what                                                                                    |
+/// |-----:|-----------------------------------------------------------------------------------------|
+/// |   37 | units of 32 ms since 2025-01-01, or later if more than one number was taken in one      |
+/// |   16 | random, as other nodes take numbers at the same time                                    |
+///
+/// The sum of the bits is small enough for a JSON number to hold a generation exactly. If the clock has not been set,
+/// the generations are 1, 2, 3, …, as they always were in the first release.
+public final class Generations {
+    private static final long BEGIN_MILLIS = 1_735_689_600_000L;
+    private static final int UNIT_BITS = 5;
+    private static final int RANDOM_BITS = 16;
+    private static final long UNITS_MAX =
+            (1L << 43) - 1; // 18 digits, which is what a name may have
+
+    private final LongSupplier wallMicros;
+    private final RandomGenerator random;
+    private long last; // guarded by this; in units
+
+    public Generations(LongSupplier wallMicros, RandomGenerator random) {
+        this.wallMicros = wallMicros;
+        this.random = random;
+    }
+
+    private long units() {
+        long units = (wallMicros.getAsLong() / 1_000 - BEGIN_MILLIS) >> UNIT_BITS;
+        return Math.clamp(units, 0, UNITS_MAX);
+    }
+
+    /// @param least what the table has used so far is below this
+    public synchronized long next(long least) {
+        long now = units();
+        if (now == 0) {
+            return least;
+        }
+        last = Math.max(Math.max(now, last + 1), (least >> RANDOM_BITS) + 1);
+        return last << RANDOM_BITS | random.nextInt(1 << RANDOM_BITS);
+    }
+
+    /// Whether a number may have been given to a file of another table, too.
+    boolean isShared(long generation) {
+        return generation >> RANDOM_BITS == 0 && units() > 0;
+    }
+}

@@ -1,0 +1,281 @@
+package io.helenus.engine.storage.lifecycle;
+
+import io.helenus.engine.storage.manifest.Component;
+import io.helenus.engine.storage.manifest.Manifest;
+import io.helenus.engine.storage.manifest.ManifestEdit;
+import io.helenus.engine.storage.manifest.ManifestFile;
+import io.helenus.engine.storage.memtable.CountedMemtable;
+import io.helenus.engine.storage.write.ReplayableWrites;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Tracks the live memtables and SSTables of one table: the [View] that readers pin, and the manifest that makes it
+/// durable.
+///
+/// The set of files changes under the file lock (a manifest edit, then a View swap), which only threads that may do I/O
+/// take. The view lock is nested inside it and held only for the swap. Event loops take neither lock.
+public final class Tracker {
+    /// Receives the events of a table's files. Called on any thread; must not block.
+    public interface Listener {
+        void onFilesChanged();
+
+        /// An SSTable or a component is corrupt, or cannot be opened.
+        void onDamage(Path file, RuntimeException damage);
+
+        /// An SSTable has become [damaged][TableFile#isDamaged].
+        void onMarkedDamaged();
+
+        void onDeleteFailure(Path file, IOException failure);
+    }
+
+    private final StorageResources resources;
+    private final Path directory;
+    private final Manifest manifest;
+    private final Listener listener;
+    private final Object fileLock = new Object();
+    private final Object viewLock = new Object();
+    private volatile View view; // changed under viewLock
+    private volatile boolean closed;
+    private final Set<TableFile> reserved = new HashSet<>(); // guarded by itself
+    private final Set<Long> drafts = ConcurrentHashMap.newKeySet();
+    private final Set<Long> leaving = ConcurrentHashMap.newKeySet();
+    private final ReplayableWrites replayable = new ReplayableWrites();
+    private final List<TableFile> doubtful = new ArrayList<>(); // guarded by fileLock
+    private long lastArrival; // guarded by viewLock
+
+    public Tracker(
+            StorageResources resources,
+            Path directory,
+            Manifest manifest,
+            Listener listener,
+            CountedMemtable first) {
+        this.resources = resources;
+        this.directory = directory;
+        this.manifest = manifest;
+        this.listener = listener;
+        view = View.of(List.of(first), List.of());
+    }
+
+    public StorageResources resources() {
+        return resources;
+    }
+
+    public Listener listener() {
+        return listener;
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    public Manifest manifest() {
+        return manifest;
+    }
+
+    /// Generations of files that this process has made or is making; one leaves with its file.
+    public Set<Long> drafts() {
+        return drafts;
+    }
+
+    /// Generations of files that were dropped with the table and are not deleted yet, as they are read.
+    public Set<Long> leaving() {
+        return leaving;
+    }
+
+    public ReplayableWrites replayable() {
+        return replayable;
+    }
+
+    public Object fileLock() {
+        return fileLock;
+    }
+
+    public Object viewLock() {
+        return viewLock;
+    }
+
+    public View view() {
+        return view;
+    }
+
+    public List<TableFile> sstables() {
+        return List.of(view.sstables);
+    }
+
+    // ---- Reservations and pins
+
+    /// Reserves files for one compaction, all or none.
+    public boolean reserve(Collection<? extends TableFile> wanted) {
+        synchronized (viewLock) {
+            if (!List.of(view.sstables).containsAll(wanted)) {
+                return false;
+            }
+            synchronized (reserved) {
+                for (TableFile sstable : wanted) {
+                    if (reserved.contains(sstable)) {
+                        return false;
+                    }
+                }
+                reserved.addAll(wanted);
+                wanted.forEach(TableFile::retain); // the View holds them at this moment
+            }
+            return true;
+        }
+    }
+
+    public void unreserve(Collection<? extends TableFile> given) {
+        synchronized (reserved) {
+            reserved.removeAll(given);
+        }
+        given.forEach(TableFile::release);
+    }
+
+    public boolean isReserved(TableFile sstable) {
+        synchronized (reserved) {
+            return reserved.contains(sstable);
+        }
+    }
+
+    /// Keeps those files open that are still in the table, until [TableFile#release].
+    public <F extends TableFile> List<F> retain(Collection<F> wanted) {
+        synchronized (viewLock) {
+            List<F> kept = new ArrayList<>(wanted);
+            kept.retainAll(List.of(view.sstables));
+            kept.forEach(TableFile::retain);
+            return kept;
+        }
+    }
+
+    // ---- Changes
+
+    /// Exchanges memtables and files in the View, but not in the manifest. A file that has inherited no arrivals gets the
+    /// next arrival number.
+    public void swap(
+            Collection<CountedMemtable> goneMemtables,
+            Collection<? extends TableFile> gone,
+            Collection<? extends TableFile> added) {
+        synchronized (viewLock) {
+            setView(view.without(goneMemtables, gone, added));
+        }
+    }
+
+    /// Under the view lock.
+    public void setView(View changed) {
+        for (TableFile sstable : changed.sstables) {
+            if (!sstable.hasArrivals()) {
+                long earliest = sstable.isOpen() ? sstable.reader().metadata().minDropTime() : 0;
+                sstable.setArrivals(
+                        new Arrivals(List.of(new Arrivals.Entry(++lastArrival, earliest))));
+            }
+        }
+        View old = view;
+        view = changed;
+        resources.pins().retire(old);
+    }
+
+    /// Under the view lock.
+    public long lastArrival() {
+        return lastArrival;
+    }
+
+    /// Continues the arrival numbers of the last process.
+    public void resumeArrivals(long last) {
+        synchronized (viewLock) {
+            lastArrival = last;
+        }
+    }
+
+    /// Whether the table is open and has all of these files.
+    public boolean holds(Collection<? extends TableFile> some) {
+        return !closed && sstables().containsAll(some);
+    }
+
+    /// Exchanges files for others in the manifest and the View. Under the file lock.
+    public void replace(Collection<? extends TableFile> gone, Collection<? extends TableFile> added)
+            throws IOException {
+        ManifestEdit edit = new ManifestEdit();
+        gone.forEach(sstable -> edit.remove(sstable.generation()));
+        added.forEach(sstable -> edit.add(sstable.file()));
+        try {
+            manifest.append(edit);
+        } catch (IOException e) {
+            // The edit may be on disk, so they are deleted only after a later edit has succeeded.
+            added.forEach(TableFile::closeUnused);
+            doubtful.addAll(added);
+            throw e;
+        }
+        doubtful.forEach(this::delete);
+        doubtful.clear();
+        gone.forEach(TableFile::remove);
+        swap(List.of(), gone, added);
+    }
+
+    /// Changes a file's entry in the manifest, and deletes the components that it no longer has.
+    public void change(TableFile sstable, ManifestFile changed) throws IOException {
+        if (!changed.equals(sstable.file())) {
+            throw new IllegalArgumentException(
+                    "%s is not %s".formatted(changed.fileName(), sstable));
+        }
+        synchronized (fileLock) {
+            manifest.append(new ManifestEdit().add(changed));
+            List<Component> gone = new ArrayList<>(sstable.file().components());
+            gone.removeIf(each -> isNamed(each, changed));
+            sstable.setFile(changed);
+            deleteComponents(sstable, gone);
+        }
+    }
+
+    private static boolean isNamed(Component component, ManifestFile file) {
+        return file.componentNames().contains(component.fileName(file.fileName()));
+    }
+
+    /// For when all of the table that is in the log up to a position is in files.
+    public void setReplayPosition(long position) throws IOException {
+        synchronized (fileLock) {
+            if (!closed) {
+                manifest.append(new ManifestEdit().replayPosition(position));
+                replayable.release(position);
+            }
+        }
+    }
+
+    /// Deletes a file that no View holds any more.
+    void delete(TableFile sstable) {
+        try {
+            deleteComponents(sstable, sstable.file().components());
+            resources.files().delete(sstable.path());
+            leaving.remove(sstable.generation());
+            drafts.remove(sstable.generation());
+            manifest.forget(sstable.generation());
+        } catch (IOException e) {
+            listener.onDeleteFailure(sstable.path(), e);
+        }
+    }
+
+    public void deleteComponents(TableFile sstable, List<Component> some) throws IOException {
+        for (Component component : some) {
+            resources.files().delete(sstable.path(component));
+        }
+    }
+
+    /// Closes all files once their readers have left. Under the file lock.
+    ///
+    /// @param empty is all that later readers find
+    public void close(CountedMemtable empty) throws IOException {
+        closed = true;
+        synchronized (viewLock) {
+            setView(View.of(List.of(empty), List.of()));
+        }
+        manifest.close();
+    }
+}
