@@ -1,22 +1,16 @@
 package io.helenus.engine.bulk;
 
 import io.helenus.sstable.model.Cells;
-import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.ValueCursor;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// A forward cursor over sorted entries without range deletions.
-abstract class EntryCursor implements RowCursor {
-    private static final byte[] NOTHING = {};
-
+abstract class EntryCursor extends ValueCursor {
     byte[] keyArray = NOTHING;
     int keyOffset;
     int keyLength;
-    byte[] valueArray = NOTHING;
-    int valueOffset;
-    int valueLength;
-    private Kind kind = Kind.END;
     private byte @Nullable [] skipTo;
 
     /// Sets key and value to the next entry.
@@ -48,11 +42,6 @@ abstract class EntryCursor implements RowCursor {
     }
 
     @Override
-    public final Kind kind() {
-        return kind;
-    }
-
-    @Override
     public final void skipTo(byte[] key, int offset, int length) {
         skipTo = Arrays.copyOfRange(key, offset, offset + length);
     }
@@ -70,40 +59,5 @@ abstract class EntryCursor implements RowCursor {
     @Override
     public final int keyLength() {
         return keyLength;
-    }
-
-    @Override
-    public final byte[] valueArray() {
-        return valueArray;
-    }
-
-    @Override
-    public final int valueOffset() {
-        return valueOffset;
-    }
-
-    @Override
-    public final int valueLength() {
-        return valueLength;
-    }
-
-    @Override
-    public final long beforeTimestamp() {
-        return NO_DELETION;
-    }
-
-    @Override
-    public final int beforeDeletionTime() {
-        return 0;
-    }
-
-    @Override
-    public final long afterTimestamp() {
-        return NO_DELETION;
-    }
-
-    @Override
-    public final int afterDeletionTime() {
-        return 0;
     }
 }

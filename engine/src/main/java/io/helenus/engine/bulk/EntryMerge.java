@@ -59,9 +59,9 @@ final class EntryMerge extends EntryCursor {
         keyArray = first.keyArray;
         keyOffset = first.keyOffset;
         keyLength = first.keyLength;
-        valueArray = first.valueArray;
-        valueOffset = first.valueOffset;
-        valueLength = first.valueLength;
+        valueArray = first.valueArray();
+        valueOffset = first.valueOffset();
+        valueLength = first.valueLength();
         if (isSameElsewhere()) {
             mergeSame();
         }
@@ -252,9 +252,9 @@ final class EntryMerge extends EntryCursor {
                     merged.array(),
                     0,
                     merged.length(),
-                    other.valueArray,
-                    other.valueOffset,
-                    other.valueLength,
+                    other.valueArray(),
+                    other.valueOffset(),
+                    other.valueLength(),
                     spare);
             ByteWriter written = spare;
             spare = merged;

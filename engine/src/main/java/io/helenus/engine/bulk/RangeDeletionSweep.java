@@ -1,5 +1,6 @@
 package io.helenus.engine.bulk;
 
+import io.helenus.sstable.model.AbstractCursor;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.Cells;
 import io.helenus.sstable.model.ElementView;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// start bound and whose suffix is the end position. It sorts by its start, and no real element has a bound as its row.
 /// This cursor keeps the deletions that have started but not ended; there are at most two per input file. Forward only;
 /// one thread.
-final class RangeDeletionSweep implements RowCursor {
+final class RangeDeletionSweep extends AbstractCursor {
     private static final class Deletion {
         final ByteWriter end = new ByteWriter(64);
         long timestamp;
@@ -35,11 +36,6 @@ final class RangeDeletionSweep implements RowCursor {
     private boolean isSourceConsumed = true;
     private boolean isSourceAtDeletion;
     private int sourceLength; // of the source's key; of a deletion, only of its start
-    private Kind kind = Kind.END;
-    private long beforeTimestamp = NO_DELETION;
-    private int beforeTime;
-    private long afterTimestamp = NO_DELETION;
-    private int afterTime;
 
     /// Takes over a source that has not been stepped yet.
     RangeDeletionSweep(EntryCursor source) {
@@ -64,8 +60,7 @@ final class RangeDeletionSweep implements RowCursor {
 
     @Override
     public Kind next() {
-        beforeTimestamp = afterTimestamp;
-        beforeTime = afterTime;
+        carryDeletion();
         if (isSourceConsumed) {
             stepSource();
         }
@@ -87,7 +82,7 @@ final class RangeDeletionSweep implements RowCursor {
         Kind found = source.next();
         sourceLength = source.keyLength;
         if (found == Kind.ELEMENT) {
-            element.wrap(source.valueArray, source.valueOffset, source.valueLength);
+            element.wrap(source.valueArray(), source.valueOffset(), source.valueLength());
             int positionEnd = source.keyLength - element.suffixLength();
             byte terminator = source.keyArray[source.keyOffset + positionEnd - 1];
             if (terminator != RowKeys.ROW_END && terminator != RowKeys.POSITION_STATIC) {
@@ -166,11 +161,6 @@ final class RangeDeletionSweep implements RowCursor {
     }
 
     @Override
-    public Kind kind() {
-        return kind;
-    }
-
-    @Override
     public void skipTo(byte[] key, int offset, int length) {
         throw new UnsupportedOperationException("The output of a sort is read in full");
     }
@@ -192,37 +182,17 @@ final class RangeDeletionSweep implements RowCursor {
 
     @Override
     public byte[] valueArray() {
-        return source.valueArray;
+        return source.valueArray();
     }
 
     @Override
     public int valueOffset() {
-        return source.valueOffset;
+        return source.valueOffset();
     }
 
     @Override
     public int valueLength() {
-        return kind == Kind.BOUNDARY ? 0 : source.valueLength;
-    }
-
-    @Override
-    public long beforeTimestamp() {
-        return beforeTimestamp;
-    }
-
-    @Override
-    public int beforeDeletionTime() {
-        return beforeTime;
-    }
-
-    @Override
-    public long afterTimestamp() {
-        return afterTimestamp;
-    }
-
-    @Override
-    public int afterDeletionTime() {
-        return afterTime;
+        return kind == Kind.BOUNDARY ? 0 : source.valueLength();
     }
 
     @Override

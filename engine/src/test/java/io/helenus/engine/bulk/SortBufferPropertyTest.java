@@ -78,9 +78,9 @@ class SortBufferPropertyTest {
                                     cursor.keyOffset,
                                     cursor.keyOffset + cursor.keyLength),
                             Arrays.copyOfRange(
-                                    cursor.valueArray,
-                                    cursor.valueOffset,
-                                    cursor.valueOffset + cursor.valueLength)));
+                                    cursor.valueArray(),
+                                    cursor.valueOffset(),
+                                    cursor.valueOffset() + cursor.valueLength())));
         }
         return all;
     }

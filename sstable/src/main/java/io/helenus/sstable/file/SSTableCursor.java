@@ -1,8 +1,8 @@
 package io.helenus.sstable.file;
 
+import io.helenus.sstable.model.AbstractCursor;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CursorItem;
-import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Opening does no I/O; the first [#next] does. At the end, the before and after deletions are the deletion in force
 /// between the last item and the end of the range, because even an empty range may be covered by one. The cursor does
 /// not pin the reader; the caller must.
-public final class SSTableCursor implements RowCursor {
+public final class SSTableCursor extends AbstractCursor {
     public static final int READ_AHEAD_BYTES_MAX = BlockFetcher.READ_AHEAD_BYTES;
 
     private final BlockFetcher indexFetcher;
@@ -43,15 +43,8 @@ public final class SSTableCursor implements RowCursor {
 
     private final ByteWriter threshold = new ByteWriter();
 
-    private Kind kind = Kind.END;
-
     /// Leading bytes that the last key compared with the end has in common with it.
     private int endShared;
-
-    private long beforeTimestamp = NO_DELETION;
-    private int beforeTime;
-    private long afterTimestamp = NO_DELETION;
-    private int afterTime;
 
     public SSTableCursor() {
         this(new ReadBuffer());
@@ -192,11 +185,6 @@ public final class SSTableCursor implements RowCursor {
     }
 
     @Override
-    public Kind kind() {
-        return kind;
-    }
-
-    @Override
     public void skipTo(byte[] key, int offset, int length) {
         if (!mustSeek) {
             if (kind == Kind.END) {
@@ -251,7 +239,7 @@ public final class SSTableCursor implements RowCursor {
             loadBlock();
         }
         boolean found = data.seekCeiling(start.array(), 0, start.length());
-        inForce(data.inForceTimestamp, data.inForceTime);
+        setDeletion(data.inForceTimestamp, data.inForceTime);
         endShared = Integer.MAX_VALUE; // the first key has to be compared
         kind = Kind.ROW;
         return found ? landForward() : nextBlock();
@@ -318,8 +306,7 @@ public final class SSTableCursor implements RowCursor {
 
     private void landAtBoundary() {
         if (kind == Kind.BOUNDARY) {
-            beforeTimestamp = afterTimestamp;
-            beforeTime = afterTime;
+            carryDeletion();
         }
         if (data.code != SSTableFormat.CODE_BOUNDARY) {
             return;
@@ -360,7 +347,7 @@ public final class SSTableCursor implements RowCursor {
             loadBlock();
             data.seekLast();
         }
-        inForce(data.inForceTimestamp, data.inForceTime);
+        setDeletion(data.inForceTimestamp, data.inForceTime);
         kind = Kind.ROW;
         return found ? landReverse() : previousBlock();
     }
@@ -442,18 +429,11 @@ public final class SSTableCursor implements RowCursor {
     // ---- deletions
 
     private void noDeletion() {
-        inForce(NO_DELETION, 0);
-    }
-
-    private void inForce(long timestamp, int time) {
-        beforeTimestamp = timestamp;
-        beforeTime = time;
-        afterTimestamp = timestamp;
-        afterTime = time;
+        setDeletion(NO_DELETION, 0);
     }
 
     private Kind endInForce() {
-        inForce(afterTimestamp, afterTime);
+        setDeletion(afterTimestamp, afterTime);
         return end();
     }
 
@@ -497,26 +477,6 @@ public final class SSTableCursor implements RowCursor {
     @Override
     public int valueLength() {
         return kind == Kind.BOUNDARY ? 0 : data.valueLength;
-    }
-
-    @Override
-    public long beforeTimestamp() {
-        return beforeTimestamp;
-    }
-
-    @Override
-    public int beforeDeletionTime() {
-        return beforeTime;
-    }
-
-    @Override
-    public long afterTimestamp() {
-        return afterTimestamp;
-    }
-
-    @Override
-    public int afterDeletionTime() {
-        return afterTime;
     }
 
     /// Lets go of reader and blocks. The cursor can be opened again.

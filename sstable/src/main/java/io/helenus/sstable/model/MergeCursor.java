@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The sources are kept in an array sorted by their current key, so a run of items from one source costs one comparison
 /// each, and none once the others are exhausted. [#open] resets the cursor for reuse, and nothing is allocated once the
 /// buffers have grown. Owns its sources and closes them. Not thread-safe.
-public final class MergeCursor implements RowCursor {
+public final class MergeCursor extends AbstractCursor {
     /// A source and its current item.
     private static final class Source extends CursorItem {
         @Nullable RowCursor cursor;
@@ -46,15 +46,8 @@ public final class MergeCursor implements RowCursor {
 
     private boolean started;
 
-    private Kind kind = Kind.END;
-
     /// The item of the first emitted source, whose value is replaced if it is reconciled or shadowed in part.
     private CursorItem current = new CursorItem();
-
-    private long beforeTimestamp = NO_DELETION;
-    private int beforeTime;
-    private long afterTimestamp = NO_DELETION;
-    private int afterTime;
 
     /// The deletion of the row that the walk is in, and of the column in it (forward only).
     private final ByteWriter deletedRow = new ByteWriter();
@@ -128,8 +121,7 @@ public final class MergeCursor implements RowCursor {
         }
         kind = Kind.END;
         deletionInForce(false); // a merge may be the source of another
-        beforeTimestamp = afterTimestamp;
-        beforeTime = afterTime;
+        carryDeletion();
         return true;
     }
 
@@ -290,8 +282,7 @@ public final class MergeCursor implements RowCursor {
         } else {
             afterTimestamp = NO_DELETION;
         }
-        beforeTimestamp = afterTimestamp;
-        beforeTime = afterTime;
+        carryDeletion();
         long deletedTo = afterTimestamp;
         if (!reversed && kind != Kind.ROW) {
             deletedTo = Math.max(deletedTo, deletionOfRowAndColumn());
@@ -455,11 +446,6 @@ public final class MergeCursor implements RowCursor {
     }
 
     @Override
-    public Kind kind() {
-        return kind;
-    }
-
-    @Override
     public byte[] keyArray() {
         return current.keyArray;
     }
@@ -490,18 +476,8 @@ public final class MergeCursor implements RowCursor {
     }
 
     @Override
-    public long beforeTimestamp() {
-        return beforeTimestamp;
-    }
-
-    @Override
     public int beforeDeletionTime() {
         return beforeTimestamp == NO_DELETION ? 0 : beforeTime;
-    }
-
-    @Override
-    public long afterTimestamp() {
-        return afterTimestamp;
     }
 
     @Override

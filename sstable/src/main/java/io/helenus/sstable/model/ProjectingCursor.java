@@ -35,11 +35,7 @@ final class ProjectingCursor extends FilterCursor {
             if (!source.nextWithin(left)) {
                 return false;
             }
-            kind = source.kind();
-            beforeTimestamp = source.beforeTimestamp();
-            beforeTime = source.beforeDeletionTime();
-            afterTimestamp = source.afterTimestamp();
-            afterTime = source.afterDeletionTime();
+            takeKindAndDeletions();
             if (kind == Kind.END) {
                 return true;
             }
@@ -151,10 +147,5 @@ final class ProjectingCursor extends FilterCursor {
     @Override
     public void skipTo(byte[] key, int offset, int length) {
         source.skipTo(key, offset, length);
-    }
-
-    @Override
-    public void close() {
-        source.close();
     }
 }

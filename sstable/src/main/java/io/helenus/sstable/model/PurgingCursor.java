@@ -26,8 +26,7 @@ public final class PurgingCursor extends FilterCursor {
             }
             switch (kind) {
                 case END -> {
-                    beforeTimestamp = afterTimestamp;
-                    beforeTime = afterTime;
+                    carryDeletion();
                     return true;
                 }
                 case BOUNDARY -> {
@@ -38,8 +37,7 @@ public final class PurgingCursor extends FilterCursor {
                     }
                 }
                 case ROW, COLUMN_DELETION, ELEMENT -> {
-                    beforeTimestamp = afterTimestamp;
-                    beforeTime = afterTime;
+                    carryDeletion();
                     if (takeEntry()) {
                         return true;
                     }
@@ -54,8 +52,7 @@ public final class PurgingCursor extends FilterCursor {
         boolean isGone =
                 timestamp == NO_DELETION
                         || rules.mayPurge(timestamp, time, source.keyArray(), source.keyOffset());
-        beforeTimestamp = afterTimestamp;
-        beforeTime = afterTime;
+        carryDeletion();
         afterTimestamp = isGone ? NO_DELETION : timestamp;
         afterTime = isGone ? 0 : time;
     }
@@ -82,10 +79,5 @@ public final class PurgingCursor extends FilterCursor {
             }
             case NONE -> false;
         };
-    }
-
-    @Override
-    public void close() {
-        source.close();
     }
 }

@@ -33,11 +33,7 @@ public final class ShadowedCursor extends FilterCursor {
             if (!source.nextWithin(left)) {
                 return false;
             }
-            kind = source.kind();
-            beforeTimestamp = source.beforeTimestamp();
-            beforeTime = source.beforeDeletionTime();
-            afterTimestamp = source.afterTimestamp();
-            afterTime = source.afterDeletionTime();
+            takeKindAndDeletions();
             if (kind == Kind.END || kind == Kind.BOUNDARY) {
                 takeValue();
                 return true;

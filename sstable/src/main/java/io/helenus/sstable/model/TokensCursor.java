@@ -41,19 +41,12 @@ public final class TokensCursor extends FilterCursor {
                 break;
             }
         }
-        boolean isEnd = kind == Kind.END;
-        beforeTimestamp = isEnd ? NO_DELETION : source.beforeTimestamp();
-        beforeTime = isEnd ? 0 : source.beforeDeletionTime();
-        afterTimestamp = isEnd ? NO_DELETION : source.afterTimestamp();
-        afterTime = isEnd ? 0 : source.afterDeletionTime();
-        if (!isEnd) {
+        if (kind == Kind.END) {
+            setDeletion(NO_DELETION, 0);
+        } else {
+            takeKindAndDeletions();
             takeValue();
         }
         return true;
-    }
-
-    @Override
-    public void close() {
-        source.close();
     }
 }

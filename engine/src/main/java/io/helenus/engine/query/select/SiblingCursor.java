@@ -14,6 +14,7 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowReader;
 import io.helenus.sstable.model.RowWriter;
+import io.helenus.sstable.model.ValueCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -21,7 +22,7 @@ import java.util.function.Predicate;
 /// Presents a table with siblings as if it had no hidden clustering columns: all versions of a row become one entry
 /// without cells, which is a row deletion if none of them is live. So scans, paging and tombstone thresholds work on
 /// whole rows. The values of the siblings are available from [#siblings]. One thread; does not close its source.
-final class SiblingCursor implements RowCursor {
+final class SiblingCursor extends ValueCursor {
     private final RowCursor source;
     private final boolean reversed;
     private final TableSchema table;
@@ -41,7 +42,6 @@ final class SiblingCursor implements RowCursor {
     private final CausalContext.Builder context = new CausalContext.Builder();
     private int liveVersions;
     private long deletionTime;
-    private Kind kind = Kind.END;
 
     /// Whether the source is at the first item of the next row.
     private boolean isAhead;
@@ -124,6 +124,7 @@ final class SiblingCursor implements RowCursor {
         } else {
             writer.beginDeletedRow(value.clear(), 0, (int) deletionTime).end();
         }
+        setValue(value.array(), 0, value.length());
     }
 
     private int prefixLength() {
@@ -199,11 +200,6 @@ final class SiblingCursor implements RowCursor {
     }
 
     @Override
-    public Kind kind() {
-        return kind;
-    }
-
-    @Override
     public byte[] keyArray() {
         return key.array();
     }
@@ -216,41 +212,6 @@ final class SiblingCursor implements RowCursor {
     @Override
     public int keyLength() {
         return key.length();
-    }
-
-    @Override
-    public byte[] valueArray() {
-        return value.array();
-    }
-
-    @Override
-    public int valueOffset() {
-        return 0;
-    }
-
-    @Override
-    public int valueLength() {
-        return value.length();
-    }
-
-    @Override
-    public long beforeTimestamp() {
-        return NO_DELETION;
-    }
-
-    @Override
-    public int beforeDeletionTime() {
-        return 0;
-    }
-
-    @Override
-    public long afterTimestamp() {
-        return NO_DELETION;
-    }
-
-    @Override
-    public int afterDeletionTime() {
-        return 0;
     }
 
     @Override

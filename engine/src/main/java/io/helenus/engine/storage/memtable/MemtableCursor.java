@@ -3,8 +3,8 @@ package io.helenus.engine.storage.memtable;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CursorItem;
 import io.helenus.sstable.model.ElementView;
-import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.ValueCursor;
 import org.jspecify.annotations.Nullable;
 
 /// A cursor over a range of a memtable, in either direction. While it is in a stripe, it pins the sequence that it read
@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Within a partition it merges two sorted sequences: the entries, and the bounds of range deletions. It emits entries
 /// as stored, even if a deletion shadows them. At the end, the before and after deletions are the deletion that extends
 /// beyond the range, because even an empty range may be covered by one.
-public final class MemtableCursor implements RowCursor {
-    private static final byte[] NOTHING = {};
-
+public final class MemtableCursor extends ValueCursor {
     private final MemtableReaders readers;
     private final StripePin pin;
 
@@ -57,16 +55,8 @@ public final class MemtableCursor implements RowCursor {
     private int boundDeletionTime;
 
     // The current item.
-    private Kind kind = Kind.END;
     private final ByteWriter key = new ByteWriter(128);
     private int prefixLength;
-    private byte[] value = NOTHING;
-    private int valueOffset;
-    private int valueLength;
-    private long beforeTimestamp = NO_DELETION;
-    private int beforeDeletionTime;
-    private long afterTimestamp = NO_DELETION;
-    private int afterDeletionTime;
 
     private byte[] skipKey = NOTHING;
     private boolean prefetches;
@@ -166,7 +156,7 @@ public final class MemtableCursor implements RowCursor {
         prefetcher.reset();
         kind = Kind.END;
         key.clear();
-        resetDeletion();
+        setDeletion(NO_DELETION, 0);
         if (reversed) {
             int last = memtable.stripes() - 1;
             stripeIndex = endLength < 0 ? last : memtable.stripeOf(end, endOffset, endLength);
@@ -176,13 +166,6 @@ public final class MemtableCursor implements RowCursor {
             seekFrom(start, startOffset, startLength);
         }
         return this;
-    }
-
-    private void resetDeletion() {
-        beforeTimestamp = NO_DELETION;
-        beforeDeletionTime = 0;
-        afterTimestamp = NO_DELETION;
-        afterDeletionTime = 0;
     }
 
     // ---- Finding partitions
@@ -273,6 +256,14 @@ public final class MemtableCursor implements RowCursor {
     }
 
     /// Moves on until there is something to show in this partition, or no partition is left.
+    private void settle() {
+        if (reversed) {
+            settleReverse();
+        } else {
+            settleForward();
+        }
+    }
+
     private void settleForward() {
         while (isExhausted()) {
             partition = partition == 0 ? 0 : memory().next(partition);
@@ -360,7 +351,7 @@ public final class MemtableCursor implements RowCursor {
         bounds.seek(enter(at), from, offset, length);
         if (bounds.back()) {
             afterTimestamp = bounds.timestamp();
-            afterDeletionTime = bounds.deletionTime();
+            afterTime = bounds.deletionTime();
             bounds.forward();
         }
         takeBoundForward();
@@ -415,7 +406,7 @@ public final class MemtableCursor implements RowCursor {
     /// @return its deletions
     private RangeDeletions enter(int at) {
         // A deletion in force never reaches beyond its partition.
-        resetDeletion();
+        setDeletion(NO_DELETION, 0);
         StripeMemory in = memory();
         byte[] prefix = in.prefixArray(at);
         int offset = in.prefixOffset(at);
@@ -447,10 +438,10 @@ public final class MemtableCursor implements RowCursor {
     private void takeBoundReverse() {
         bound = null;
         afterTimestamp = NO_DELETION;
-        afterDeletionTime = 0;
+        afterTime = 0;
         if (bounds.back()) {
             afterTimestamp = bounds.timestamp();
-            afterDeletionTime = bounds.deletionTime();
+            afterTime = bounds.deletionTime();
             byte[] next = bounds.bound();
             bound = next != null && isFromStart(next, 0, next.length) ? next : null;
         }
@@ -516,15 +507,10 @@ public final class MemtableCursor implements RowCursor {
     @Override
     public Kind next() {
         if (partition != 0 && isExhausted()) {
-            if (reversed) {
-                settleReverse();
-            } else {
-                settleForward();
-            }
+            settle();
         }
         // At the end these are the deletion that goes on behind the range.
-        beforeTimestamp = afterTimestamp;
-        beforeDeletionTime = afterDeletionTime;
+        carryDeletion();
         if (partition == 0) {
             kind = Kind.END;
             return kind;
@@ -549,11 +535,12 @@ public final class MemtableCursor implements RowCursor {
     private void showEntry() {
         StripeMemory in = memory();
         key.setLength(prefixLength).writeFew(position, positionOffset, positionLength);
-        value = in.chunk(entryVersion);
-        valueOffset = StripeMemory.valueOffset(entryVersion);
-        valueLength = in.valueLength(entryVersion);
+        setValue(
+                in.chunk(entryVersion),
+                StripeMemory.valueOffset(entryVersion),
+                in.valueLength(entryVersion));
         prefetcher.expect(valueLength);
-        kind = ElementView.kind(value, valueOffset);
+        kind = ElementView.kind(valueArray, valueOffset);
         moveEntry();
         takeEntry();
     }
@@ -564,13 +551,11 @@ public final class MemtableCursor implements RowCursor {
             throw new IllegalStateException("No bound to show");
         }
         key.setLength(prefixLength).writeBytes(shown);
-        value = NOTHING;
-        valueOffset = 0;
-        valueLength = 0;
+        setValue(NOTHING, 0, 0);
         kind = Kind.BOUNDARY;
         if (!reversed) {
             afterTimestamp = boundTimestamp;
-            afterDeletionTime = boundDeletionTime;
+            afterTime = boundDeletionTime;
             bounds.forward();
             takeBoundForward();
         } else {
@@ -599,11 +584,6 @@ public final class MemtableCursor implements RowCursor {
     }
 
     @Override
-    public Kind kind() {
-        return kind;
-    }
-
-    @Override
     public void skipTo(byte[] to, int offset, int length) {
         if (partition == 0) {
             return;
@@ -615,11 +595,7 @@ public final class MemtableCursor implements RowCursor {
         }
         System.arraycopy(to, offset, skipKey, 0, length);
         if (isExhausted()) {
-            if (reversed) {
-                settleReverse();
-            } else {
-                settleForward();
-            }
+            settle();
         }
         int at = partition;
         if (at == 0 || !isShortOf(at, length)) {
@@ -686,7 +662,7 @@ public final class MemtableCursor implements RowCursor {
         if (table == null) {
             return false;
         }
-        resetDeletion();
+        setDeletion(NO_DELETION, 0);
         stripeIndex = table.stripeOf(to, offset, length);
         entry = 0;
         bound = null;
@@ -709,55 +685,18 @@ public final class MemtableCursor implements RowCursor {
     }
 
     @Override
-    public byte[] valueArray() {
-        return value;
-    }
-
-    @Override
-    public int valueOffset() {
-        return valueOffset;
-    }
-
-    @Override
-    public int valueLength() {
-        return valueLength;
-    }
-
-    @Override
-    public long beforeTimestamp() {
-        return beforeTimestamp;
-    }
-
-    @Override
-    public int beforeDeletionTime() {
-        return beforeDeletionTime;
-    }
-
-    @Override
-    public long afterTimestamp() {
-        return afterTimestamp;
-    }
-
-    @Override
-    public int afterDeletionTime() {
-        return afterDeletionTime;
-    }
-
-    @Override
     public void close() {
         finish();
         skipsDeleted = false;
         holder = null;
         heldIndex = -1;
         heldStripe = null;
-        resetDeletion();
+        setDeletion(NO_DELETION, 0);
         kind = Kind.END;
         entryVersion = 0;
         position = NOTHING;
         bounds.clear();
-        value = NOTHING;
-        valueOffset = 0;
-        valueLength = 0;
+        setValue(NOTHING, 0, 0);
         start = NOTHING;
         end = NOTHING;
         startLength = 0;

@@ -6,6 +6,11 @@
 /// allocates no garbage. [io.helenus.engine.storage.memtable.Memtable] describes the concurrency control. The
 /// package depends on mutations and the stored data model, but not on tables, files or the commit log.
 ///
+/// `MemtableMemory` is the node's budget for all memtables, and `CountedMemtable` a memtable's share of it.
+///
+/// `MemtableCursor` is one job: it merges entries and deletion bounds across stripes and partitions. Both directions
+/// and all three levels share one position, which a scan updates for every row.
+///
 /// # Why records and not objects
 ///
 /// Two candidates were measured with 2 million rows in a heap of 4 GiB: one Java object per row, and records in

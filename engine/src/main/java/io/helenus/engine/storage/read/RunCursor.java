@@ -5,14 +5,14 @@ import io.helenus.engine.storage.lifecycle.TableFile;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.CursorItem;
-import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.ForwardingCursor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A cursor over a sorted run of SSTables. It opens each file when it reaches it, so a scan holds one block per run
 /// even if the table has thousands of files. No range deletion spans two files. Confined to one thread. Does not
 /// pin the files.
-public final class RunCursor implements RowCursor {
+public final class RunCursor extends ForwardingCursor {
     private static final byte[] NOTHING = {};
 
     private final SSTableCursor cursor;
@@ -42,6 +42,7 @@ public final class RunCursor implements RowCursor {
     public RunCursor(Consumer<TableFile> onRead, SSTableCursor cursor) {
         this.onRead = onRead;
         this.cursor = cursor;
+        delegate = cursor;
     }
 
     /// All of a run, forwards, past the cache.
@@ -155,11 +156,6 @@ public final class RunCursor implements RowCursor {
     }
 
     @Override
-    public Kind kind() {
-        return cursor.kind();
-    }
-
-    @Override
     public void skipTo(byte[] key, int offset, int length) {
         int left = to - from - 1; // without the current one
         int skipped = left - filesAfter(key, offset, length);
@@ -181,56 +177,6 @@ public final class RunCursor implements RowCursor {
     /// How many bytes of the files a forward walk has passed.
     public long filePosition() {
         return bytesPassed + cursor.filePosition();
-    }
-
-    @Override
-    public byte[] keyArray() {
-        return cursor.keyArray();
-    }
-
-    @Override
-    public int keyOffset() {
-        return cursor.keyOffset();
-    }
-
-    @Override
-    public int keyLength() {
-        return cursor.keyLength();
-    }
-
-    @Override
-    public byte[] valueArray() {
-        return cursor.valueArray();
-    }
-
-    @Override
-    public int valueOffset() {
-        return cursor.valueOffset();
-    }
-
-    @Override
-    public int valueLength() {
-        return cursor.valueLength();
-    }
-
-    @Override
-    public long beforeTimestamp() {
-        return cursor.beforeTimestamp();
-    }
-
-    @Override
-    public int beforeDeletionTime() {
-        return cursor.beforeDeletionTime();
-    }
-
-    @Override
-    public long afterTimestamp() {
-        return cursor.afterTimestamp();
-    }
-
-    @Override
-    public int afterDeletionTime() {
-        return cursor.afterDeletionTime();
     }
 
     @Override

@@ -2,22 +2,21 @@ package io.helenus.engine.storage.read;
 
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.DroppedCells;
+import io.helenus.sstable.model.ForwardingCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowPurger;
-import org.jspecify.annotations.Nullable;
 
 /// Hides the cells of a dropped and re-added column that are not newer than the drop. Used only for tables that
 /// have such a column. Reusable and confined to one thread. Closes its source.
-public final class UndroppedCursor implements RowCursor {
+public final class UndroppedCursor extends ForwardingCursor {
     private final DroppedContent rules = new DroppedContent(DroppedCells.NONE);
     private final RowPurger purger = new RowPurger();
     private final ByteWriter rewritten = new ByteWriter(256);
-    private @Nullable RowCursor source;
     private boolean isRewritten;
 
     /// @param from has been merged, and not been stepped yet
     public UndroppedCursor open(RowCursor from, DroppedCells dropped) {
-        source = from;
+        delegate = from;
         rules.open(dropped);
         isRewritten = false;
         return this;
@@ -27,14 +26,6 @@ public final class UndroppedCursor implements RowCursor {
     public void trim(RowResult row, DroppedCells dropped, byte[] key, int offset, int length) {
         rules.open(dropped);
         row.purge(purger, rules, key, offset, length);
-    }
-
-    private RowCursor source() {
-        RowCursor open = source;
-        if (open == null) {
-            throw new IllegalStateException("The cursor is not open");
-        }
-        return open;
     }
 
     @Override
@@ -83,31 +74,6 @@ public final class UndroppedCursor implements RowCursor {
     }
 
     @Override
-    public Kind kind() {
-        return source().kind();
-    }
-
-    @Override
-    public void skipTo(byte[] key, int offset, int length) {
-        source().skipTo(key, offset, length);
-    }
-
-    @Override
-    public byte[] keyArray() {
-        return source().keyArray();
-    }
-
-    @Override
-    public int keyOffset() {
-        return source().keyOffset();
-    }
-
-    @Override
-    public int keyLength() {
-        return source().keyLength();
-    }
-
-    @Override
     public byte[] valueArray() {
         return isRewritten ? rewritten.array() : source().valueArray();
     }
@@ -120,33 +86,5 @@ public final class UndroppedCursor implements RowCursor {
     @Override
     public int valueLength() {
         return isRewritten ? rewritten.length() : source().valueLength();
-    }
-
-    @Override
-    public long beforeTimestamp() {
-        return source().beforeTimestamp();
-    }
-
-    @Override
-    public int beforeDeletionTime() {
-        return source().beforeDeletionTime();
-    }
-
-    @Override
-    public long afterTimestamp() {
-        return source().afterTimestamp();
-    }
-
-    @Override
-    public int afterDeletionTime() {
-        return source().afterDeletionTime();
-    }
-
-    @Override
-    public void close() {
-        RowCursor open = source;
-        if (open != null) {
-            open.close();
-        }
     }
 }

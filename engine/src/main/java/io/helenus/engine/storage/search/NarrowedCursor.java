@@ -5,13 +5,12 @@ import io.helenus.engine.storage.index.format.PositionCursor;
 import io.helenus.engine.storage.index.format.PositionIterator;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
-import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.ForwardingCursor;
 import io.helenus.sstable.model.RowKeys;
-import org.jspecify.annotations.Nullable;
 
 /// Restricts a forward cursor over a range to given positions. Returns their rows and, optionally, each partition's
 /// static row before its first row. Closes the position iterator.
-public final class NarrowedCursor implements RowCursor {
+public final class NarrowedCursor extends ForwardingCursor {
     private final ReadView view;
     private final PositionIterator places;
     private final boolean withStatics;
@@ -25,7 +24,6 @@ public final class NarrowedCursor implements RowCursor {
     private final ByteWriter from = new ByteWriter(64);
     private final ByteWriter to = new ByteWriter(64);
     private boolean atStatics; // the place itself comes after them
-    private @Nullable RowCursor rows; // at a place
     private Kind kind = Kind.END;
 
     /// @param start of the range
@@ -88,14 +86,7 @@ public final class NarrowedCursor implements RowCursor {
     }
 
     private Kind nextHere() {
-        return rows == null ? Kind.END : rows.next();
-    }
-
-    private RowCursor rows() {
-        if (rows == null) {
-            throw new IllegalStateException("The cursor is not at an item");
-        }
-        return rows;
+        return delegate == null ? Kind.END : delegate.next();
     }
 
     private boolean isAfterEnd() {
@@ -147,10 +138,12 @@ public final class NarrowedCursor implements RowCursor {
             from.clear().writeBytes(start.array(), 0, start.length());
         }
         if (RowKeys.compare(from.array(), 0, from.length(), to.array(), 0, to.length()) >= 0) {
-            rows = null;
+            delegate = null;
             return;
         }
-        rows = view.cursor(from.array(), 0, from.length(), to.array(), 0, to.length(), false, mode);
+        delegate =
+                view.cursor(
+                        from.array(), 0, from.length(), to.array(), 0, to.length(), false, mode);
     }
 
     @Override
@@ -159,7 +152,7 @@ public final class NarrowedCursor implements RowCursor {
             start.clear().writeBytes(key, offset, length);
         }
         if (kind != Kind.END) {
-            rows().skipTo(key, offset, length);
+            source().skipTo(key, offset, length);
         }
         places.skipTo(key, offset, length);
     }
@@ -170,61 +163,9 @@ public final class NarrowedCursor implements RowCursor {
     }
 
     @Override
-    public byte[] keyArray() {
-        return rows().keyArray();
-    }
-
-    @Override
-    public int keyOffset() {
-        return rows().keyOffset();
-    }
-
-    @Override
-    public int keyLength() {
-        return rows().keyLength();
-    }
-
-    @Override
-    public byte[] valueArray() {
-        return rows().valueArray();
-    }
-
-    @Override
-    public int valueOffset() {
-        return rows().valueOffset();
-    }
-
-    @Override
-    public int valueLength() {
-        return rows().valueLength();
-    }
-
-    @Override
-    public long beforeTimestamp() {
-        return rows().beforeTimestamp();
-    }
-
-    @Override
-    public int beforeDeletionTime() {
-        return rows().beforeDeletionTime();
-    }
-
-    @Override
-    public long afterTimestamp() {
-        return rows().afterTimestamp();
-    }
-
-    @Override
-    public int afterDeletionTime() {
-        return rows().afterDeletionTime();
-    }
-
-    @Override
     public void close() {
-        if (rows != null) {
-            rows.close();
-            rows = null;
-        }
+        super.close();
+        delegate = null;
         places.close();
         kind = Kind.END;
     }

@@ -1,11 +1,11 @@
 package io.helenus.engine.replication.replica.protocol;
 
 import io.helenus.sstable.model.ByteWriter;
-import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.ValueCursor;
 
 /// A cursor over one section of a read response (format: see the package). One thread.
-public final class ReadResponseCursor implements RowCursor {
+public final class ReadResponseCursor extends ValueCursor {
     private static final Kind[] KINDS = {
         Kind.END, Kind.ROW, Kind.COLUMN_DELETION, Kind.ELEMENT, Kind.BOUNDARY
     };
@@ -18,17 +18,11 @@ public final class ReadResponseCursor implements RowCursor {
     private boolean isSkipping;
     private boolean isBegun;
     private int at;
-    private Kind kind = Kind.END;
     private boolean isOver;
-    private int valueOffset;
-    private int valueLength;
-    private long beforeTimestamp = NO_DELETION;
-    private int beforeTime;
-    private long afterTimestamp = NO_DELETION;
-    private int afterTime;
 
     ReadResponseCursor(byte[] array, int offset, int length, boolean reversed) {
         this.array = array;
+        valueArray = array;
         this.reversed = reversed;
         at = offset;
         end = offset + length;
@@ -63,8 +57,7 @@ public final class ReadResponseCursor implements RowCursor {
 
     private void step() {
         int number = array[at++];
-        beforeTimestamp = afterTimestamp;
-        beforeTime = afterTime;
+        carryDeletion();
         if ((number & ReadResponseWriter.DELETION) != 0) {
             afterTimestamp = ByteWriter.getLong(array, at);
             afterTime = ByteWriter.getInt(array, at + Long.BYTES);
@@ -81,8 +74,7 @@ public final class ReadResponseCursor implements RowCursor {
         }
         isBegun = true;
         if (item != ReadResponseWriter.BOUNDARY) {
-            beforeTimestamp = afterTimestamp;
-            beforeTime = afterTime;
+            carryDeletion();
         }
         valueLength = 0;
         if (item == ReadResponseWriter.END) {
@@ -142,11 +134,6 @@ public final class ReadResponseCursor implements RowCursor {
     }
 
     @Override
-    public Kind kind() {
-        return kind;
-    }
-
-    @Override
     public void skipTo(byte[] to, int offset, int length) {
         wanted.clear().writeBytes(to, offset, length);
         isSkipping = true;
@@ -165,41 +152,6 @@ public final class ReadResponseCursor implements RowCursor {
     @Override
     public int keyLength() {
         return key.length();
-    }
-
-    @Override
-    public byte[] valueArray() {
-        return array;
-    }
-
-    @Override
-    public int valueOffset() {
-        return valueOffset;
-    }
-
-    @Override
-    public int valueLength() {
-        return valueLength;
-    }
-
-    @Override
-    public long beforeTimestamp() {
-        return beforeTimestamp;
-    }
-
-    @Override
-    public int beforeDeletionTime() {
-        return beforeTime;
-    }
-
-    @Override
-    public long afterTimestamp() {
-        return afterTimestamp;
-    }
-
-    @Override
-    public int afterDeletionTime() {
-        return afterTime;
     }
 
     @Override

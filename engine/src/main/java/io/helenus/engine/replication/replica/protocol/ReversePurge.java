@@ -3,6 +3,7 @@ package io.helenus.engine.replication.replica.protocol;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.Cells;
 import io.helenus.sstable.model.ElementView;
+import io.helenus.sstable.model.ForwardingCursor;
 import io.helenus.sstable.model.PurgeRules;
 import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
@@ -10,8 +11,7 @@ import io.helenus.sstable.model.RowKeys;
 
 /// Retains row and collection tombstones that still shadow data. A reversed cursor yields elements before the tombstone
 /// that deletes them, and the reader applies it; omitting the tombstone would resurrect them. One thread.
-public final class ReversePurge implements RowCursor, PurgeRules {
-    private final RowCursor source;
+public final class ReversePurge extends ForwardingCursor implements PurgeRules {
     private final PurgeRules rules;
     private final ElementView element = new ElementView();
     private final Oldest ofRow = new Oldest();
@@ -43,7 +43,7 @@ public final class ReversePurge implements RowCursor, PurgeRules {
     }
 
     private ReversePurge(RowCursor source, PurgeRules rules) {
-        this.source = source;
+        delegate = source;
         this.rules = rules;
     }
 
@@ -55,7 +55,7 @@ public final class ReversePurge implements RowCursor, PurgeRules {
 
     @Override
     public Kind next() {
-        Kind kind = source.next();
+        Kind kind = source().next();
         if (kind == Kind.ELEMENT) {
             element.wrap(valueArray(), valueOffset(), valueLength());
             int rowBytes = keyLength() - element.suffixLength();
@@ -92,70 +92,5 @@ public final class ReversePurge implements RowCursor, PurgeRules {
     @Override
     public boolean hasElements() {
         return rules.hasElements();
-    }
-
-    @Override
-    public void skipTo(byte[] key, int offset, int length) {
-        source.skipTo(key, offset, length);
-    }
-
-    @Override
-    public Kind kind() {
-        return source.kind();
-    }
-
-    @Override
-    public byte[] keyArray() {
-        return source.keyArray();
-    }
-
-    @Override
-    public int keyOffset() {
-        return source.keyOffset();
-    }
-
-    @Override
-    public int keyLength() {
-        return source.keyLength();
-    }
-
-    @Override
-    public byte[] valueArray() {
-        return source.valueArray();
-    }
-
-    @Override
-    public int valueOffset() {
-        return source.valueOffset();
-    }
-
-    @Override
-    public int valueLength() {
-        return source.valueLength();
-    }
-
-    @Override
-    public long beforeTimestamp() {
-        return source.beforeTimestamp();
-    }
-
-    @Override
-    public int beforeDeletionTime() {
-        return source.beforeDeletionTime();
-    }
-
-    @Override
-    public long afterTimestamp() {
-        return source.afterTimestamp();
-    }
-
-    @Override
-    public int afterDeletionTime() {
-        return source.afterDeletionTime();
-    }
-
-    @Override
-    public void close() {
-        source.close();
     }
 }

@@ -1,21 +1,21 @@
 package io.helenus.engine.storage.index.format;
 
-import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.ValueCursor;
 
 /// Presents the index matches in a key range as a cursor of empty rows, so that a replica can send them to other nodes
 /// in the same format as rows. Closes the position iterator.
-public final class PositionCursor implements RowCursor {
+public final class PositionCursor extends ValueCursor {
     private final PositionIterator places;
     private final byte[] start;
     private final byte[] end;
-    private Kind kind = Kind.END;
 
     /// @param start of the range; a partition in which it lies belongs to it, too
     public PositionCursor(PositionIterator places, byte[] start, byte[] end) {
         this.places = places;
         this.start = start;
         this.end = end;
+        setValue(IndexFile.VALUE, 0, IndexFile.VALUE.length);
         places.skipTo(start, 0, prefixLength(start));
     }
 
@@ -47,11 +47,6 @@ public final class PositionCursor implements RowCursor {
     }
 
     @Override
-    public Kind kind() {
-        return kind;
-    }
-
-    @Override
     public void skipTo(byte[] key, int offset, int length) {
         places.skipTo(key, offset, length);
     }
@@ -69,41 +64,6 @@ public final class PositionCursor implements RowCursor {
     @Override
     public int keyLength() {
         return places.length();
-    }
-
-    @Override
-    public byte[] valueArray() {
-        return IndexFile.VALUE;
-    }
-
-    @Override
-    public int valueOffset() {
-        return 0;
-    }
-
-    @Override
-    public int valueLength() {
-        return IndexFile.VALUE.length;
-    }
-
-    @Override
-    public long beforeTimestamp() {
-        return NO_DELETION;
-    }
-
-    @Override
-    public int beforeDeletionTime() {
-        return 0;
-    }
-
-    @Override
-    public long afterTimestamp() {
-        return NO_DELETION;
-    }
-
-    @Override
-    public int afterDeletionTime() {
-        return 0;
     }
 
     @Override
