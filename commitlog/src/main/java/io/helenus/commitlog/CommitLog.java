@@ -1,11 +1,9 @@
 package io.helenus.commitlog;
 
-import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.SegmentFormat;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /// whenever a position is returned. The checksum is computed before the critical section; encryption depends on the
 /// position and runs inside it. The other mutable fields are grouped below by the thread that may change them.
 public final class CommitLog implements AutoCloseable {
-    private static final VarHandle LOCK;
     private static final VarHandle TAIL;
     private static final VarHandle FAILURE;
     private static final VarHandle ANNOUNCED;
@@ -30,7 +27,6 @@ public final class CommitLog implements AutoCloseable {
     static {
         try {
             MethodHandles.Lookup lookup = MethodHandles.lookup();
-            LOCK = lookup.findVarHandle(CommitLog.class, "lock", int.class);
             TAIL = lookup.findVarHandle(CommitLog.class, "tailPosition", long.class);
             FAILURE = lookup.findVarHandle(CommitLog.class, "failure", CommitLogException.class);
             ANNOUNCED = lookup.findVarHandle(CommitLog.class, "announced", boolean.class);
@@ -42,8 +38,6 @@ public final class CommitLog implements AutoCloseable {
     /// What [#mayAppend()] asks for: enough for the mutations that one turn of a loop takes in.
     private static final int USUAL_ROOM_BYTES = 64 << 10;
 
-    private static final int SPINS_BEFORE_YIELD = 1 << 10;
-
     // Constant after construction.
     private final CommitLogOptions options;
     private final CommitLogEnvironment environment;
@@ -52,11 +46,8 @@ public final class CommitLog implements AutoCloseable {
     private final Syncer syncer;
     private final Preparer preparer;
     private final ThreadLocal<RecordParts> scratch = ThreadLocal.withInitial(RecordParts::new);
-    private final List<Segment> segmentsToReplay;
-
-    // The lock itself: 0 is free.
-    @SuppressWarnings("UnusedVariable") // accessed through LOCK
-    private volatile int lock;
+    private final SpinLock lock = new SpinLock();
+    private final LogReader reader;
 
     // Guarded by the lock, and read by any thread.
     private volatile @Nullable Segment active;
@@ -75,8 +66,6 @@ public final class CommitLog implements AutoCloseable {
     @SuppressWarnings("UnusedVariable") // accessed through ANNOUNCED
     private volatile boolean announced;
 
-    private boolean replayed; // of the replaying thread
-
     private CommitLog(
             CommitLogOptions options,
             CommitLogEnvironment environment,
@@ -88,7 +77,7 @@ public final class CommitLog implements AutoCloseable {
         this.preparer = preparer;
         recordBytesMax = options.recordBytesMax();
         tagBytes = first.cipher == null ? 0 : RecordCipher.TAG_BYTES;
-        segmentsToReplay = found;
+        reader = new LogReader(environment.files(), lock, found);
         segments = found.toArray(new Segment[found.size() + 1]);
         segments[found.size()] = first;
         active = first;
@@ -107,7 +96,7 @@ public final class CommitLog implements AutoCloseable {
             throws IOException {
         if (options.segmentKind() == SegmentKind.MAPPED
                 || options.firstSegmentKind() == SegmentKind.MAPPED) {
-            ChronicleMemory.requireFlags();
+            Segment.requireChronicleFlags();
         }
         Preparer preparer = new Preparer(options, environment);
         List<Segment> found = preparer.openDirectory();
@@ -154,7 +143,7 @@ public final class CommitLog implements AutoCloseable {
         long position = 0;
         boolean wakePreparer = false;
         boolean switched = false;
-        lock();
+        lock.lock();
         try {
             Segment before = active;
             Segment segment = failure == null ? roomFor(recordBytes) : null;
@@ -167,7 +156,7 @@ public final class CommitLog implements AutoCloseable {
                 }
             }
         } finally {
-            unlock();
+            lock.unlock();
             if (failure != null) {
                 announceFailure(); // not under the lock: the listener is not ours
             }
@@ -346,14 +335,14 @@ public final class CommitLog implements AutoCloseable {
             }
             int upTo =
                     segment.id < upToSegment ? Integer.MAX_VALUE : LogPosition.offset(upToPosition);
-            lock();
+            lock.lock();
             try {
                 released |=
                         segment.dirty.clean(tableIdHigh, tableIdLow, upTo)
                                 && segment.dirty.isEmpty()
                                 && segment.sealed;
             } finally {
-                unlock();
+                lock.unlock();
             }
         }
         if (released) {
@@ -403,25 +392,7 @@ public final class CommitLog implements AutoCloseable {
     /// @param to a position that [#position] has returned
     /// @throws CorruptSegmentException if a record is damaged
     public void read(long from, long to, ReplayVisitor visitor) throws IOException {
-        SegmentReader reader = new SegmentReader(environment.files(), ReplayProgress.NONE, 0);
-        for (Segment segment : segments) {
-            if (segment.id >= LogPosition.segmentId(from)
-                    && segment.id <= LogPosition.segmentId(to)) {
-                int start =
-                        segment.id == LogPosition.segmentId(from)
-                                ? LogPosition.offset(from)
-                                : SegmentFormat.RECORDS_AT;
-                // The tail of an earlier segment is final. Of one from before the start it is
-                // unknown.
-                int end =
-                        segment.id == LogPosition.segmentId(to)
-                                ? LogPosition.offset(to)
-                                : segmentsToReplay.contains(segment)
-                                        ? SegmentReader.UNKNOWN_END
-                                        : segment.tail;
-                reader.read(segment.path, start, end, visitor);
-            }
-        }
+        reader.read(segments, from, to, visitor);
     }
 
     /// Reads all segments from before [#open], oldest first, and shows each record to the visitor. A
@@ -432,56 +403,9 @@ public final class CommitLog implements AutoCloseable {
     /// @throws CorruptSegmentException if forced bytes are damaged and the options say to stop
     public ReplayReport replay(ReplayVisitor visitor, ReplayOptions replayOptions)
             throws IOException {
-        if (replayed) {
-            throw new IllegalStateException("The commit log has been replayed");
-        }
-        List<Path> paths = new ArrayList<>();
-        for (Segment segment : segmentsToReplay) {
-            paths.add(segment.path);
-        }
-        CommitLogReplay replay = new CommitLogReplay(environment.files(), replayOptions);
-        ReplayReport report = replay.run(paths, (index, record) -> retain(index, record, visitor));
-        for (Path segment : replay.unforced()) {
-            try (LogFile file = environment.files().openForWrite(segment)) {
-                file.force();
-            }
-        }
-        replayed = true;
-        lock();
-        try {
-            for (Segment segment : segmentsToReplay) {
-                segment.awaitsReplay = false;
-                for (CorruptSegmentException damage : report.damages()) {
-                    segment.damaged |= damage.file().equals(segment.path);
-                }
-            }
-        } finally {
-            unlock();
-        }
+        ReplayReport report = reader.replay(visitor, replayOptions);
         preparer.wake();
         return report;
-    }
-
-    private void retain(int index, ReplayedRecord record, ReplayVisitor visitor) {
-        visitor.visit(record);
-        if (!record.retainsAny() && !record.isKept()) {
-            return;
-        }
-        Segment segment = segmentsToReplay.get(index);
-        lock();
-        try {
-            segment.hasUnknown |= record.isKept();
-            for (int part = 0; part < record.parts(); part++) {
-                if (record.retains(part)) {
-                    segment.dirty.mark(
-                            record.tableIdHigh(part),
-                            record.tableIdLow(part),
-                            LogPosition.offset(record.position()));
-                }
-            }
-        } finally {
-            unlock();
-        }
     }
 
     public CommitLogStats stats() {
@@ -496,7 +420,7 @@ public final class CommitLog implements AutoCloseable {
     public void close() {
         Segment last;
         Segment unused;
-        lock();
+        lock.lock();
         try {
             if (closed) {
                 return;
@@ -510,7 +434,7 @@ public final class CommitLog implements AutoCloseable {
             active = null;
             spare = null;
         } finally {
-            unlock();
+            lock.unlock();
         }
         try {
             syncer.close();
@@ -579,33 +503,33 @@ public final class CommitLog implements AutoCloseable {
     ///
     /// @return false if the log has been closed meanwhile
     boolean offerSpare(Segment segment) {
-        lock();
+        lock.lock();
         try {
             if (!closed) {
                 spare = segment;
             }
             return !closed;
         } finally {
-            unlock();
+            lock.unlock();
         }
     }
 
     /// Has the prepare agent make room for a record.
     void want(int bytes) {
-        lock();
+        lock.lock();
         try {
             wantedBytes = Math.max(wantedBytes, recordBytes(bytes));
         } finally {
-            unlock();
+            lock.unlock();
         }
     }
 
     void clearWanted() {
-        lock();
+        lock.lock();
         try {
             wantedBytes = 0;
         } finally {
-            unlock();
+            lock.unlock();
         }
     }
 
@@ -613,18 +537,18 @@ public final class CommitLog implements AutoCloseable {
     ///
     /// @return false if the segment's tail is already beyond
     boolean setPrepareAt(Segment segment, int offset) {
-        lock();
+        lock.lock();
         try {
             segment.prepareAt = offset;
             return segment.tail <= offset;
         } finally {
-            unlock();
+            lock.unlock();
         }
     }
 
     /// Takes a segment out of the log if nothing in it is needed.
     boolean release(Segment segment) {
-        lock();
+        lock.lock();
         try {
             if (segment.awaitsReplay || !segment.dirty.isEmpty() || isRetained(segment)) {
                 return false;
@@ -635,7 +559,7 @@ public final class CommitLog implements AutoCloseable {
                             .toArray(Segment[]::new);
             return true;
         } finally {
-            unlock();
+            lock.unlock();
         }
     }
 
@@ -646,11 +570,11 @@ public final class CommitLog implements AutoCloseable {
         Segment[] oldestFirst = segments;
         for (int i = 0; i < oldestFirst.length - 1 && excess > 0; i++) {
             List<TableId> dirty = new ArrayList<>();
-            lock();
+            lock.lock();
             try {
                 oldestFirst[i].dirty.forEach(dirty::add);
             } finally {
-                unlock();
+                lock.unlock();
             }
             dirty.sort(TableId.ORDER);
             tables.addAll(dirty);
@@ -677,25 +601,5 @@ public final class CommitLog implements AutoCloseable {
         return duration.compareTo(Duration.ofDays(365)) > 0
                 ? Duration.ofDays(365).toNanos()
                 : duration.toNanos();
-    }
-
-    /// Never parks: whoever holds the lock leaves it within a copy of one record. Yielding after a
-    /// while is for a holder that has lost its core.
-    @SuppressWarnings("ThreadPriorityCheck") // progress does not depend on the yield
-    private void lock() {
-        int spins = 0;
-        while (!LOCK.compareAndSet(this, 0, 1)) {
-            do {
-                if (++spins % SPINS_BEFORE_YIELD == 0) {
-                    Thread.yield();
-                } else {
-                    Thread.onSpinWait();
-                }
-            } while ((int) LOCK.getOpaque(this) != 0);
-        }
-    }
-
-    private void unlock() {
-        LOCK.setRelease(this, 0);
     }
 }

@@ -4,6 +4,7 @@ import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.LogFiles;
 import io.helenus.commitlog.files.SegmentFormat;
 import io.helenus.commitlog.files.SegmentKeys;
+import io.helenus.commitlog.memory.SegmentMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -351,7 +352,7 @@ final class Preparer implements LogAgent {
             files.move(temporary, path);
             lastId = id;
             files.forceDirectory(options.directory());
-            SegmentMemory memory = SegmentMemory.open(kind, path, bytes, file);
+            SegmentMemory memory = Segment.openMemory(kind, path, bytes, file);
             Segment segment = new Segment(id, path, bytes, memory, file, readyTo);
             segment.cipher = cipher;
             return segment;

@@ -1,6 +1,7 @@
 package io.helenus.commitlog;
 
 import io.helenus.commitlog.files.SegmentFormat;
+import io.helenus.commitlog.memory.SegmentMemory;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.zip.CRC32C;

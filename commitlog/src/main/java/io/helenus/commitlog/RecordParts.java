@@ -1,6 +1,7 @@
 package io.helenus.commitlog;
 
 import io.helenus.commitlog.files.SegmentFormat;
+import io.helenus.commitlog.memory.SegmentMemory;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

@@ -2,14 +2,23 @@ package io.helenus.commitlog;
 
 import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.SegmentFormat;
+import io.helenus.commitlog.files.SegmentMark;
+import io.helenus.commitlog.memory.ChannelMemory;
+import io.helenus.commitlog.memory.ChronicleMemory;
+import io.helenus.commitlog.memory.ForeignMemory;
+import io.helenus.commitlog.memory.SegmentMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// One segment of the log: the active one, the spare that follows it, a full one, or one from before this start, which
 /// has neither a mapping nor an open file.
 final class Segment {
+    private static final List<String> OPENED_FOR_CHRONICLE =
+            List.of("java.lang", "java.lang.reflect", "java.nio", "java.io", "sun.nio.ch");
+
     /// What the archiver has done with a full segment.
     enum Archive {
         WAITING,
@@ -140,6 +149,38 @@ final class Segment {
         if (!fileClosed) {
             fileClosed = true;
             file().close();
+        }
+    }
+
+    static SegmentMemory openMemory(SegmentKind kind, Path path, int bytes, LogFile file)
+            throws IOException {
+        return switch (usable(kind, SegmentMemory.FORCE_COVERS_MAPPINGS)) {
+            case MAPPED -> new ChronicleMemory(path, bytes);
+            case MEMORY_SEGMENT -> new ForeignMemory(path, bytes);
+            case CHANNEL -> new ChannelMemory(file);
+        };
+    }
+
+    /// Chronicle Bytes passes Linux's value of `MS_SYNC` to `msync` everywhere, and on macOS that value means
+    /// `MS_KILLPAGES`. Where a mapping has to be synced by itself, the JDK maps and syncs it.
+    static SegmentKind usable(SegmentKind wanted, boolean fsyncCoversMappings) {
+        return wanted == SegmentKind.MAPPED && !fsyncCoversMappings
+                ? SegmentKind.MEMORY_SEGMENT
+                : wanted;
+    }
+
+    /// Refuses a JVM that Chronicle Bytes cannot run in, before any of its classes is loaded.
+    static void requireChronicleFlags() {
+        Module ours = Segment.class.getModule();
+        for (String name : OPENED_FOR_CHRONICLE) {
+            if (!Object.class.getModule().isOpen(name, ours)) {
+                throw new CommitLogException(
+                        "Segment kind MAPPED needs the JVM flags of conf/jvm.options (java.base does"
+                                + " not open "
+                                + name
+                                + "); MEMORY_SEGMENT needs none",
+                        null);
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ package io.helenus.commitlog;
 import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.LogFiles;
 import io.helenus.commitlog.files.SegmentFormat;
+import io.helenus.commitlog.files.SegmentMark;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

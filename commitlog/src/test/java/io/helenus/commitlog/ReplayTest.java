@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.helenus.commitlog.LogHarness.Replayed;
 import io.helenus.commitlog.files.NioLogFiles;
 import io.helenus.commitlog.files.SegmentFormat;
+import io.helenus.commitlog.files.SegmentMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,12 +1,14 @@
 package io.helenus.engine.compaction;
 
 import io.helenus.engine.compaction.CompactionJob.Plan;
+import io.helenus.engine.compaction.CompactionRunner.Running;
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.util.throttle.Throttle;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -32,19 +34,18 @@ public final class CompactionManager implements Compactions {
     private static final long MIB = 1L << 20;
     private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(60);
-    private static final long PAUSE_MIN_NANOS = 1_000_000;
     private static final long MICROS_PER_MILLI = 1_000;
-    private static final long MICROS_PER_SECOND = 1_000_000;
 
     private final CompactionEnvironment environment;
     private final CompactionRecords records;
     private final Throttle throttle;
-    private final CompactionPlanner planMaker;
-    private final DiskSpaceBudget room;
+    private final CompactionRunner runner;
+    private final CompactionPlanner planner;
+    private final DiskSpaceBudget diskSpace;
 
     // Guarded by this.
     private final Map<UUID, TableState> tables = new TreeMap<>();
-    private final OperatorRequestQueue asked = new OperatorRequestQueue();
+    private final OperatorRequestQueue requests = new OperatorRequestQueue();
     private final Map<UUID, Running> running = new LinkedHashMap<>();
     private int concurrency;
     private int throughput;
@@ -55,9 +56,6 @@ public final class CompactionManager implements Compactions {
     private boolean rechecked;
     private long recheckedAtNanos;
     private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
-
-    /// @param by who asked for it, or null
-    private record Running(CompactionJob job, TableState table, @Nullable OperatorRequest by) {}
 
     /// @param concurrency compactions at a time
     /// @param throughputMiB per second, for all together; 0 is no limit
@@ -71,16 +69,12 @@ public final class CompactionManager implements Compactions {
         this.concurrency = concurrency;
         throughput = throughputMiB;
         throttle = Throttle.nonBlocking(throughputMiB * MIB, environment.nanoClock());
-        records =
-                new CompactionRecords(
-                        environment,
-                        new CompactionHistory(
-                                files,
-                                storage.options()
-                                        .dataDirectory()
-                                        .resolveSibling(CompactionHistory.FILE_NAME)));
-        planMaker = new CompactionPlanner(environment);
-        room = new DiskSpaceBudget(this::bytesAhead, environment.listener());
+        Path history =
+                storage.options().dataDirectory().resolveSibling(CompactionHistory.FILE_NAME);
+        records = new CompactionRecords(environment, new CompactionHistory(files, history));
+        planner = new CompactionPlanner(environment);
+        diskSpace = new DiskSpaceBudget(this::bytesAhead, environment.listener());
+        runner = new CompactionRunner(environment, throttle, diskSpace, records, this::end);
     }
 
     // ---- From the node
@@ -108,11 +102,11 @@ public final class CompactionManager implements Compactions {
         List<OperatorRequest> done;
         synchronized (this) {
             tables.remove(store.name().id());
-            asked.cancel(store);
+            requests.cancel(store);
             running.values().stream()
                     .filter(each -> each.table().store == store)
-                    .forEach(this::stop);
-            done = asked.takeDone();
+                    .forEach(runner::stop);
+            done = requests.takeDone();
         }
         done.forEach(OperatorRequest::complete);
     }
@@ -152,9 +146,9 @@ public final class CompactionManager implements Compactions {
         CompletableFuture<Void> ended;
         synchronized (this) {
             closed = true;
-            asked.cancelAll();
-            running.values().forEach(this::stop);
-            done = asked.takeDone();
+            requests.cancelAll();
+            running.values().forEach(runner::stop);
+            done = requests.takeDone();
             if (!running.isEmpty() && idle.isDone()) {
                 idle = new CompletableFuture<>();
             }
@@ -188,8 +182,8 @@ public final class CompactionManager implements Compactions {
                 planAgain = false;
             }
             try {
-                startAsked();
-                startWanted();
+                startRequested();
+                startCandidates();
             } catch (RuntimeException | Error e) {
                 synchronized (this) {
                     planning = false; // the next tick tries again
@@ -199,15 +193,15 @@ public final class CompactionManager implements Compactions {
         }
     }
 
-    private void startAsked() {
+    private void startRequested() {
         while (true) {
             List<OperatorRequest> done;
             boolean started = false;
             synchronized (this) {
-                for (OperatorRequest each : asked.ready()) {
+                for (OperatorRequest each : requests.ready()) {
                     started |= startNext(each);
                 }
-                done = asked.takeDone();
+                done = requests.takeDone();
             }
             done.forEach(OperatorRequest::complete);
             if (!started && done.isEmpty()) {
@@ -234,7 +228,7 @@ public final class CompactionManager implements Compactions {
         return false;
     }
 
-    private void startWanted() {
+    private void startCandidates() {
         List<TableState> dirty = new ArrayList<>();
         synchronized (this) {
             long now = environment.nanoClock().getAsLong();
@@ -244,7 +238,7 @@ public final class CompactionManager implements Compactions {
                         && table.dirty
                         && table.isEnabled()
                         && !rests
-                        && !asked.hasAnyOf(table)) {
+                        && !requests.hasAnyOf(table)) {
                     table.resting = false;
                     table.dirty = false;
                     dirty.add(table);
@@ -258,7 +252,7 @@ public final class CompactionManager implements Compactions {
             }
             List<PendingCompaction> ofTable;
             try {
-                ofTable = planMaker.wanted(table, room.bytes(table.store));
+                ofTable = planner.wanted(table, diskSpace.bytes(table.store));
             } catch (RuntimeException e) {
                 // Such as a table that is closed at this moment: the others must not suffer.
                 if (!table.store.isClosed()) {
@@ -278,17 +272,17 @@ public final class CompactionManager implements Compactions {
                 Comparator.comparingDouble((PendingCompaction each) -> each.pick().urgency())
                         .reversed());
         for (PendingCompaction each : wanted) {
-            startIfRoom(each);
+            startIfItFits(each);
         }
     }
 
-    private void startIfRoom(PendingCompaction wanted) {
+    private void startIfItFits(PendingCompaction wanted) {
         TableState table = wanted.table();
         CompactionCandidate.Target target = wanted.pick().target();
         List<SSTable> files =
                 target.moves()
                         ? wanted.files()
-                        : room.fitting(table.store, wanted.files(), target.needsAll());
+                        : diskSpace.fitting(table.store, wanted.files(), target.needsAll());
         synchronized (this) {
             if (files.isEmpty() && wanted.expired().isEmpty()) {
                 rest(table);
@@ -308,7 +302,7 @@ public final class CompactionManager implements Compactions {
                             && enabled
                             && table.isEnabled()
                             && running.size() < concurrency
-                            && !asked.hasAnyOf(table);
+                            && !requests.hasAnyOf(table);
             if (mayStart && table.store.reserve(plan.all())) {
                 table.pending--;
                 records.noteLeftOut(wanted.files().size() - files.size());
@@ -343,7 +337,7 @@ public final class CompactionManager implements Compactions {
                         table.store,
                         table.settings,
                         plan,
-                        wallMicros() / MICROS_PER_MILLI,
+                        environment.wallMicros().getAsLong() / MICROS_PER_MILLI,
                         environment.purgeLimits(),
                         table::noteOutputs);
         Running started = new Running(job, table, by);
@@ -355,43 +349,7 @@ public final class CompactionManager implements Compactions {
         environment
                 .listener()
                 .onStart(table.store, job.task(), by != null || table.settings.logAll());
-        environment.executor().execute(() -> run(started));
-    }
-
-    private void run(Running each) {
-        CompactionJob job = each.job();
-        if (job.isNew() && each.by() != null) {
-            room.refuseWithout(job);
-        }
-        CompactionJob.State state =
-                job.step(wallMicros() / MICROS_PER_SECOND, environment.itemsPerStep());
-        long read = job.takeUnpaid();
-        records.noteRead(read);
-        if (state != CompactionJob.State.RUNNING) {
-            end(each, state);
-            return;
-        }
-        long pauseNanos = throttle.reserve(read, 0);
-        if (pauseNanos < PAUSE_MIN_NANOS) {
-            environment.executor().execute(() -> run(each));
-            return;
-        }
-        job.paused().set(true);
-        environment.timer().schedule(() -> goOn(each), pauseNanos);
-        if (job.isStopped()) {
-            goOn(each); // who stopped it may not have seen it pause
-        }
-    }
-
-    private void goOn(Running each) {
-        if (each.job().paused().compareAndSet(true, false)) {
-            environment.executor().execute(() -> run(each));
-        }
-    }
-
-    private void stop(Running each) {
-        each.job().stop();
-        goOn(each);
+        runner.submit(started);
     }
 
     private void end(Running each, CompactionJob.State state) {
@@ -414,7 +372,7 @@ public final class CompactionManager implements Compactions {
                 by.outcome = by.outcome.plus(outcome(job, state));
                 by.failure = by.failure == null ? job.failure() : by.failure;
             }
-            done = asked.takeDone();
+            done = requests.takeDone();
             if (closed && running.isEmpty()) {
                 nothingRuns = idle;
             }
@@ -434,15 +392,11 @@ public final class CompactionManager implements Compactions {
         };
     }
 
-    private long wallMicros() {
-        return environment.wallMicros().getAsLong();
-    }
-
     // ---- From operators
 
     @Override
     public CompletableFuture<Outcome> major(TableStore table, boolean splitOutput) {
-        return ask(Kind.MAJOR, table, state -> planMaker.major(state, splitOutput));
+        return request(Kind.MAJOR, table, state -> planner.major(state, splitOutput));
     }
 
     @Override
@@ -457,27 +411,26 @@ public final class CompactionManager implements Compactions {
                 throw new IllegalArgumentException(file + " is damaged");
             }
         }
-        return ask(Kind.USER_DEFINED, table, state -> planMaker.userDefined(state, wanted));
+        return request(Kind.USER_DEFINED, table, state -> planner.userDefined(state, wanted));
     }
 
     @Override
     public CompletableFuture<Outcome> compact(TableStore table, Predicate<SSTable> chosen) {
-        return ask(
+        return request(
                 Kind.USER_DEFINED,
                 table,
                 state ->
-                        planMaker.userDefined(
+                        planner.userDefined(
                                 state,
                                 CompactionPlanner.intact(state).stream().filter(chosen).toList()));
     }
 
     @Override
     public CompletableFuture<Outcome> rewrite(TableStore table, Predicate<SSTable> chosen) {
-        return ask(
+        return request(
                 Kind.UPGRADE_SSTABLES,
                 table,
-                state ->
-                        planMaker.oneByOne(state, Kind.UPGRADE_SSTABLES, Overlapping.NONE, chosen));
+                state -> planner.oneByOne(state, Kind.UPGRADE_SSTABLES, Overlapping.NONE, chosen));
     }
 
     @Override
@@ -487,10 +440,10 @@ public final class CompactionManager implements Compactions {
                     case ROW -> Overlapping.ROW;
                     case CELL -> Overlapping.CELL;
                 };
-        return ask(
+        return request(
                 Kind.GARBAGE_COLLECT,
                 table,
-                state -> planMaker.oneByOne(state, Kind.GARBAGE_COLLECT, overlapping, _ -> true));
+                state -> planner.oneByOne(state, Kind.GARBAGE_COLLECT, overlapping, _ -> true));
     }
 
     @Override
@@ -501,10 +454,10 @@ public final class CompactionManager implements Compactions {
     @Override
     public CompletableFuture<Outcome> cleanup(TableStore table, OwnedTokens kept) {
         table.engine().unloggedChanges().cleaning(table, () -> kept.tokensOf(table));
-        return ask(Kind.CLEANUP, table, state -> planMaker.cleanup(state, kept.of(table)));
+        return request(Kind.CLEANUP, table, state -> planner.cleanup(state, kept.of(table)));
     }
 
-    private CompletableFuture<Outcome> ask(
+    private CompletableFuture<Outcome> request(
             Kind kind, TableStore store, Function<TableState, List<Plan>> prepare) {
         OperatorRequest added;
         synchronized (this) {
@@ -513,7 +466,7 @@ public final class CompactionManager implements Compactions {
                 throw new IllegalStateException("Table " + store + " is not compacted");
             }
             added = new OperatorRequest(kind, table, prepare);
-            asked.add(added);
+            requests.add(added);
         }
         plan();
         return added.done;
@@ -524,14 +477,14 @@ public final class CompactionManager implements Compactions {
         int count;
         List<OperatorRequest> done;
         synchronized (this) {
-            count = asked.cancel(kind);
+            count = requests.cancel(kind);
             for (Running each : running.values()) {
                 if (each.job().plan().kind() == kind) {
                     count++;
-                    stop(each);
+                    runner.stop(each);
                 }
             }
-            done = asked.takeDone();
+            done = requests.takeDone();
         }
         done.forEach(OperatorRequest::complete);
         return count;
@@ -543,7 +496,7 @@ public final class CompactionManager implements Compactions {
         if (found == null) {
             return false;
         }
-        stop(found);
+        runner.stop(found);
         return true;
     }
 
@@ -556,7 +509,7 @@ public final class CompactionManager implements Compactions {
     public synchronized Map<TableStore, Integer> pending() {
         Map<TableStore, Integer> pending = new LinkedHashMap<>();
         for (TableState table : tables.values()) {
-            int count = Math.max(0, table.pending) + asked.waiting(table);
+            int count = Math.max(0, table.pending) + requests.waiting(table);
             if (count > 0) {
                 pending.put(table.store, count);
             }
@@ -587,7 +540,7 @@ public final class CompactionManager implements Compactions {
         synchronized (this) {
             throughput = mebibytes;
             throttle.setBytesPerSecond(mebibytes * MIB);
-            running.values().forEach(this::goOn);
+            running.values().forEach(runner::resume);
         }
     }
 

@@ -1,9 +1,9 @@
 package io.helenus.engine.schema;
 
 import io.helenus.engine.schema.options.CompressionParams;
+import io.helenus.sstable.codec.ZstdLibrary;
 import io.helenus.sstable.file.Compression;
 import io.helenus.sstable.file.SSTableOptions;
-import io.helenus.sstable.file.ZstdLibrary;
 import java.io.IOException;
 import org.slf4j.LoggerFactory;
 

@@ -129,7 +129,7 @@ final class ModelReads {
             if (reader.cellLength(slot) >= 0) {
                 cells.put(COLUMNS[slot], cell(slot));
             }
-            if (reader.elementCount(slot) > 0) {
+            if (reader.elements().count(slot) > 0) {
                 elements.put(COLUMNS[slot], elements(slot));
             }
         }
@@ -151,28 +151,32 @@ final class ModelReads {
         Map<Integer, ModelTable.Cell> elements = new TreeMap<>();
         int last = Integer.MIN_VALUE;
         ByteWriter path = new ByteWriter();
-        int first = reader.firstElement(slot);
-        for (int i = first; i < first + reader.elementCount(slot); i++) {
+        int first = reader.elements().first(slot);
+        for (int i = first; i < first + reader.elements().count(slot); i++) {
             path.clear();
             int end =
                     NativeType.INT.decodeKey(
-                            reader.elementArray(), reader.pathOffset(i), false, path);
+                            reader.elements().array(),
+                            reader.elements().pathOffset(i),
+                            false,
+                            path);
             int key = ByteBuffer.wrap(path.array()).getInt();
-            if (end != reader.pathOffset(i) + reader.pathLength(i) || key <= last) {
+            if (end != reader.elements().pathOffset(i) + reader.elements().pathLength(i)
+                    || key <= last) {
                 throw new AssertionError("element %d after %d".formatted(key, last));
             }
             last = key;
             elements.put(
                     key,
                     new ModelTable.Cell(
-                            reader.elementTimestamp(i),
+                            reader.elements().timestamp(i),
                             false,
-                            reader.elementTtl(i),
-                            Integer.toUnsignedLong(reader.elementExpiry(i)),
+                            reader.elements().ttl(i),
+                            Integer.toUnsignedLong(reader.elements().expiry(i)),
                             text(
-                                    reader.elementArray(),
-                                    reader.elementOffset(i),
-                                    reader.elementLength(i))));
+                                    reader.elements().array(),
+                                    reader.elements().valueOffset(i),
+                                    reader.elements().valueLength(i))));
         }
         return elements;
     }

@@ -1,6 +1,7 @@
 package io.helenus.sstable.file;
 
 import com.github.luben.zstd.Zstd;
+import io.helenus.sstable.codec.Snappy;
 import java.util.zip.Deflater;
 import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4JNIFastResetCompressor;

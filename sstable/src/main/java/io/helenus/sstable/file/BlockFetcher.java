@@ -3,6 +3,7 @@ package io.helenus.sstable.file;
 import io.helenus.sstable.cache.Block;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.cache.BlockKey;
+import io.helenus.sstable.codec.Snappy;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;

@@ -2,6 +2,8 @@ package io.helenus.sstable.file;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
+import io.helenus.sstable.codec.Snappy;
+import io.helenus.sstable.codec.ZstdLibrary;
 import java.io.IOException;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;

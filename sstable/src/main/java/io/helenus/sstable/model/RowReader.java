@@ -27,16 +27,6 @@ public final class RowReader {
 
     private static final byte[] NOTHING = new byte[0];
 
-    /// An element's share of the arrays that describe it.
-    private static final int ELEMENT_OVERHEAD_BYTES = 48;
-
-    private final LongConsumer elementGrowth;
-
-    /// Of the wanted elements of the current row, and the most that the listener has allowed for a row.
-    private long elementBytes;
-
-    private long allowedElementBytes = 16 << 10;
-
     private @Nullable RowCursor cursor;
     private boolean reversed;
     private boolean multiCell;
@@ -70,29 +60,7 @@ public final class RowReader {
     private int[] cellTtl = new int[0];
     private int[] cellExpiry = new int[0];
 
-    /// Elements of all multi-cell columns of the row, grouped by column, ascending by path.
-    private int elements;
-
-    private int[] elementSlot = new int[16];
-    private int[] pathOffset = new int[16];
-    private int[] pathLength = new int[16];
-    private int[] elementOffset = new int[16];
-    private int[] elementLength = new int[16];
-
-    /// Of paths that do not give back what was in them, behind the element's value; else -1.
-    private int[] pathSpellingLength = new int[16];
-
-    private long[] elementTimestamp = new long[16];
-    private int[] elementTtl = new int[16];
-    private int[] elementExpiry = new int[16];
-    private int[] slotFirst = new int[0];
-    private int[] slotCount = new int[0];
-
-    /// Columns deleted as a whole, of this row.
-    private int deletedColumns;
-
-    private int[] deletedColumn = new int[4];
-    private long[] columnDeletedTo = new long[4];
+    private final RowElements elements;
 
     public RowReader() {
         this(_ -> {});
@@ -100,12 +68,12 @@ public final class RowReader {
 
     /// @param elementGrowth gets the size of a row's elements before they exceed those of any earlier row; may throw
     public RowReader(LongConsumer elementGrowth) {
-        this.elementGrowth = elementGrowth;
+        elements = new RowElements(arena, elementGrowth);
     }
 
     /// The memory that the largest row so far has left allocated, roughly.
     public long retainedBytes() {
-        return Math.max(arena.array().length, allowedElementBytes);
+        return Math.max(arena.array().length, elements.allowedBytes());
     }
 
     /// Of the rows that come after the next `open`, those are there that have a column with the value [#HERE], and no
@@ -149,8 +117,7 @@ public final class RowReader {
             cellTimestamp = new long[slots];
             cellTtl = new int[slots];
             cellExpiry = new int[slots];
-            slotFirst = new int[slots];
-            slotCount = new int[slots];
+            elements.setSlots(slots);
         }
         startRow();
     }
@@ -251,14 +218,11 @@ public final class RowReader {
         rowSeen = false;
         live = false;
         decided = false;
-        elements = 0;
-        elementBytes = 0;
-        deletedColumns = 0;
         rowTombstones = 0;
         rowBytes = 0;
         deletedAsWhole = false;
         Arrays.fill(cellLength, -1);
-        Arrays.fill(slotCount, 0);
+        elements.clear();
     }
 
     private void endRow() {
@@ -299,7 +263,7 @@ public final class RowReader {
             deletedAsWhole |= columnDeleted;
             rowDeletedTo = row.deletionTimestamp();
         }
-        finishElements(rowDeletedTo);
+        live |= elements.finish(rowDeletedTo, slotOfColumn, reversed);
     }
 
     private void takeKey(RowCursor from) {
@@ -379,7 +343,7 @@ public final class RowReader {
         rowBytes += from.keyLength() + from.valueLength();
         if (element.isColumnDeletion()) {
             deletedAsWhole |= tally.counts(element.deletionTime());
-            noteColumnDeletion(columnId, element.timestamp());
+            elements.addColumnDeletion(columnId, element.timestamp());
             return;
         }
         CellView cell = element.cell();
@@ -388,140 +352,10 @@ public final class RowReader {
             return;
         }
         if (slot(columnId) == UNWANTED) {
-            noteUnwanted(columnId, cell.timestamp);
+            elements.addUnwanted(columnId, cell.timestamp);
             return;
         }
-        reserve(element.suffixLength() + from.valueLength() + ELEMENT_OVERHEAD_BYTES);
-        growElements();
-        int at = elements++;
-        // Until the row is complete, the column's id stands here: its deletion may still come.
-        elementSlot[at] = columnId;
-        pathLength[at] = element.suffixLength() - RowKeys.COLUMN_ID_BYTES;
-        pathOffset[at] = arena.length();
-        arena.writeBytes(from.keyArray(), suffixAt + RowKeys.COLUMN_ID_BYTES, pathLength[at]);
-        elementLength[at] = cell.valueLength;
-        elementOffset[at] = arena.length();
-        arena.writeBytes(from.valueArray(), cell.valueOffset, cell.valueLength);
-        int spelling = element.spellingLength();
-        pathSpellingLength[at] = spelling;
-        if (spelling > 0) {
-            arena.writeBytes(from.valueArray(), element.spellingOffset(), spelling);
-        }
-        elementTimestamp[at] = cell.timestamp;
-        elementTtl[at] = cell.ttl;
-        elementExpiry[at] = cell.time;
-    }
-
-    /// Whether a column keeps the row alive depends only on its newest element, so one stands for all.
-    private void noteUnwanted(int columnId, long timestamp) {
-        if (elements > 0 && elementSlot[elements - 1] == columnId) {
-            elementTimestamp[elements - 1] = Math.max(elementTimestamp[elements - 1], timestamp);
-            return;
-        }
-        growElements();
-        elementSlot[elements] = columnId;
-        elementTimestamp[elements++] = timestamp;
-    }
-
-    private void reserve(int bytes) {
-        elementBytes += bytes;
-        if (elementBytes > allowedElementBytes) {
-            long wanted = Math.max(elementBytes, allowedElementBytes + (16 << 10));
-            elementGrowth.accept(wanted);
-            allowedElementBytes = wanted;
-        }
-    }
-
-    private void noteColumnDeletion(int columnId, long timestamp) {
-        if (deletedColumns == deletedColumn.length) {
-            deletedColumn = Arrays.copyOf(deletedColumn, 2 * deletedColumns);
-            columnDeletedTo = Arrays.copyOf(columnDeletedTo, 2 * deletedColumns);
-        }
-        deletedColumn[deletedColumns] = columnId;
-        columnDeletedTo[deletedColumns++] = timestamp;
-    }
-
-    /// Drops what is deleted, brings the rest into path order, and notes where each column's begin.
-    private void finishElements(long rowDeletedTo) {
-        int kept = 0;
-        for (int i = 0; i < elements; i++) {
-            int columnId = elementSlot[i];
-            long deletedTo = rowDeletedTo;
-            for (int c = 0; c < deletedColumns; c++) {
-                if (deletedColumn[c] == columnId) {
-                    deletedTo = Math.max(deletedTo, columnDeletedTo[c]);
-                }
-            }
-            if (elementTimestamp[i] <= deletedTo) {
-                continue;
-            }
-            live = true;
-            int slot = slot(columnId);
-            if (slot >= 0) {
-                moveElement(i, kept);
-                elementSlot[kept++] = slot;
-            }
-        }
-        elements = kept;
-        if (reversed) {
-            for (int i = 0, j = kept - 1; i < j; i++, j--) {
-                swapElements(i, j);
-            }
-        }
-        for (int i = 0; i < kept; i++) {
-            int slot = elementSlot[i];
-            if (slotCount[slot]++ == 0) {
-                slotFirst[slot] = i;
-            }
-        }
-    }
-
-    private void growElements() {
-        if (elements < elementSlot.length) {
-            return;
-        }
-        int size = 2 * elements;
-        elementSlot = Arrays.copyOf(elementSlot, size);
-        pathOffset = Arrays.copyOf(pathOffset, size);
-        pathLength = Arrays.copyOf(pathLength, size);
-        elementOffset = Arrays.copyOf(elementOffset, size);
-        elementLength = Arrays.copyOf(elementLength, size);
-        pathSpellingLength = Arrays.copyOf(pathSpellingLength, size);
-        elementTimestamp = Arrays.copyOf(elementTimestamp, size);
-        elementTtl = Arrays.copyOf(elementTtl, size);
-        elementExpiry = Arrays.copyOf(elementExpiry, size);
-    }
-
-    private void moveElement(int from, int to) {
-        elementSlot[to] = elementSlot[from];
-        pathOffset[to] = pathOffset[from];
-        pathLength[to] = pathLength[from];
-        elementOffset[to] = elementOffset[from];
-        elementLength[to] = elementLength[from];
-        pathSpellingLength[to] = pathSpellingLength[from];
-        elementTimestamp[to] = elementTimestamp[from];
-        elementTtl[to] = elementTtl[from];
-        elementExpiry[to] = elementExpiry[from];
-    }
-
-    private void swapElements(int a, int b) {
-        swap(elementSlot, a, b);
-        swap(pathOffset, a, b);
-        swap(pathLength, a, b);
-        swap(elementOffset, a, b);
-        swap(elementLength, a, b);
-        swap(pathSpellingLength, a, b);
-        swap(elementTtl, a, b);
-        swap(elementExpiry, a, b);
-        long timestamp = elementTimestamp[a];
-        elementTimestamp[a] = elementTimestamp[b];
-        elementTimestamp[b] = timestamp;
-    }
-
-    private static void swap(int[] array, int a, int b) {
-        int value = array[a];
-        array[a] = array[b];
-        array[b] = value;
+        elements.add(columnId, from, element);
     }
 
     /// Whether a reader sees the row: it was inserted and has not expired, or something in it lives.
@@ -584,58 +418,12 @@ public final class RowReader {
         return cellExpiry[slot];
     }
 
-    /// Live elements of the multi-cell column in a slot; they are numbered from [#firstElement].
-    public int elementCount(int slot) {
-        return slotCount[slot];
+    /// The live elements of the multi-cell columns.
+    public RowElements elements() {
+        return elements;
     }
 
-    public int firstElement(int slot) {
-        return slotFirst[slot];
-    }
-
-    /// Holds paths and values of elements.
-    public byte[] elementArray() {
-        return arena.array();
-    }
-
-    public int pathOffset(int element) {
-        return pathOffset[element];
-    }
-
-    public int pathLength(int element) {
-        return pathLength[element];
-    }
-
-    public int elementOffset(int element) {
-        return elementOffset[element];
-    }
-
-    public int elementLength(int element) {
-        return elementLength[element];
-    }
-
-    /// The path's original bytes lie in [#elementArray] at [#pathSpellingOffset]; -1 if the path gives them.
-    public int pathSpellingLength(int element) {
-        return pathSpellingLength[element];
-    }
-
-    public int pathSpellingOffset(int element) {
-        return elementOffset[element] + elementLength[element];
-    }
-
-    public long elementTimestamp(int element) {
-        return elementTimestamp[element];
-    }
-
-    public int elementTtl(int element) {
-        return elementTtl[element];
-    }
-
-    public int elementExpiry(int element) {
-        return elementExpiry[element];
-    }
-
-    /// What was looked at since it was started last, by whoever opens this.
+    /// What was looked at since it was started last, by the caller.
     public ReadTally tally() {
         return tally;
     }

@@ -165,20 +165,29 @@ class RowReaderPropertyTest {
         putCell(reader, 0, 127, cells);
         List<Element> elements = new ArrayList<>();
         List<String> paths = new ArrayList<>();
-        int first = reader.firstElement(MULTI_CELL_SLOT);
-        for (int i = first; i < first + reader.elementCount(MULTI_CELL_SLOT); i++) {
-            byte[] array = reader.elementArray();
-            paths.add(Plain.hex(array, reader.pathOffset(i), reader.pathLength(i)));
+        int first = reader.elements().first(MULTI_CELL_SLOT);
+        for (int i = first; i < first + reader.elements().count(MULTI_CELL_SLOT); i++) {
+            byte[] array = reader.elements().array();
+            paths.add(
+                    Plain.hex(
+                            array,
+                            reader.elements().pathOffset(i),
+                            reader.elements().pathLength(i)));
             Cell cell =
                     new Cell(
-                            reader.elementTimestamp(i),
+                            reader.elements().timestamp(i),
                             false,
-                            reader.elementTtl(i),
-                            Integer.toUnsignedLong(reader.elementExpiry(i)),
-                            Plain.hex(array, reader.elementOffset(i), reader.elementLength(i)));
-            int spelled = Math.max(0, reader.pathSpellingLength(i));
+                            reader.elements().ttl(i),
+                            Integer.toUnsignedLong(reader.elements().expiry(i)),
+                            Plain.hex(
+                                    array,
+                                    reader.elements().valueOffset(i),
+                                    reader.elements().valueLength(i)));
+            int spelled = Math.max(0, reader.elements().pathSpellingLength(i));
             elements.add(
-                    new Element(cell, Plain.hex(array, reader.pathSpellingOffset(i), spelled)));
+                    new Element(
+                            cell,
+                            Plain.hex(array, reader.elements().pathSpellingOffset(i), spelled)));
         }
         String spelling =
                 reader.spellingLength() < 0

@@ -60,16 +60,19 @@ public final class StoredValueReader implements StoredValues {
                 position,
                 column,
                 () -> {
-                    byte[] array = reader.elementArray();
-                    int first = reader.firstElement(0);
-                    for (int i = first; i < first + reader.elementCount(0); i++) {
+                    byte[] array = reader.elements().array();
+                    int first = reader.elements().first(0);
+                    for (int i = first; i < first + reader.elements().count(0); i++) {
                         elements.add(
                                 new Element(
-                                        copy(array, reader.pathOffset(i), reader.pathLength(i)),
                                         copy(
                                                 array,
-                                                reader.elementOffset(i),
-                                                reader.elementLength(i))));
+                                                reader.elements().pathOffset(i),
+                                                reader.elements().pathLength(i)),
+                                        copy(
+                                                array,
+                                                reader.elements().valueOffset(i),
+                                                reader.elements().valueLength(i))));
                     }
                 });
         lastList = list;

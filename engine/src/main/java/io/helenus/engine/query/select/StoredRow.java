@@ -96,7 +96,7 @@ final class StoredRow implements RowValues {
             int at = statics.length();
             int slot = columns.slot(i);
             if (column.isMultiCell()) {
-                if (reader.elementCount(slot) == 0) {
+                if (reader.elements().count(slot) == 0) {
                     continue;
                 }
                 writeElements(column.type(), slot, statics);
@@ -176,7 +176,7 @@ final class StoredRow implements RowValues {
         if (!hasRow) {
             out.setNull();
         } else if (column.isMultiCell()) {
-            if (reader.elementCount(slot) == 0) {
+            if (reader.elements().count(slot) == 0) {
                 out.setNull();
             } else {
                 whole(index, column.type(), out);
@@ -235,9 +235,9 @@ final class StoredRow implements RowValues {
 
     /// The wire bytes of a multi-cell column.
     private void writeElements(CqlType type, int slot, ByteWriter out) {
-        int first = reader.firstElement(slot);
-        int count = reader.elementCount(slot);
-        byte[] array = reader.elementArray();
+        int first = reader.elements().first(slot);
+        int count = reader.elements().count(slot);
+        byte[] array = reader.elements().array();
         if (type instanceof UserType user) {
             writeFields(user, first, count, out);
             return;
@@ -247,16 +247,20 @@ final class StoredRow implements RowValues {
             if (type instanceof SetType || type instanceof MapType) {
                 int lengthAt = out.length();
                 out.writeInt(0);
-                int spelling = reader.pathSpellingLength(i);
+                int spelling = reader.elements().pathSpellingLength(i);
                 if (spelling > 0) {
-                    out.writeBytes(array, reader.pathSpellingOffset(i), spelling);
+                    out.writeBytes(array, reader.elements().pathSpellingOffset(i), spelling);
                 } else {
-                    type.pathType().decodeKey(array, reader.pathOffset(i), false, out);
+                    type.pathType().decodeKey(array, reader.elements().pathOffset(i), false, out);
                 }
                 out.setInt(lengthAt, out.length() - lengthAt - Integer.BYTES);
             }
             if (!(type instanceof SetType)) {
-                ElementWriter.write(out, array, reader.elementOffset(i), reader.elementLength(i));
+                ElementWriter.write(
+                        out,
+                        array,
+                        reader.elements().valueOffset(i),
+                        reader.elements().valueLength(i));
             }
         }
     }
@@ -267,9 +271,9 @@ final class StoredRow implements RowValues {
             if (element < first + count && fieldOf(type, element) == field) {
                 ElementWriter.write(
                         out,
-                        reader.elementArray(),
-                        reader.elementOffset(element),
-                        reader.elementLength(element));
+                        reader.elements().array(),
+                        reader.elements().valueOffset(element),
+                        reader.elements().valueLength(element));
                 element++;
             } else {
                 out.writeInt(-1);
@@ -281,7 +285,11 @@ final class StoredRow implements RowValues {
     private int fieldOf(UserType type, int element) {
         fieldNumber.clear();
         type.pathType()
-                .decodeKey(reader.elementArray(), reader.pathOffset(element), false, fieldNumber);
+                .decodeKey(
+                        reader.elements().array(),
+                        reader.elements().pathOffset(element),
+                        false,
+                        fieldNumber);
         return ByteWriter.getUnsignedShort(fieldNumber.array(), 0);
     }
 
@@ -314,7 +322,7 @@ final class StoredRow implements RowValues {
 
     private void writeMultiCell(int index, ColumnSchema column, ByteWriter out) {
         int slot = columns.slot(index);
-        if (!hasRow || reader.elementCount(slot) == 0) {
+        if (!hasRow || reader.elements().count(slot) == 0) {
             out.writeInt(-1);
             return;
         }
@@ -347,8 +355,8 @@ final class StoredRow implements RowValues {
             }
             return;
         }
-        int element = reader.firstElement(slot);
-        int end = element + reader.elementCount(slot);
+        int element = reader.elements().first(slot);
+        int end = element + reader.elements().count(slot);
         if (type instanceof UserType user && element < end) {
             for (int field = 0; field < user.fieldNames().size(); field++) {
                 if (element < end && fieldOf(user, element) == field) {
@@ -364,8 +372,8 @@ final class StoredRow implements RowValues {
     }
 
     private void addTimes(int element, CellTimes out) {
-        int left = secondsLeft(reader.elementTtl(element), reader.elementExpiry(element));
-        out.add(reader.elementTimestamp(element), left);
+        int left = secondsLeft(reader.elements().ttl(element), reader.elements().expiry(element));
+        out.add(reader.elements().timestamp(element), left);
     }
 
     /// @param expiry unsigned seconds

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The newest writes of one table, in memory and in key order.
 ///
 /// **Structure.** The token range is divided into contiguous stripes of equal width; a stripe is created on its first
-/// write. The partitions of a stripe form a singly linked list in key order. A directory, indexed by the token bits
+/// write. The partitions of a stripe form a singly linked list in key order. A [PartitionDirectory], indexed by the bits
 /// below those of the stripe, points to the first partition of each slot. Tokens are uniformly distributed, so a lookup
 /// takes one or two steps, and a scan in key order follows the list. The directory doubles when there is more than one
 /// partition per slot. A partition holds a single entry directly and several in a skip list ([RowList]), and holds its
@@ -288,7 +288,7 @@ public final class Memtable {
         long sum = 0;
         for (int i = 0; i < stripes(); i++) {
             Stripe stripe = stripe(i);
-            sum += stripe == null ? 0 : stripe.partitions();
+            sum += stripe == null ? 0 : stripe.partitions().count();
         }
         return sum;
     }

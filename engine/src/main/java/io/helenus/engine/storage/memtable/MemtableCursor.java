@@ -199,7 +199,7 @@ public final class MemtableCursor extends ValueCursor {
     /// later one.
     private void seekFrom(byte[] from, int offset, int length) {
         enterStripe();
-        partition = stripe == null ? 0 : stripe.firstNotBefore(from, offset, length);
+        partition = stripe == null ? 0 : stripe.partitions().firstNotBefore(from, offset, length);
         if (partition != 0 && isBehindRange(partition)) {
             finish();
             return;
@@ -217,7 +217,10 @@ public final class MemtableCursor extends ValueCursor {
     private void seekBefore(byte[] to, int offset, int length) {
         enterStripe();
         if (stripe != null) {
-            partition = length < 0 ? stripe.last() : stripe.lastBefore(to, offset, length);
+            partition =
+                    length < 0
+                            ? stripe.partitions().last()
+                            : stripe.partitions().lastBefore(to, offset, length);
         } else {
             partition = 0;
         }
@@ -271,7 +274,7 @@ public final class MemtableCursor extends ValueCursor {
                 if (!nextStripe()) {
                     return;
                 }
-                partition = stripe == null ? 0 : stripe.first();
+                partition = stripe == null ? 0 : stripe.partitions().first();
             }
             if (isBehindRange(partition)) {
                 finish();
@@ -288,10 +291,11 @@ public final class MemtableCursor extends ValueCursor {
             if (partition != 0 && in != null) {
                 StripeMemory from = memory();
                 partition =
-                        in.lastBefore(
-                                from.prefixArray(partition),
-                                from.prefixOffset(partition),
-                                from.prefixLength(partition));
+                        in.partitions()
+                                .lastBefore(
+                                        from.prefixArray(partition),
+                                        from.prefixOffset(partition),
+                                        from.prefixLength(partition));
             } else {
                 partition = 0;
             }
@@ -299,7 +303,7 @@ public final class MemtableCursor extends ValueCursor {
                 if (!nextStripe()) {
                     return;
                 }
-                partition = stripe == null ? 0 : stripe.last();
+                partition = stripe == null ? 0 : stripe.partitions().last();
             }
             if (isBehindRange(partition)) {
                 finish();

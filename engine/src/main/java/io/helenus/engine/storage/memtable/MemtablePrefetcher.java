@@ -21,7 +21,7 @@ public final class MemtablePrefetcher {
     /// Whether [#prefetch] would save more than it costs.
     public static boolean isWorthwhile(Memtable memtable, PartitionBatch batch) {
         Stripe stripe = memtable.stripe(memtable.stripeOf(batch.array(), 0, Long.BYTES));
-        return stripe != null && stripe.directorySlots() >= DIRECTORY_SLOTS_MIN;
+        return stripe != null && stripe.partitions().directorySlots() >= DIRECTORY_SLOTS_MIN;
     }
 
     /// @param memtable of a pinned view
@@ -33,11 +33,11 @@ public final class MemtablePrefetcher {
             Stripe stripe =
                     memtable.stripe(memtable.stripeOf(batch.array(), batch.offset(i), Long.BYTES));
             stripes[i] = stripe;
-            cpu.keep(stripe == null ? 0 : stripe.loadSlot(tokens[i]));
+            cpu.keep(stripe == null ? 0 : stripe.partitions().loadSlot(tokens[i]));
         }
         for (int i = 0; i < count; i++) {
             Stripe stripe = stripes[i];
-            partitions[i] = stripe == null ? 0 : stripe.firstCandidate(tokens[i]);
+            partitions[i] = stripe == null ? 0 : stripe.partitions().firstCandidate(tokens[i]);
         }
         prefetchRecords(count);
         for (int i = 0; i < count; i++) {

@@ -1,7 +1,7 @@
 package io.helenus.engine.server.transport;
 
 import com.datastax.oss.protocol.internal.Compressor;
-import io.helenus.sstable.file.Snappy;
+import io.helenus.sstable.codec.Snappy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -4,7 +4,7 @@ import ch.qos.logback.classic.LoggerContext;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.config.SettingNote;
 import io.helenus.engine.config.Settings;
-import io.helenus.sstable.file.ZstdLibrary;
+import io.helenus.sstable.codec.ZstdLibrary;
 import io.helenus.tools.lib.cli.Command;
 import io.helenus.tools.lib.cli.Context;
 import io.helenus.tools.lib.output.EscapingLayout;

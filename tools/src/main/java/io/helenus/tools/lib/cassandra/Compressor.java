@@ -2,8 +2,8 @@ package io.helenus.tools.lib.cassandra;
 
 import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
+import io.helenus.sstable.codec.ZstdLibrary;
 import io.helenus.sstable.file.Compression;
-import io.helenus.sstable.file.ZstdLibrary;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.helenus.engine.server.transport.protocol;
 
 import io.helenus.engine.error.CqlException;
-import io.helenus.sstable.file.Snappy;
+import io.helenus.sstable.codec.Snappy;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.helenus.sstable.file;
+package io.helenus.sstable.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.helenus.sstable.file;
+package io.helenus.sstable.codec;
 
 import com.github.luben.zstd.util.Native;
 import java.io.File;

@@ -1,18 +1,17 @@
-package io.helenus.commitlog;
+package io.helenus.commitlog.files;
 
-import io.helenus.commitlog.files.SegmentFormat;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// A sync mark, which records the offset up to which a segment is durable, and its encoding.
-record SegmentMark(long sequence, int durableTo, boolean sealed) {
+public record SegmentMark(long sequence, int durableTo, boolean sealed) {
     /// Where this mark goes: odd and even sequence numbers have a slot each.
-    int at() {
+    public int at() {
         return SegmentFormat.MARKS_AT.get((int) (sequence & 1));
     }
 
-    ByteBuffer encode(long segmentId) {
+    public ByteBuffer encode(long segmentId) {
         ByteBuffer slot = ByteBuffer.allocate(SegmentFormat.MARK_BYTES);
         slot.putLong(SegmentFormat.MARK_SEQUENCE_AT, sequence);
         slot.putInt(SegmentFormat.MARK_DURABLE_TO_AT, durableTo);
@@ -22,7 +21,7 @@ record SegmentMark(long sequence, int durableTo, boolean sealed) {
     }
 
     /// The newest valid mark of a header page, or null if there was no force yet.
-    static @Nullable SegmentMark newest(long segmentId, ByteBuffer page) {
+    public static @Nullable SegmentMark newest(long segmentId, ByteBuffer page) {
         SegmentMark newest = null;
         for (int at : SegmentFormat.MARKS_AT) {
             SegmentMark mark = decode(segmentId, page, at);

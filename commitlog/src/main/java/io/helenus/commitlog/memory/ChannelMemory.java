@@ -1,4 +1,4 @@
-package io.helenus.commitlog;
+package io.helenus.commitlog.memory;
 
 import io.helenus.commitlog.files.LogFile;
 import java.io.IOException;
@@ -6,15 +6,15 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
 /// Segment memory that writes through to the file. Nothing is buffered, so there are no pages to touch or flush.
-final class ChannelMemory extends SegmentMemory {
+public final class ChannelMemory extends SegmentMemory {
     private final LogFile file;
 
-    ChannelMemory(LogFile file) {
+    public ChannelMemory(LogFile file) {
         this.file = file;
     }
 
     @Override
-    void put(int at, byte[] source, int offset, int length) {
+    public void put(int at, byte[] source, int offset, int length) {
         try {
             file.write(ByteBuffer.wrap(source, offset, length), at);
         } catch (IOException e) {
@@ -23,17 +23,17 @@ final class ChannelMemory extends SegmentMemory {
     }
 
     @Override
-    void touch(int from, int to) {
+    public void touch(int from, int to) {
         // Writing does not fault.
     }
 
     @Override
-    void flush(int to) {
+    public void flush(int to) {
         // Already in the file.
     }
 
     @Override
-    void close() {
+    public void close() {
         // The file belongs to the segment.
     }
 }

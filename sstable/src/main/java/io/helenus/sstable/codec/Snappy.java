@@ -1,4 +1,4 @@
-package io.helenus.sstable.file;
+package io.helenus.sstable.codec;
 
 import io.helenus.sstable.model.ByteWriter;
 

@@ -1,4 +1,4 @@
-package io.helenus.commitlog;
+package io.helenus.commitlog.memory;
 
 import io.helenus.commitlog.files.SegmentFormat;
 import java.io.IOException;
@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /// Segment memory mapped with `java.lang.foreign`. Use after [#close] throws an exception instead of crashing.
-final class ForeignMemory extends SegmentMemory {
+public final class ForeignMemory extends SegmentMemory {
     private static final VarHandle INT = ValueLayout.JAVA_INT.varHandle();
 
     private final Arena arena;
     private final MemorySegment segment;
     private boolean closed; // of the closing thread alone
 
-    ForeignMemory(Path path, int bytes) throws IOException {
+    public ForeignMemory(Path path, int bytes) throws IOException {
         arena = Arena.ofShared();
         try (FileChannel channel =
                 FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -30,12 +30,12 @@ final class ForeignMemory extends SegmentMemory {
     }
 
     @Override
-    void put(int at, byte[] source, int offset, int length) {
+    public void put(int at, byte[] source, int offset, int length) {
         MemorySegment.copy(source, offset, segment, ValueLayout.JAVA_BYTE, at, length);
     }
 
     @Override
-    void touch(int from, int to) {
+    public void touch(int from, int to) {
         for (long at = from; at < to; at += SegmentFormat.PAGE_BYTES) {
             // Writes only a zero over a zero, atomically: an append in the same place is not lost.
             INT.compareAndSet(segment, at & -Integer.BYTES, 0, 0);
@@ -43,14 +43,14 @@ final class ForeignMemory extends SegmentMemory {
     }
 
     @Override
-    void flush(int to) {
+    public void flush(int to) {
         if (!FORCE_COVERS_MAPPINGS) {
             segment.asSlice(0, to).force();
         }
     }
 
     @Override
-    void close() {
+    public void close() {
         if (!closed) {
             closed = true;
             arena.close();

@@ -1,9 +1,8 @@
-package io.helenus.commitlog;
+package io.helenus.commitlog.memory;
 
 import io.helenus.commitlog.files.SegmentFormat;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import net.openhft.chronicle.bytes.MappedBytesStore;
 import net.openhft.chronicle.bytes.MappedFile;
 import net.openhft.chronicle.core.io.BackgroundResourceReleaser;
@@ -11,16 +10,14 @@ import net.openhft.chronicle.core.io.ReferenceOwner;
 
 /// Segment memory that is one Chronicle Bytes mapping of the whole segment. Its writes bypass the JVM's bounds and
 /// liveness checks, so violating the rule of [SegmentMemory] about closing crashes the process.
-final class ChronicleMemory extends SegmentMemory {
-    private static final List<String> OPENED =
-            List.of("java.lang", "java.lang.reflect", "java.nio", "java.io", "sun.nio.ch");
+public final class ChronicleMemory extends SegmentMemory {
 
     private final ReferenceOwner owner = ReferenceOwner.temporary("commitlog");
     private final MappedFile file;
     private final MappedBytesStore store;
     private boolean closed; // of the closing thread alone
 
-    ChronicleMemory(Path path, int bytes) throws IOException {
+    public ChronicleMemory(Path path, int bytes) throws IOException {
         file = MappedFile.ofSingle(path.toFile(), bytes, false);
         file.singleThreadedCheckDisabled(
                 true); // made by one agent, closed by whoever closes the log
@@ -32,28 +29,13 @@ final class ChronicleMemory extends SegmentMemory {
         }
     }
 
-    /// Refuses a JVM that Chronicle Bytes cannot run in, before any of its classes is loaded.
-    static void requireFlags() {
-        Module ours = ChronicleMemory.class.getModule();
-        for (String name : OPENED) {
-            if (!Object.class.getModule().isOpen(name, ours)) {
-                throw new CommitLogException(
-                        "Segment kind MAPPED needs the JVM flags of conf/jvm.options (java.base does"
-                                + " not open "
-                                + name
-                                + "); MEMORY_SEGMENT needs none",
-                        null);
-            }
-        }
-    }
-
     @Override
-    void put(int at, byte[] source, int offset, int length) {
+    public void put(int at, byte[] source, int offset, int length) {
         store.write((long) at, source, offset, length);
     }
 
     @Override
-    void touch(int from, int to) {
+    public void touch(int from, int to) {
         for (long at = from; at < to; at += SegmentFormat.PAGE_BYTES) {
             // Writes only a zero over a zero, atomically: an append in the same place is not lost.
             store.compareAndSwapInt(at & -Integer.BYTES, 0, 0);
@@ -61,12 +43,12 @@ final class ChronicleMemory extends SegmentMemory {
     }
 
     @Override
-    void flush(int to) {
-        // Used only where the fsync of the file covers its mappings: see SegmentMemory.usable.
+    public void flush(int to) {
+        // Used only where the fsync of the file covers its mappings: see Segment.usable.
     }
 
     @Override
-    void close() {
+    public void close() {
         if (!closed) {
             closed = true;
             store.release(owner);

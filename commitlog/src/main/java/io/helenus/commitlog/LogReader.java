@@ -1,0 +1,98 @@
+package io.helenus.commitlog;
+
+import io.helenus.commitlog.files.LogFile;
+import io.helenus.commitlog.files.LogFiles;
+import io.helenus.commitlog.files.SegmentFormat;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Reads an open log's records back, for [CommitLog#replay] and [CommitLog#read], and marks the segments that replay
+/// retains. Blocks; appends may go on meanwhile.
+final class LogReader {
+    private final LogFiles files;
+    private final SpinLock lock;
+    private final List<Segment> segmentsToReplay;
+    private boolean replayed; // of the replaying thread
+
+    LogReader(LogFiles files, SpinLock lock, List<Segment> segmentsToReplay) {
+        this.files = files;
+        this.lock = lock;
+        this.segmentsToReplay = segmentsToReplay;
+    }
+
+    void read(Segment[] segments, long from, long to, ReplayVisitor visitor) throws IOException {
+        SegmentReader reader = new SegmentReader(files, ReplayProgress.NONE, 0);
+        for (Segment segment : segments) {
+            if (segment.id >= LogPosition.segmentId(from)
+                    && segment.id <= LogPosition.segmentId(to)) {
+                int start =
+                        segment.id == LogPosition.segmentId(from)
+                                ? LogPosition.offset(from)
+                                : SegmentFormat.RECORDS_AT;
+                // The tail of an earlier segment is final. Of one from before the start it is
+                // unknown.
+                int end =
+                        segment.id == LogPosition.segmentId(to)
+                                ? LogPosition.offset(to)
+                                : segmentsToReplay.contains(segment)
+                                        ? SegmentReader.UNKNOWN_END
+                                        : segment.tail;
+                reader.read(segment.path, start, end, visitor);
+            }
+        }
+    }
+
+    ReplayReport replay(ReplayVisitor visitor, ReplayOptions replayOptions) throws IOException {
+        if (replayed) {
+            throw new IllegalStateException("The commit log has been replayed");
+        }
+        List<Path> paths = new ArrayList<>();
+        for (Segment segment : segmentsToReplay) {
+            paths.add(segment.path);
+        }
+        CommitLogReplay replay = new CommitLogReplay(files, replayOptions);
+        ReplayReport report = replay.run(paths, (index, record) -> retain(index, record, visitor));
+        for (Path segment : replay.unforced()) {
+            try (LogFile file = files.openForWrite(segment)) {
+                file.force();
+            }
+        }
+        replayed = true;
+        lock.lock();
+        try {
+            for (Segment segment : segmentsToReplay) {
+                segment.awaitsReplay = false;
+                for (CorruptSegmentException damage : report.damages()) {
+                    segment.damaged |= damage.file().equals(segment.path);
+                }
+            }
+        } finally {
+            lock.unlock();
+        }
+        return report;
+    }
+
+    private void retain(int index, ReplayedRecord record, ReplayVisitor visitor) {
+        visitor.visit(record);
+        if (!record.retainsAny() && !record.isKept()) {
+            return;
+        }
+        Segment segment = segmentsToReplay.get(index);
+        lock.lock();
+        try {
+            segment.hasUnknown |= record.isKept();
+            for (int part = 0; part < record.parts(); part++) {
+                if (record.retains(part)) {
+                    segment.dirty.mark(
+                            record.tableIdHigh(part),
+                            record.tableIdLow(part),
+                            LogPosition.offset(record.position()));
+                }
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+}

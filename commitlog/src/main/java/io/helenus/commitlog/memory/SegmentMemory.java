@@ -1,0 +1,21 @@
+package io.helenus.commitlog.memory;
+
+/// The bytes of one segment as the log writes them. Appenders call [#put] inside the log's critical
+/// section and only on the active segment; the agents call the rest, and close it only after no
+/// appender can reach it any more.
+public abstract sealed class SegmentMemory permits ChannelMemory, ChronicleMemory, ForeignMemory {
+    /// Only on Linux does forcing a file promise to write what was changed through a mapping of it.
+    public static final boolean FORCE_COVERS_MAPPINGS = System.getProperty("os.name").equals("Linux");
+
+    public abstract void put(int at, byte[] source, int offset, int length);
+
+    /// Makes the pages from `from` to `to` writable without a fault, and leaves what is in them. The
+    /// range may be one that appenders write to at this moment.
+    public abstract void touch(int from, int to);
+
+    /// Hands changed bytes up to `to` to the file, so that forcing the file makes them durable.
+    public abstract void flush(int to);
+
+    /// Idempotent.
+    public abstract void close();
+}
