@@ -4,7 +4,6 @@ import io.helenus.commitlog.files.SegmentFormat;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -595,11 +594,5 @@ public final class CommitLog implements AutoCloseable {
             bytes += segment.capacity;
         }
         return bytes;
-    }
-
-    static long nanos(Duration duration) {
-        return duration.compareTo(Duration.ofDays(365)) > 0
-                ? Duration.ofDays(365).toNanos()
-                : duration.toNanos();
     }
 }

@@ -68,17 +68,7 @@ public record CommitLogOptions(
     }
 
     public CommitLogOptions withSegmentBytes(int bytes) {
-        return new CommitLogOptions(
-                directory,
-                bytes,
-                segmentKind,
-                firstSegmentKind,
-                syncMode,
-                syncPeriod,
-                groupWindow,
-                totalBytesMax,
-                pooledSegmentsMax,
-                startAfter);
+        return withSegments(bytes, segmentKind, firstSegmentKind);
     }
 
     /// Sets both kinds as a node wants them: the first segment never waits for Chronicle Bytes.
@@ -88,101 +78,31 @@ public record CommitLogOptions(
     }
 
     public CommitLogOptions withSegmentKinds(SegmentKind kind, SegmentKind first) {
-        return new CommitLogOptions(
-                directory,
-                segmentBytes,
-                kind,
-                first,
-                syncMode,
-                syncPeriod,
-                groupWindow,
-                totalBytesMax,
-                pooledSegmentsMax,
-                startAfter);
+        return withSegments(segmentBytes, kind, first);
     }
 
     public CommitLogOptions withSyncMode(SyncMode mode) {
-        return new CommitLogOptions(
-                directory,
-                segmentBytes,
-                segmentKind,
-                firstSegmentKind,
-                mode,
-                syncPeriod,
-                groupWindow,
-                totalBytesMax,
-                pooledSegmentsMax,
-                startAfter);
+        return withSync(mode, syncPeriod, groupWindow);
     }
 
     public CommitLogOptions withSyncPeriod(Duration period) {
-        return new CommitLogOptions(
-                directory,
-                segmentBytes,
-                segmentKind,
-                firstSegmentKind,
-                syncMode,
-                period,
-                groupWindow,
-                totalBytesMax,
-                pooledSegmentsMax,
-                startAfter);
+        return withSync(syncMode, period, groupWindow);
     }
 
     public CommitLogOptions withGroupWindow(Duration window) {
-        return new CommitLogOptions(
-                directory,
-                segmentBytes,
-                segmentKind,
-                firstSegmentKind,
-                syncMode,
-                syncPeriod,
-                window,
-                totalBytesMax,
-                pooledSegmentsMax,
-                startAfter);
+        return withSync(syncMode, syncPeriod, window);
     }
 
     public CommitLogOptions withTotalBytesMax(long bytes) {
-        return new CommitLogOptions(
-                directory,
-                segmentBytes,
-                segmentKind,
-                firstSegmentKind,
-                syncMode,
-                syncPeriod,
-                groupWindow,
-                bytes,
-                pooledSegmentsMax,
-                startAfter);
+        return withLimits(bytes, pooledSegmentsMax, startAfter);
     }
 
     public CommitLogOptions withPooledSegmentsMax(int segments) {
-        return new CommitLogOptions(
-                directory,
-                segmentBytes,
-                segmentKind,
-                firstSegmentKind,
-                syncMode,
-                syncPeriod,
-                groupWindow,
-                totalBytesMax,
-                segments,
-                startAfter);
+        return withLimits(totalBytesMax, segments, startAfter);
     }
 
     public CommitLogOptions withStartAfter(long position) {
-        return new CommitLogOptions(
-                directory,
-                segmentBytes,
-                segmentKind,
-                firstSegmentKind,
-                syncMode,
-                syncPeriod,
-                groupWindow,
-                totalBytesMax,
-                pooledSegmentsMax,
-                position);
+        return withLimits(totalBytesMax, pooledSegmentsMax, position);
     }
 
     /// Largest record, its own header included. Half a segment, so that switching to a new segment
@@ -191,9 +111,60 @@ public record CommitLogOptions(
         return (segmentBytes - SegmentFormat.RECORDS_AT) / 2;
     }
 
+    private CommitLogOptions withSegments(
+            int segmentBytes, SegmentKind segmentKind, SegmentKind firstSegmentKind) {
+        return new CommitLogOptions(
+                directory,
+                segmentBytes,
+                segmentKind,
+                firstSegmentKind,
+                syncMode,
+                syncPeriod,
+                groupWindow,
+                totalBytesMax,
+                pooledSegmentsMax,
+                startAfter);
+    }
+
+    private CommitLogOptions withSync(
+            SyncMode syncMode, Duration syncPeriod, Duration groupWindow) {
+        return new CommitLogOptions(
+                directory,
+                segmentBytes,
+                segmentKind,
+                firstSegmentKind,
+                syncMode,
+                syncPeriod,
+                groupWindow,
+                totalBytesMax,
+                pooledSegmentsMax,
+                startAfter);
+    }
+
+    private CommitLogOptions withLimits(
+            long totalBytesMax, int pooledSegmentsMax, long startAfter) {
+        return new CommitLogOptions(
+                directory,
+                segmentBytes,
+                segmentKind,
+                firstSegmentKind,
+                syncMode,
+                syncPeriod,
+                groupWindow,
+                totalBytesMax,
+                pooledSegmentsMax,
+                startAfter);
+    }
+
     private static void check(boolean valid, String name, Object value, String wanted) {
         if (!valid) {
             throw new IllegalArgumentException(name + " is " + value + ", must be " + wanted);
         }
+    }
+
+    static long nanos(Duration duration) {
+        return duration.compareTo(Duration.ofDays(365)) > 0
+                ? Duration.ofDays(365).toNanos()
+                : duration.toNanos();
     }
 }

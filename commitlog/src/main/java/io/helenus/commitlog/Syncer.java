@@ -76,9 +76,11 @@ final class Syncer implements LogAgent {
         this.durablePosition = durablePosition;
         nanoClock = environment.nanoClock();
         periodic = options.syncMode() == SyncMode.PERIODIC;
-        periodNanos = CommitLog.nanos(options.syncPeriod());
+        periodNanos = CommitLogOptions.nanos(options.syncPeriod());
         windowNanos =
-                options.syncMode() == SyncMode.BATCH ? 0 : CommitLog.nanos(options.groupWindow());
+                options.syncMode() == SyncMode.BATCH
+                        ? 0
+                        : CommitLogOptions.nanos(options.groupWindow());
         forceStartedNanos = nanoClock.getAsLong();
     }
 

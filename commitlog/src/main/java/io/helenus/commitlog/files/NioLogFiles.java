@@ -56,12 +56,7 @@ public final class NioLogFiles implements LogFiles {
         }
     }
 
-    private static final class NioLogFile implements LogFile {
-        private final FileChannel channel;
-
-        NioLogFile(FileChannel channel) {
-            this.channel = channel;
-        }
+    private record NioLogFile(FileChannel channel) implements LogFile {
 
         @Override
         public int read(ByteBuffer target, long position) throws IOException {

@@ -3,7 +3,7 @@ package io.helenus.engine.backup;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 
-/// A backup operation cannot be done; the message tells the operator why.
+/// A backup operation cannot be done; the message gives the reason.
 public final class BackupException extends IOException {
     public BackupException(String message) {
         super(message);

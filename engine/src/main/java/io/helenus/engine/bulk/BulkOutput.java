@@ -93,14 +93,7 @@ final class BulkOutput implements AutoCloseable {
     /// Appends the range deletion boundary that a cursor is at.
     void appendBoundary(RowCursor at) throws IOException {
         SSTableWriter to = writerFor(at.keyArray(), at.keyOffset());
-        to.appendBoundary(
-                at.keyArray(),
-                at.keyOffset(),
-                at.keyLength(),
-                at.beforeTimestamp(),
-                at.beforeDeletionTime(),
-                at.afterTimestamp(),
-                at.afterDeletionTime());
+        to.appendBoundary(at);
     }
 
     private SSTableWriter begin() throws IOException {

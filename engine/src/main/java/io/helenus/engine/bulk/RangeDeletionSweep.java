@@ -152,12 +152,11 @@ final class RangeDeletionSweep extends AbstractCursor {
     }
 
     private int compareSource(ByteWriter key) {
-        return RowKeys.compare(
-                source.keyArray, source.keyOffset, sourceLength, key.array(), 0, key.length());
+        return RowKeys.compare(source.keyArray, source.keyOffset, sourceLength, key);
     }
 
     private static int compare(ByteWriter a, ByteWriter b) {
-        return RowKeys.compare(a.array(), 0, a.length(), b.array(), 0, b.length());
+        return RowKeys.compare(a.array(), 0, a.length(), b);
     }
 
     @Override

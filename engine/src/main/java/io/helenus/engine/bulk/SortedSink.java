@@ -52,9 +52,7 @@ final class SortedSink extends BulkSink implements EntryTarget {
 
     private void take(ByteWriter key, ByteWriter value) throws IOException {
         if (isHolding) {
-            int order =
-                    RowKeys.compare(
-                            key.array(), 0, key.length(), heldKey.array(), 0, heldKey.length());
+            int order = RowKeys.compare(key.array(), 0, key.length(), heldKey);
             if (order == 0) {
                 merge(value);
                 return;

@@ -109,10 +109,8 @@ final class Spill {
             }
             ByteBuffer buffer = ByteBuffer.wrap(bytes, 0, length);
             try {
-                while (buffer.hasRemaining()) {
-                    if (file.read(buffer, offset + buffer.position()) < 0) {
-                        throw damaged(offset);
-                    }
+                if (!file.readFully(buffer, offset)) {
+                    throw damaged(offset);
                 }
                 crc.reset();
                 crc.update(bytes, CHECKSUM_BYTES, length - CHECKSUM_BYTES);

@@ -45,15 +45,6 @@ record CompactionCandidate(
         }
     }
 
-    CompactionCandidate(
-            Compactions.Kind kind,
-            List<SSTableStats> files,
-            List<SSTableStats> expired,
-            OutputBoundaries cut,
-            double urgency) {
-        this(kind, files, expired, cut, urgency, Target.NONE);
-    }
-
     CompactionCandidate {
         files = List.copyOf(files);
         expired = List.copyOf(expired);
@@ -61,7 +52,7 @@ record CompactionCandidate(
 
     static CompactionCandidate of(
             Compactions.Kind kind, List<SSTableStats> files, OutputBoundaries cut) {
-        return new CompactionCandidate(kind, files, List.of(), cut, files.size());
+        return new CompactionCandidate(kind, files, List.of(), cut, files.size(), Target.NONE);
     }
 
     static long bytes(List<SSTableStats> files) {

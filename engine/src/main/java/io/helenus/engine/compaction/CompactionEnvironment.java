@@ -40,28 +40,6 @@ public record CompactionEnvironment(
         Objects.requireNonNull(listener, "listener");
     }
 
-    /// For tables that have no other replicas.
-    public CompactionEnvironment(
-            Executor executor,
-            Timer timer,
-            LongSupplier nanoClock,
-            LongSupplier wallMicros,
-            Supplier<UUID> uuids,
-            OwnedTokens owned,
-            CompactionListener listener,
-            int itemsPerStep) {
-        this(
-                executor,
-                timer,
-                nanoClock,
-                wallMicros,
-                uuids,
-                owned,
-                _ -> PurgeLimits.NONE,
-                listener,
-                itemsPerStep);
-    }
-
     /// Runs something later.
     @FunctionalInterface
     public interface Timer {

@@ -2,6 +2,7 @@ package io.helenus.engine.compaction;
 
 import io.helenus.engine.compaction.Compactions.Completed;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 
 /// The compactions of the last week, in an append-only file (format: see the package). The file is never fsynced,
 /// because losing its tail in a crash is harmless. It is read on first use. Thread-safe.
@@ -80,12 +80,7 @@ final class CompactionHistory {
         }
         byte[] content;
         try (BlockFile file = files.open(path).salvaging()) {
-            ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(file.size(), FILE_BYTES_MAX));
-            int got = 0;
-            while (buffer.hasRemaining() && got >= 0) {
-                got = file.read(buffer, buffer.position());
-            }
-            content = buffer.array();
+            content = file.readUpTo(FILE_BYTES_MAX);
         }
         int at = 0;
         while (at < content.length) {
@@ -94,7 +89,7 @@ final class CompactionHistory {
                 rewrite(); // a torn end, after which nothing may be appended
                 return;
             }
-            remember(new Reader(content, at + HEAD_BYTES).read());
+            remember(read(ByteBuffer.wrap(content).position(at + HEAD_BYTES)));
             at = end;
         }
         fileBytes = at;
@@ -111,7 +106,8 @@ final class CompactionHistory {
             return -1;
         }
         boolean intact =
-                ByteWriter.getInt(content, at + Integer.BYTES) == crc(content, start, length);
+                ByteWriter.getInt(content, at + Integer.BYTES)
+                        == Checksums.crc32c(content, start, length);
         return intact ? start + length : -1;
     }
 
@@ -123,12 +119,6 @@ final class CompactionHistory {
         }
         files.replaceWithoutDirectorySync(path, ByteBuffer.wrap(all.array(), 0, all.length()));
         fileBytes = all.length();
-    }
-
-    private static int crc(byte[] bytes, int offset, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, offset, length);
-        return (int) crc.getValue();
     }
 
     private static void write(Completed completed, ByteWriter out) {
@@ -152,7 +142,7 @@ final class CompactionHistory {
         int start = head + HEAD_BYTES;
         int length = out.length() - start;
         out.setInt(head, length);
-        out.setInt(head + Integer.BYTES, crc(out.array(), start, length));
+        out.setInt(head + Integer.BYTES, Checksums.crc32c(out.array(), start, length));
     }
 
     private static void text(String text, ByteWriter out) {
@@ -161,50 +151,29 @@ final class CompactionHistory {
     }
 
     /// Reads one record, whose checksum is right.
-    private static final class Reader {
-        private final byte[] content;
-        private int at;
-
-        Reader(byte[] content, int at) {
-            this.content = content;
-            this.at = at;
+    private static Completed read(ByteBuffer in) {
+        UUID id = new UUID(in.getLong(), in.getLong());
+        long completedAt = in.getLong();
+        long bytesIn = in.getLong();
+        long bytesOut = in.getLong();
+        String keyspace = readText(in);
+        String table = readText(in);
+        Map<Integer, Long> rows = new TreeMap<>();
+        for (int i = in.getInt(); i > 0; i--) {
+            int count = in.getInt();
+            rows.put(count, in.getLong());
         }
-
-        Completed read() {
-            UUID id = new UUID(number(), number());
-            long completedAt = number();
-            long bytesIn = number();
-            long bytesOut = number();
-            String keyspace = text();
-            String table = text();
-            Map<Integer, Long> rows = new TreeMap<>();
-            for (int i = integer(); i > 0; i--) {
-                int count = integer();
-                rows.put(count, number());
-            }
-            Map<String, String> properties = new TreeMap<>();
-            for (int i = integer(); i > 0; i--) {
-                String name = text();
-                properties.put(name, text());
-            }
-            return new Completed(
-                    id, keyspace, table, completedAt, bytesIn, bytesOut, rows, properties);
+        Map<String, String> properties = new TreeMap<>();
+        for (int i = in.getInt(); i > 0; i--) {
+            String name = readText(in);
+            properties.put(name, readText(in));
         }
+        return new Completed(id, keyspace, table, completedAt, bytesIn, bytesOut, rows, properties);
+    }
 
-        private long number() {
-            at += Long.BYTES;
-            return ByteWriter.getLong(content, at - Long.BYTES);
-        }
-
-        private int integer() {
-            at += Integer.BYTES;
-            return ByteWriter.getInt(content, at - Integer.BYTES);
-        }
-
-        private String text() {
-            int length = integer();
-            at += length;
-            return new String(content, at - length, length, StandardCharsets.UTF_8);
-        }
+    private static String readText(ByteBuffer in) {
+        byte[] bytes = new byte[in.getInt()];
+        in.get(bytes);
+        return new String(bytes, StandardCharsets.UTF_8);
     }
 }

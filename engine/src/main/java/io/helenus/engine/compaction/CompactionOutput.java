@@ -65,14 +65,7 @@ final class CompactionOutput implements AutoCloseable {
             to = begin();
         }
         if (kind == Kind.BOUNDARY) {
-            to.appendBoundary(
-                    key,
-                    offset,
-                    from.keyLength(),
-                    from.beforeTimestamp(),
-                    from.beforeDeletionTime(),
-                    from.afterTimestamp(),
-                    from.afterDeletionTime());
+            to.appendBoundary(from);
             return;
         }
         to.append(

@@ -38,7 +38,12 @@ record SizeTieredStrategy(StrategyOptions.SizeTiered options, TableCompaction.To
 
     static CompactionCandidate single(SSTableStats file) {
         return new CompactionCandidate(
-                Compactions.Kind.TOMBSTONE, List.of(file), List.of(), OutputBoundaries.NONE, 0);
+                Compactions.Kind.TOMBSTONE,
+                List.of(file),
+                List.of(),
+                OutputBoundaries.NONE,
+                0,
+                CompactionCandidate.Target.NONE);
     }
 
     /// The files to compact next; none if there is no need to.

@@ -43,30 +43,6 @@ public record TableCompaction(
         static final Tombstones UNWANTED = new Tombstones(false, 1, 0, false);
     }
 
-    /// Of a table whose rows are there by whatever they have.
-    public TableCompaction(
-            StrategyOptions strategy,
-            boolean enabled,
-            Tombstones tombstones,
-            int gcGraceSeconds,
-            boolean onlyPurgeRepaired,
-            Overlapping overlapping,
-            boolean logAll,
-            DroppedCells dropped,
-            boolean hasElements) {
-        this(
-                strategy,
-                enabled,
-                tombstones,
-                gcGraceSeconds,
-                onlyPurgeRepaired,
-                overlapping,
-                logAll,
-                dropped,
-                hasElements,
-                RowReader.ALL);
-    }
-
     public TableCompaction {
         Objects.requireNonNull(strategy, "strategy");
         Objects.requireNonNull(tombstones, "tombstones");
@@ -82,19 +58,5 @@ public record TableCompaction(
                 && onlyPurgeRepaired == other.onlyPurgeRepaired
                 && overlapping == other.overlapping
                 && logAll == other.logAll;
-    }
-
-    public TableCompaction withStrategy(StrategyOptions changed) {
-        return new TableCompaction(
-                changed,
-                enabled,
-                tombstones,
-                gcGraceSeconds,
-                onlyPurgeRepaired,
-                overlapping,
-                logAll,
-                dropped,
-                hasElements,
-                deciding);
     }
 }

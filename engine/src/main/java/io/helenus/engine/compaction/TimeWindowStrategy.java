@@ -49,7 +49,8 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
                 List.of(),
                 expired,
                 OutputBoundaries.NONE,
-                Double.MAX_VALUE); // costs nothing and gives room
+                Double.MAX_VALUE,
+                CompactionCandidate.Target.NONE); // costs nothing and gives room
     }
 
     private List<SSTableStats> next(Situation situation) {

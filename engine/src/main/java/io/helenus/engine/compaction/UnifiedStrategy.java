@@ -66,7 +66,8 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
                                 files,
                                 List.of(),
                                 cut(files),
-                                bucket.overlap()));
+                                bucket.overlap(),
+                                CompactionCandidate.Target.NONE));
             }
         }
         if (picks.size() == found) {

@@ -150,9 +150,9 @@ public final class ReadView implements AutoCloseable {
             sources[count++] =
                     memtableCursor(memtableCursors, i)
                             .skippingDeleted(keepsSiblings)
+                            .heldBy(holder)
                             .open(
                                     memtable,
-                                    holder,
                                     start,
                                     startOffset,
                                     startLength,
@@ -208,6 +208,10 @@ public final class ReadView implements AutoCloseable {
                 }
             }
         }
+        return merge(sources, count, reversed, mode);
+    }
+
+    private RowCursor merge(RowCursor[] sources, int count, boolean reversed, ReadMode mode) {
         if (mode == ReadMode.SCAN) {
             readAhead();
         }

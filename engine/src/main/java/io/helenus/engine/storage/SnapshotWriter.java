@@ -4,6 +4,7 @@ import io.helenus.engine.storage.directory.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.manifest.ManifestFile;
 import io.helenus.engine.storage.snapshot.SnapshotFiles;
+import io.helenus.engine.storage.snapshot.TableBackup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,15 +30,7 @@ final class SnapshotWriter {
             if (table.isClosed()) {
                 throw new IllegalStateException("Table " + table + " is table.isClosed()");
             }
-            return new SnapshotFiles(files)
-                    .create(
-                            table.tracker(),
-                            table.toString(),
-                            table.settings().backup(),
-                            tag,
-                            table.tracker().manifest().files(),
-                            now,
-                            expiresAt);
+            return create(tag, table.tracker().manifest().files(), now, expiresAt);
         }
     }
 
@@ -54,15 +47,7 @@ final class SnapshotWriter {
         List<ManifestFile> linked = of.stream().map(SSTable::file).toList();
         Duration timeToLive = table.settings().backup().removedTimeToLive();
         Instant expiresAt = timeToLive.isZero() ? null : now.plus(timeToLive);
-        var _ =
-                snapshots.create(
-                        table.tracker(),
-                        table.toString(),
-                        table.settings().backup(),
-                        tag,
-                        linked,
-                        now,
-                        expiresAt);
+        var _ = create(tag, linked, now, expiresAt);
         table.engine().snapshots().noteNew();
     }
 
@@ -79,5 +64,13 @@ final class SnapshotWriter {
         } catch (IOException e) {
             table.engine().listener().onBackupFailure(table, fresh.path(), e);
         }
+    }
+
+    private Path create(
+            String tag, List<ManifestFile> linked, Instant now, @Nullable Instant expiresAt)
+            throws IOException {
+        TableBackup settings = table.settings().backup();
+        return new SnapshotFiles(files)
+                .create(table.tracker(), table.toString(), settings, tag, linked, now, expiresAt);
     }
 }

@@ -9,7 +9,6 @@ import java.util.Objects;
 /// @param memtableBytesMax share of the node's memory that memtables may use; half of it starts flushes
 /// @param scanBytesMax share that scans may use, beside the block cache
 public record StorageOptions(Path dataDirectory, long memtableBytesMax, long scanBytesMax) {
-    private static final long SCAN_BYTES = 16 << 20;
 
     public StorageOptions {
         Objects.requireNonNull(dataDirectory, "dataDirectory");
@@ -19,9 +18,5 @@ public record StorageOptions(Path dataDirectory, long memtableBytesMax, long sca
         if (scanBytesMax < 0) {
             throw new IllegalArgumentException("scanBytesMax is " + scanBytesMax);
         }
-    }
-
-    public StorageOptions(Path dataDirectory, long memtableBytesMax) {
-        this(dataDirectory, memtableBytesMax, SCAN_BYTES);
     }
 }

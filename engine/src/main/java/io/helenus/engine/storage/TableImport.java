@@ -15,7 +15,6 @@ import io.helenus.sstable.file.SSTableVerifier;
 import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,8 +33,6 @@ import java.util.regex.Pattern;
 /// Each instance is confined to one thread; does I/O.
 public final class TableImport {
     private static final Pattern PUT_ASIDE = Pattern.compile("[1-9][0-9]{0,17}\\.sst(\\.[0-9]+)?");
-    private static final String TEMPORARY_ENDING = ".tmp";
-    private static final int COPY_BYTES = 1 << 20;
 
     private final TableStore table;
     private final StorageFiles files;
@@ -224,7 +221,8 @@ public final class TableImport {
                         metadata.minTimestamp(),
                         metadata.maxTimestamp(),
                         metadata.firstKey(),
-                        metadata.lastKey());
+                        metadata.lastKey(),
+                        List.of());
         return new SSTable(table, file, reader, files.lastModifiedMillis(path));
     }
 
@@ -263,22 +261,11 @@ public final class TableImport {
     }
 
     private void copy(Path source, Path path) throws IOException {
-        Path temporary = path.resolveSibling(path.getFileName() + TEMPORARY_ENDING);
-        try (BlockFile from = files.open(source);
-                BlockFile to = files.create(temporary)) {
-            ByteBuffer buffer = ByteBuffer.allocate(COPY_BYTES);
-            long position = 0;
-            while (from.read(buffer, position) > 0) {
-                buffer.flip();
-                position += buffer.remaining();
-                to.write(buffer);
-                buffer.clear();
-            }
-            to.force();
+        try (BlockFile from = files.open(source)) {
+            files.replaceWithoutDirectorySync(path, to -> from.transferTo(to::write));
         } catch (IOException e) {
-            files.delete(temporary);
+            files.delete(path.resolveSibling(path.getFileName() + StorageFiles.TEMPORARY_ENDING));
             throw e;
         }
-        files.move(temporary, path);
     }
 }

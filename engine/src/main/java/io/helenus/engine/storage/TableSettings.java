@@ -51,37 +51,6 @@ public record TableSettings(
         }
     }
 
-    /// Of a table without siblings.
-    public TableSettings(
-            SSTableOptions sstable,
-            Headers schemaHeader,
-            @Nullable DroppedCells dropped,
-            boolean durableWrites,
-            long flushPeriodMillis,
-            TableBackup backup,
-            List<IndexedTerms> indexes) {
-        this(
-                sstable,
-                schemaHeader,
-                dropped,
-                durableWrites,
-                flushPeriodMillis,
-                backup,
-                indexes,
-                false);
-    }
-
-    /// Of a table without indexes.
-    public TableSettings(
-            SSTableOptions sstable,
-            Headers schemaHeader,
-            @Nullable DroppedCells dropped,
-            boolean durableWrites,
-            long flushPeriodMillis,
-            TableBackup backup) {
-        this(sstable, schemaHeader, dropped, durableWrites, flushPeriodMillis, backup, List.of());
-    }
-
     /// How flushed files are written. Reads find most of what they look for elsewhere, and these are few
     /// and small: so they have a good filter, also where the table is content with less.
     public SSTableOptions flushed() {
@@ -93,54 +62,13 @@ public record TableSettings(
 
     public static TableSettings defaults() {
         return new TableSettings(
-                SSTableOptions.defaults(), () -> new byte[0], null, true, 0, TableBackup.none());
-    }
-
-    public TableSettings withDurableWrites(boolean durable) {
-        return new TableSettings(
-                sstable,
-                schemaHeader,
-                dropped,
-                durable,
-                flushPeriodMillis,
-                backup,
-                indexes,
-                keepsSiblings);
-    }
-
-    public TableSettings withSSTable(SSTableOptions options) {
-        return new TableSettings(
-                options,
-                schemaHeader,
-                dropped,
-                durableWrites,
-                flushPeriodMillis,
-                backup,
-                indexes,
-                keepsSiblings);
-    }
-
-    public TableSettings withFlushPeriodMillis(long millis) {
-        return new TableSettings(
-                sstable,
-                schemaHeader,
-                dropped,
-                durableWrites,
-                millis,
-                backup,
-                indexes,
-                keepsSiblings);
-    }
-
-    public TableSettings withBackup(TableBackup kept) {
-        return new TableSettings(
-                sstable,
-                schemaHeader,
-                dropped,
-                durableWrites,
-                flushPeriodMillis,
-                kept,
-                indexes,
-                keepsSiblings);
+                SSTableOptions.defaults(),
+                () -> new byte[0],
+                null,
+                true,
+                0,
+                TableBackup.none(),
+                List.of(),
+                false);
     }
 }

@@ -11,9 +11,11 @@ import io.helenus.engine.compaction.StrategyOptions;
 import io.helenus.engine.compaction.StrategyOptions.OverlapInclusion;
 import io.helenus.engine.compaction.StrategyOptions.SizeTiered;
 import io.helenus.engine.compaction.TableCompaction;
+import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -150,7 +152,8 @@ public final class CompactedTable implements AutoCloseable {
                 TableCompaction.Overlapping.NONE,
                 false,
                 DroppedCells.NONE,
-                true);
+                true,
+                RowReader.ALL);
     }
 
     public CompactedTable start() throws IOException {
@@ -174,6 +177,7 @@ public final class CompactedTable implements AutoCloseable {
                                 () -> nowSeconds * 1_000_000,
                                 () -> new UUID(0x1000, ids.incrementAndGet()),
                                 _ -> owned,
+                                _ -> PurgeLimits.NONE,
                                 new Events(),
                                 itemsPerStep),
                         concurrency,

@@ -11,6 +11,7 @@ import io.helenus.engine.compaction.Compactions.Task;
 import io.helenus.engine.compaction.StrategyOptions;
 import io.helenus.engine.compaction.TableCompaction;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowReader;
 import io.helenus.sstable.model.RowWriter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -172,7 +173,7 @@ class CompactionManagerTest {
         t.compactions().alter(t.table(), CompactedTable.settings(200)); // another gc_grace_seconds
         assertThat(t.compactions().isEnabled(t.table())).isFalse();
         StrategyOptions.SizeTiered wider = new StrategyOptions.SizeTiered(2, 40, 1, 0.5, 1.5);
-        t.compactions().alter(t.table(), CompactedTable.settings(200).withStrategy(wider));
+        t.compactions().alter(t.table(), Altered.withStrategy(CompactedTable.settings(200), wider));
         assertThat(t.compactions().isEnabled(t.table())).isTrue();
     }
 
@@ -183,7 +184,7 @@ class CompactionManagerTest {
         assertThat(t.table().sstables()).hasSize(2);
         var leveled =
                 CompactedTable.unified(-8, 1, 32, StrategyOptions.OverlapInclusion.TRANSITIVE, 600);
-        t.compactions().alter(t.table(), t.settings.withStrategy(leveled));
+        t.compactions().alter(t.table(), Altered.withStrategy(t.settings, leveled));
         t.compactions().tick();
         t.node.runExecutor();
         assertThat(t.table().sstables()).hasSize(1);
@@ -216,7 +217,7 @@ class CompactionManagerTest {
 
     @Test
     void levelsOutliveARestartAndAnotherStrategy() throws IOException {
-        t.settings = t.settings.withStrategy(levels());
+        t.settings = Altered.withStrategy(t.settings, levels());
         t.compactions().alter(t.table(), t.settings);
         for (int i = 0; i < 12; i++) {
             file(40 * (i % 5), 100, 10L + i);
@@ -243,7 +244,7 @@ class CompactionManagerTest {
 
     @Test
     void aMajorCompactionOfALeveledTableMakesOneLevel() {
-        t.compactions().alter(t.table(), t.settings.withStrategy(levels()));
+        t.compactions().alter(t.table(), Altered.withStrategy(t.settings, levels()));
         t.compactions().setEnabled(false);
         for (int i = 0; i < 5; i++) {
             file(100 * i, 200, 10L + i);
@@ -262,7 +263,7 @@ class CompactionManagerTest {
         t.node.runExecutor();
         assertThat(t.table().sstables()).hasSize(2);
         var eager = new StrategyOptions.SizeTiered(2, 4, 50 << 20, 0.5, 1.5);
-        t.compactions().alter(t.table(), t.settings.withStrategy(eager));
+        t.compactions().alter(t.table(), Altered.withStrategy(t.settings, eager));
         t.node.runExecutor();
         assertThat(t.table().sstables()).hasSize(1);
     }
@@ -492,7 +493,8 @@ class CompactionManagerTest {
                                 TableCompaction.Overlapping.NONE,
                                 false,
                                 t.settings.dropped(),
-                                true));
+                                true,
+                                RowReader.ALL));
         expiredFile();
         file(2, 3, 5_000_000);
         t.node.runExecutor();
@@ -560,7 +562,7 @@ class CompactionManagerTest {
 
     @Test
     void expiredFilesAreDroppedWithoutBeingRead() throws IOException {
-        t.compactions().alter(t.table(), t.settings.withStrategy(windows()));
+        t.compactions().alter(t.table(), Altered.withStrategy(t.settings, windows()));
         expiredFile();
         SSTable expired = t.table().sstables().getFirst();
         flip(expired); // would be found out
@@ -599,7 +601,7 @@ class CompactionManagerTest {
                         StrategyOptions.OverlapInclusion.TRANSITIVE,
                         600,
                         false);
-        t.compactions().alter(t.table(), t.settings.withStrategy(tiered));
+        t.compactions().alter(t.table(), Altered.withStrategy(t.settings, tiered));
         t.compactions().tick();
         t.node.runExecutor();
         largeFile(0);
@@ -624,7 +626,7 @@ class CompactionManagerTest {
     void unifiedCompactionCutsItsOutput() {
         var shards =
                 CompactedTable.unified(2, 4, 32, StrategyOptions.OverlapInclusion.TRANSITIVE, 600);
-        t.compactions().alter(t.table(), t.settings.withStrategy(shards));
+        t.compactions().alter(t.table(), Altered.withStrategy(t.settings, shards));
         for (int i = 0; i < 4; i++) {
             file(0, 40, 10L + i);
         }

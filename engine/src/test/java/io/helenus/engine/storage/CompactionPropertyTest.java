@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.compaction.TableCompaction;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowReader;
 import io.helenus.sstable.model.RowWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,7 +52,8 @@ class CompactionPropertyTest {
             t = new CompactedTable(random);
             t.itemsPerStep = 1 + random.nextInt(4);
             t.settings =
-                    CompactedTable.settings(0).withStrategy(CompactedTable.eagerStrategy(random));
+                    Altered.withStrategy(
+                            CompactedTable.settings(0), CompactedTable.eagerStrategy(random));
             if (random.nextInt(3) == 0) {
                 t.settings = relieved(t.settings);
             }
@@ -69,7 +71,8 @@ class CompactionPropertyTest {
                             : TableCompaction.Overlapping.CELL,
                     false,
                     from.dropped(),
-                    true);
+                    true,
+                    RowReader.ALL);
         }
 
         void run(int steps) throws IOException {

@@ -10,6 +10,7 @@ import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.model.RowCursor.Kind;
+import io.helenus.sstable.model.RowReader;
 import io.helenus.sstable.model.RowWriter;
 import java.io.IOException;
 import java.util.BitSet;
@@ -330,13 +331,14 @@ class CompactionPurgeTest {
                                 all.overlapping(),
                                 false,
                                 all.dropped(),
-                                true));
+                                true,
+                                RowReader.ALL));
         delete(Deletion.PARTITION, 50, OLD);
         t.flush();
         compactAll();
         assertThat(t.stored()).isNotEmpty();
         SSTable file = newest();
-        t.table().change(file, file.file().withRepairedAt(7));
+        t.table().change(file, Altered.withRepairedAt(file.file(), 7));
         compactAll();
         assertThat(t.stored()).isEmpty();
     }
@@ -415,7 +417,8 @@ class CompactionPurgeTest {
                                 all.overlapping(),
                                 false,
                                 DroppedCells.of(dropped),
-                                true));
+                                true,
+                                RowReader.ALL));
         compactAll();
         assertThat(t.stored().values())
                 .singleElement()

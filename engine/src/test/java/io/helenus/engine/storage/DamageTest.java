@@ -60,7 +60,7 @@ class DamageTest {
     /// Small enough for several pages of the index.
     private static TableSettings settings() {
         TableSettings small = TestNode.smallBlocks();
-        return small.withSSTable(small.sstable().withIndexPageBytes(48));
+        return Altered.withSSTable(small, small.sstable().withIndexPageBytes(48));
     }
 
     /// Purges all that may be purged, whenever it is.

@@ -40,7 +40,8 @@ class IndexProgressTest {
                         true,
                         0,
                         small.backup(),
-                        List.of(new Nothing(0)));
+                        List.of(new Nothing(0)),
+                        false);
         OneTable table = new OneTable(new Random(1), settings);
         table.node.start();
         for (int file = 1; file <= 2; file++) {

@@ -37,22 +37,22 @@ class LeveledReadsTest {
     private final CompactedTable t =
             new CompactedTable(
                     random,
-                    TableSettings.defaults()
-                            .withSSTable(
-                                    SSTableOptions.defaults()
-                                            .withBlockBytes(1 << 10)
-                                            .withIndexPageBytes(1 << 10)
-                                            .withFilterFpChance(FILTER_FP_CHANCE)));
+                    Altered.withSSTable(
+                            TableSettings.defaults(),
+                            SSTableOptions.defaults()
+                                    .withBlockBytes(1 << 10)
+                                    .withIndexPageBytes(1 << 10)
+                                    .withFilterFpChance(FILTER_FP_CHANCE)));
 
     @BeforeAll
     void load() throws IOException {
         t.itemsPerStep = 1_000;
         t.node.cacheBytes = 64 << 20;
         t.settings =
-                CompactedTable.settings(100)
-                        .withStrategy(
-                                new StrategyOptions.Leveled(
-                                        8 << 10, 10, true, StrategyOptions.SizeTiered.DEFAULT));
+                Altered.withStrategy(
+                        CompactedTable.settings(100),
+                        new StrategyOptions.Leveled(
+                                8 << 10, 10, true, StrategyOptions.SizeTiered.DEFAULT));
         t.start();
         for (int write = 1; write <= WRITES; write++) {
             int partition = write <= PARTITIONS ? write - 1 : random.nextInt(PARTITIONS);

@@ -56,7 +56,8 @@ final class ModelRun {
             @Override
             TableSettings settings() {
                 TableSettings small = TestNode.smallBlocks();
-                return small.withSSTable(
+                return Altered.withSSTable(
+                        small,
                         small.sstable()
                                 .withCompression(Compression.none())
                                 .withRestartInterval(1)

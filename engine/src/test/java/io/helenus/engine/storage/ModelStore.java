@@ -6,6 +6,7 @@ import io.helenus.engine.compaction.TableCompaction;
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.DroppedCells;
+import io.helenus.sstable.model.RowReader;
 import java.io.IOException;
 import java.util.Random;
 
@@ -37,7 +38,8 @@ final class ModelStore {
                 Overlapping.values()[chance.nextInt(Overlapping.values().length)],
                 false,
                 DroppedCells.NONE,
-                true);
+                true,
+                RowReader.ALL);
     }
 
     TestNode node() {

@@ -101,13 +101,10 @@ class PowerLossTest {
             t =
                     new CompactedTable(
                                     new Random(seed),
-                                    TestNode.smallBlocks()
-                                            .withBackup(
-                                                    new TableBackup(
-                                                            () -> "a table",
-                                                            true,
-                                                            Duration.ZERO,
-                                                            false)))
+                                    Altered.withBackup(
+                                            TestNode.smallBlocks(),
+                                            new TableBackup(
+                                                    () -> "a table", true, Duration.ZERO, false)))
                             .withOneClock();
             t.node.syncMode = mode;
             t.node.segmentBytes = 16 << 10;
@@ -118,7 +115,8 @@ class PowerLossTest {
             // Deletions are purged at once: their time is the present, and the grace less than
             // none.
             t.settings =
-                    CompactedTable.settings(-10).withStrategy(CompactedTable.eagerStrategy(random));
+                    Altered.withStrategy(
+                            CompactedTable.settings(-10), CompactedTable.eagerStrategy(random));
             schema = new ModelSchema(random);
             model = new ModelTable(schema);
             reads = new ModelReads(schema, PARTITIONS);

@@ -29,8 +29,9 @@ class ReadTouchTest {
     private final OneTable t =
             new OneTable(
                     new Random(11),
-                    TableSettings.defaults()
-                            .withSSTable(SSTableOptions.defaults().withBlockBytes(4 << 10)));
+                    Altered.withSSTable(
+                            TableSettings.defaults(),
+                            SSTableOptions.defaults().withBlockBytes(4 << 10)));
     private final SimulatedDisk disk = t.disk;
     private final TestNode node = t.node;
 

@@ -71,7 +71,7 @@ class RealFilesTest {
                             listener);
             engine =
                     new StorageEngine(
-                            new StorageOptions(directory.resolve("data"), MEMTABLE_BYTES),
+                            new StorageOptions(directory.resolve("data"), MEMTABLE_BYTES, 16 << 20),
                             environment,
                             new BlockCache(1 << 20, executor));
             table = engine.openTable(NAME, TestNode.smallBlocks());

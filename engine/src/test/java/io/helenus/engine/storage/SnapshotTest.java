@@ -23,7 +23,8 @@ class SnapshotTest {
     private static final TableBackup KEPT =
             new TableBackup(() -> "CREATE TABLE ks.t ();", true, Duration.ZERO, true);
 
-    private final OneTable t = new OneTable(new Random(5), TestNode.smallBlocks().withBackup(KEPT));
+    private final OneTable t =
+            new OneTable(new Random(5), Altered.withBackup(TestNode.smallBlocks(), KEPT));
     private final SimulatedDisk disk = t.disk;
     private final TestNode node = t.node;
 
@@ -81,7 +82,7 @@ class SnapshotTest {
     @Test
     void theLongestNameOfATableFitsIntoTheTag() throws IOException {
         node.kill();
-        t.name = node.define("t".repeat(222), TestNode.smallBlocks().withBackup(KEPT));
+        t.name = node.define("t".repeat(222), Altered.withBackup(TestNode.smallBlocks(), KEPT));
         node.start();
         put(1, 1, "a");
         t.truncate();
@@ -239,9 +240,8 @@ class SnapshotTest {
         Duration day = Duration.ofDays(1);
         t.store()
                 .alter(
-                        t.store()
-                                .settings()
-                                .withBackup(new TableBackup(() -> "", true, day, false)));
+                        Altered.withBackup(
+                                t.store().settings(), new TableBackup(() -> "", true, day, false)));
         put(1, 1, "a");
         t.truncate();
         Snapshot kept = snapshots().getFirst();
@@ -266,7 +266,7 @@ class SnapshotTest {
         t.flush();
         Path backups = t.store().directory().resolve("backups");
         assertThat(disk.fileNames(backups)).containsExactly("2.sst");
-        t.store().alter(t.store().settings().withBackup(TableBackup.none()));
+        t.store().alter(Altered.withBackup(t.store().settings(), TableBackup.none()));
         put(3, 3, "c");
         t.flush();
         t.truncate();

@@ -448,7 +448,7 @@ class StorageEngineTest {
 
     @Test
     void aPeriodFlushesWhatIsOldEnough() {
-        t.store().alter(t.store().settings().withFlushPeriodMillis(5_000));
+        t.store().alter(Altered.withFlushPeriodMillis(t.store().settings(), 5_000));
         t.put(1, 1, 1, "a");
         node.engine().tick();
         assertThat(t.store().sstables()).isEmpty();
@@ -588,7 +588,8 @@ class StorageEngineTest {
 
     @Test
     void writesWithoutTheLogAreLostByARestart() throws IOException {
-        TableName volatileTable = node.define("v", TestNode.smallBlocks().withDurableWrites(false));
+        TableName volatileTable =
+                node.define("v", Altered.withDurableWrites(TestNode.smallBlocks(), false));
         node.restart();
         t.name = volatileTable;
         t.put(1, 1, 1, "a");

@@ -68,12 +68,12 @@ public final class TestNode implements AutoCloseable {
     }
 
     static TableSettings smallBlocks() {
-        return TableSettings.defaults()
-                .withSSTable(
-                        SSTableOptions.defaults()
-                                .withBlockBytes(128)
-                                .withIndexPageBytes(96)
-                                .withRestartInterval(3));
+        return Altered.withSSTable(
+                TableSettings.defaults(),
+                SSTableOptions.defaults()
+                        .withBlockBytes(128)
+                        .withIndexPageBytes(96)
+                        .withRestartInterval(3));
     }
 
     /// Adds a table to the schema; the next start opens it.
@@ -95,7 +95,7 @@ public final class TestNode implements AutoCloseable {
                         new Events());
         StorageEngine opened =
                 new StorageEngine(
-                        new StorageOptions(root.resolve("data"), memtableBytesMax),
+                        new StorageOptions(root.resolve("data"), memtableBytesMax, 16 << 20),
                         environment,
                         new BlockCache(cacheBytes, Runnable::run));
         engine = opened;

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /// An open SSTable file: written once, sequentially, by one thread, and then read with positional reads by any number
 /// of threads. Tests implement it to inject disk failures.
@@ -17,6 +18,32 @@ public interface BlockFile extends Closeable {
     ///
     /// @throws CorruptFileException if the file is encrypted and the byte at `position` is damaged
     int read(ByteBuffer target, long position) throws IOException;
+
+    /// Reads until the buffer is full or the file ends.
+    ///
+    /// @param position of the byte that belongs at index 0 of the buffer
+    /// @return whether the buffer is full
+    default boolean readFully(ByteBuffer target, long position) throws IOException {
+        while (target.hasRemaining()) {
+            if (read(target, position + target.position()) < 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// @return shorter than `length` only at the end of the file
+    default byte[] readBytes(long position, int length) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        return readFully(bytes, position)
+                ? bytes.array()
+                : Arrays.copyOf(bytes.array(), bytes.position());
+    }
+
+    /// The content of a small file; of a larger one, its first `bytesMax` bytes.
+    default byte[] readUpTo(int bytesMax) throws IOException {
+        return readBytes(0, (int) Math.min(size(), bytesMax));
+    }
 
     /// Reads `bytes` from `position` on, all of them, if that needs no waiting for a disk.
     ///
@@ -42,4 +69,20 @@ public interface BlockFile extends Closeable {
     /// Idempotent.
     @Override
     void close() throws IOException;
+
+    /// Passes the whole file on, in pieces of up to 1 MiB.
+    default void transferTo(Sink sink) throws IOException {
+        ByteBuffer buffer = ByteBuffer.allocate(1 << 20);
+        long position = 0;
+        while (read(buffer.clear(), position) > 0) {
+            position += buffer.position();
+            sink.write(buffer.flip());
+        }
+    }
+
+    /// Consumes bytes.
+    @FunctionalInterface
+    interface Sink {
+        void write(ByteBuffer bytes) throws IOException;
+    }
 }

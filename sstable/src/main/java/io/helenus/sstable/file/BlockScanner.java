@@ -183,11 +183,9 @@ final class BlockScanner {
             bytesFrom = Math.max(0, at - AROUND_BYTES);
             int wanted = (int) Math.min(bytes.length, size - bytesFrom);
             ByteBuffer target = ByteBuffer.wrap(bytes, 0, wanted);
-            while (target.hasRemaining()) {
-                if (file.read(target, bytesFrom + target.position()) < 0) {
-                    throw new CorruptSSTableException(
-                            file.path(), at, "the file became shorter while it was read");
-                }
+            if (!file.readFully(target, bytesFrom)) {
+                throw new CorruptSSTableException(
+                        file.path(), at, "the file became shorter while it was read");
             }
             bytesTo = bytesFrom + wanted;
         }

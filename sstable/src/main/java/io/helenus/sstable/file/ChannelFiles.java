@@ -24,6 +24,19 @@ public final class ChannelFiles implements SSTableFiles {
         return new ChannelFile(path, FileChannel.open(path, StandardOpenOption.READ), true);
     }
 
+    /// Opens an existing file for reading, and for writing at its end.
+    public BlockFile openToAppend(Path path) throws IOException {
+        FileChannel channel =
+                FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        try {
+            channel.position(channel.size());
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+        return new ChannelFile(path, channel, false);
+    }
+
     /// An interrupted thread closes a `FileChannel` for everyone. A file that is read therefore opens
     /// its channel again: only the interrupted thread gets an exception.
     private static final class ChannelFile implements BlockFile {

@@ -170,7 +170,7 @@ public final class SSTablePrefetcher {
         for (int i = 0; i < all.count; i++) {
             if (tokens[i] == token) {
                 ByteWriter prefix = all.lookups[i].prefix;
-                if (RowKeys.startsWith(key, offset, length, prefix.array(), 0, prefix.length())) {
+                if (RowKeys.startsWith(key, offset, length, prefix)) {
                     return all.lookups[i];
                 }
             }

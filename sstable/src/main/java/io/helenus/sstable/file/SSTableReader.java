@@ -1,6 +1,7 @@
 package io.helenus.sstable.file;
 
 import io.helenus.sstable.cache.BlockCache;
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -111,7 +112,7 @@ public final class SSTableReader implements AutoCloseable {
             throw new CorruptSSTableException(
                     path(), 0, "not an SSTable: the magic number is missing");
         }
-        int crc = SSTableWriter.crc(header, SSTableFormat.HEADER_CRC_AT);
+        int crc = Checksums.crc32c(header, 0, SSTableFormat.HEADER_CRC_AT);
         int expected = ByteWriter.getInt(header, SSTableFormat.HEADER_CRC_AT);
         if (crc != expected) {
             throw CorruptSSTableException.checksum(path(), 0, crc, expected);
@@ -160,11 +161,9 @@ public final class SSTableReader implements AutoCloseable {
 
     private byte[] readEnd(long offset, int length) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(length);
-        while (buffer.hasRemaining()) {
-            if (file.read(buffer, offset + buffer.position()) < 0) {
-                throw new CorruptSSTableException(
-                        path(), offset, "file ends here", buffer.position(), length);
-            }
+        if (!file.readFully(buffer, offset)) {
+            throw new CorruptSSTableException(
+                    path(), offset, "file ends here", buffer.position(), length);
         }
         return buffer.array();
     }

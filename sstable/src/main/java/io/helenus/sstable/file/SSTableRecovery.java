@@ -120,9 +120,7 @@ public final class SSTableRecovery {
     private static boolean endsWithMagic(BlockFile file, long size) throws IOException {
         ByteBuffer magic = ByteBuffer.allocate(Long.BYTES);
         long at = Math.max(0, size - magic.capacity());
-        while (magic.hasRemaining() && file.read(magic, at + magic.position()) >= 0) {
-            // read on
-        }
+        file.readFully(magic, at);
         return magic.getLong(0) == SSTableFormat.MAGIC;
     }
 

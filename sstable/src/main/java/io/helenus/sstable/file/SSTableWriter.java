@@ -1,5 +1,6 @@
 package io.helenus.sstable.file;
 
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
@@ -100,7 +101,7 @@ public final class SSTableWriter implements AutoCloseable {
     static ByteWriter header() {
         ByteWriter header = new ByteWriter(SSTableFormat.HEADER_BYTES);
         header.writeLong(SSTableFormat.MAGIC).writeInt(SSTableFormat.VERSION);
-        return header.writeInt(crc(header.array(), header.length()));
+        return header.writeInt(Checksums.crc32c(header.array(), 0, header.length()));
     }
 
     /// Appends an entry; its key must be greater than all before.
@@ -178,6 +179,18 @@ public final class SSTableWriter implements AutoCloseable {
         state = State.OPEN;
     }
 
+    /// Appends the boundary that a forward cursor is at.
+    public void appendBoundary(RowCursor cursor) throws IOException {
+        appendBoundary(
+                cursor.keyArray(),
+                cursor.keyOffset(),
+                cursor.keyLength(),
+                cursor.beforeTimestamp(),
+                cursor.beforeDeletionTime(),
+                cursor.afterTimestamp(),
+                cursor.afterDeletionTime());
+    }
+
     private boolean isInForce(long timestamp, int time) {
         return timestamp == deletionTimestamp
                 && (time == deletionTime || timestamp == RowCursor.NO_DELETION);
@@ -187,14 +200,7 @@ public final class SSTableWriter implements AutoCloseable {
     public void appendAll(RowCursor cursor) throws IOException {
         for (Kind kind = cursor.next(); kind != Kind.END; kind = cursor.next()) {
             if (kind == Kind.BOUNDARY) {
-                appendBoundary(
-                        cursor.keyArray(),
-                        cursor.keyOffset(),
-                        cursor.keyLength(),
-                        cursor.beforeTimestamp(),
-                        cursor.beforeDeletionTime(),
-                        cursor.afterTimestamp(),
-                        cursor.afterDeletionTime());
+                appendBoundary(cursor);
                 continue;
             }
             if (!isInForce(cursor.beforeTimestamp(), cursor.beforeDeletionTime())) {
@@ -532,12 +538,6 @@ public final class SSTableWriter implements AutoCloseable {
         indexValue.writeVarint(filterLength);
         root.add(SSTableFormat.CODE_PLAIN, page.first(), indexValue);
         page.clear();
-    }
-
-    static int crc(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 
     /// Of all of the footer but the checksum itself.

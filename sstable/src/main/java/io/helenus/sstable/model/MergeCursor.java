@@ -411,13 +411,7 @@ public final class MergeCursor extends AbstractCursor {
     }
 
     private boolean isUnder(ByteWriter prefix) {
-        return RowKeys.startsWith(
-                current.keyArray,
-                current.keyOffset,
-                current.keyLength,
-                prefix.array(),
-                0,
-                prefix.length());
+        return RowKeys.startsWith(current.keyArray, current.keyOffset, current.keyLength, prefix);
     }
 
     @Override

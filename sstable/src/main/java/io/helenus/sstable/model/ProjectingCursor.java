@@ -128,9 +128,7 @@ final class ProjectingCursor extends FilterCursor {
     private boolean isRedundant(CellView cell, int collectionKeyBytes) {
         byte[] key = source.keyArray();
         int offset = source.keyOffset();
-        if (RowKeys.compare(
-                        key, offset, collectionKeyBytes, collection.array(), 0, collection.length())
-                != 0) {
+        if (RowKeys.compare(key, offset, collectionKeyBytes, collection) != 0) {
             collection.clear().writeBytes(key, offset, collectionKeyBytes);
             elementsKept = 0;
             latestExpiry = 0;

@@ -74,6 +74,14 @@ public final class RowKeys {
         return Arrays.compareUnsigned(a, aOffset, aOffset + aLength, b, bOffset, bOffset + bLength);
     }
 
+    public static int compare(byte[] a, int aOffset, int aLength, ByteWriter b) {
+        return compare(a, aOffset, aLength, b.array(), 0, b.length());
+    }
+
+    public static boolean startsWith(byte[] key, int offset, int length, ByteWriter prefix) {
+        return startsWith(key, offset, length, prefix.array(), 0, prefix.length());
+    }
+
     public static boolean startsWith(
             byte[] key, int offset, int length, byte[] prefix, int prefixOffset, int prefixLength) {
         return length >= prefixLength

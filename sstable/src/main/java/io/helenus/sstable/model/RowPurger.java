@@ -52,8 +52,7 @@ public final class RowPurger {
                     : Remains.ALL;
         }
         if (rules.deciding() != RowReader.ALL
-                && !RowKeys.startsWith(
-                        key, keyOffset, keyLength, decided.array(), 0, decided.length())) {
+                && !RowKeys.startsWith(key, keyOffset, keyLength, decided)) {
             decided.clear(); // its row has gone
             isThere = false;
             leftAt = 0;

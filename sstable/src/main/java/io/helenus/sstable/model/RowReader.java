@@ -280,13 +280,7 @@ public final class RowReader {
     }
 
     private boolean inRow(RowCursor from) {
-        return RowKeys.startsWith(
-                from.keyArray(),
-                from.keyOffset(),
-                from.keyLength(),
-                keyCopy.array(),
-                0,
-                keyCopy.length());
+        return RowKeys.startsWith(from.keyArray(), from.keyOffset(), from.keyLength(), keyCopy);
     }
 
     private void readRow(byte[] array, int offset, int length) {

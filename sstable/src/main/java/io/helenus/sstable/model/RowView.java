@@ -68,10 +68,6 @@ public final class RowView {
         return array;
     }
 
-    int end() {
-        return end;
-    }
-
     /// Where the next cell begins, or the row ends.
     int at() {
         return at;

@@ -146,7 +146,7 @@ public final class ShadowedCursor extends FilterCursor {
     }
 
     private static boolean isUnder(ByteWriter prefix, byte[] key, int offset, int length) {
-        return RowKeys.startsWith(key, offset, length, prefix.array(), 0, prefix.length());
+        return RowKeys.startsWith(key, offset, length, prefix);
     }
 
     private boolean dropOverwritten() {

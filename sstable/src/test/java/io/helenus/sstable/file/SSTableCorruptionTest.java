@@ -3,6 +3,7 @@ package io.helenus.sstable.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.file.Items.Item;
 import io.helenus.sstable.file.Items.Range;
 import io.helenus.sstable.model.ByteWriter;
@@ -105,7 +106,7 @@ class SSTableCorruptionTest {
         byte[] content = write(Items.random(new Random(3), 2, 2), Items.smallOptions());
         ByteWriter header = new ByteWriter();
         header.writeLong(SSTableFormat.MAGIC).writeInt(3);
-        header.writeInt(SSTableWriter.crc(header.array(), header.length()));
+        header.writeInt(Checksums.crc32c(header.array(), 0, header.length()));
         System.arraycopy(header.array(), 0, content, 0, SSTableFormat.HEADER_BYTES);
         assertThatThrownBy(() -> open(content))
                 .isInstanceOf(SSTableVersionException.class)

@@ -19,6 +19,7 @@ import io.helenus.engine.storage.TableName;
 import io.helenus.engine.storage.TableSettings;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.files.NioStorageFiles;
+import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
@@ -26,6 +27,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.RowReader;
 import io.helenus.sstable.model.RowView;
 import io.helenus.sstable.model.RowWriter;
 import io.helenus.test.bench.CompactionRows.Shape;
@@ -76,7 +78,7 @@ public final class CompactionBench {
         Shape shape = CompactionRows.shape(mode);
         StorageEngine storage =
                 new StorageEngine(
-                        new StorageOptions(directory.resolve("data" + number), 1 << 20),
+                        new StorageOptions(directory.resolve("data" + number), 1 << 20, 16 << 20),
                         new StorageEnvironment(
                                 new NioStorageFiles(),
                                 System::nanoTime,
@@ -262,7 +264,8 @@ public final class CompactionBench {
                 TableCompaction.Overlapping.NONE,
                 false,
                 DroppedCells.NONE,
-                false);
+                false,
+                RowReader.ALL);
     }
 
     private static CompactionManager manager(StorageEngine storage, Queue<Runnable> work) {
@@ -276,6 +279,7 @@ public final class CompactionBench {
                         () -> System.currentTimeMillis() * 1_000,
                         UUID::randomUUID,
                         _ -> List.of(OwnedTokens.Range.ALL),
+                        _ -> PurgeLimits.NONE,
                         new LoudCompactions(),
                         CompactionEnvironment.ITEMS_PER_STEP),
                 1,

@@ -118,9 +118,7 @@ public final class ArchiveDirectory {
         Path path = directory.resolve(name);
         try (BlockFile file = files.open(path)) {
             ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(file.size()));
-            while (all.hasRemaining() && file.read(all, all.position()) >= 0) {
-                // read on
-            }
+            file.readFully(all, 0);
             return Envelope.unwrap(all.array(), path.toString(), decoder);
         }
     }

@@ -45,11 +45,7 @@ public record LocationRecord(StorageFiles files, Path dataDirectory) {
             return ids;
         }
         try (BlockFile file = files.open(dataDirectory.resolve(NAME))) {
-            ByteBuffer text = ByteBuffer.allocate((int) Math.min(file.size(), BYTES_MAX));
-            while (text.hasRemaining() && file.read(text, text.position()) >= 0) {
-                // read on
-            }
-            new String(text.array(), StandardCharsets.UTF_8)
+            new String(file.readUpTo(BYTES_MAX), StandardCharsets.UTF_8)
                     .lines()
                     .map(line -> line.split(" ", 2))
                     .filter(fields -> fields.length == 2)

@@ -139,12 +139,7 @@ final class SiblingCursor extends ValueCursor {
     private boolean isInRow() {
         return source.kind() != Kind.END
                 && RowKeys.startsWith(
-                        source.keyArray(),
-                        source.keyOffset(),
-                        source.keyLength(),
-                        prefix.array(),
-                        0,
-                        prefix.length());
+                        source.keyArray(), source.keyOffset(), source.keyLength(), prefix);
     }
 
     /// Takes the tombstone that begins at the bound, in key order.

@@ -6,7 +6,7 @@
 /// | `ChangeMark` | the trailer by which a coordinator declares a mutation to be a change |
 /// | `ChangeLogWriter` | turns a marked mutation into its log row, when storage writes it |
 /// | `ChangeStreams` | the keys of the log |
-/// | `ChangeId` | a change's identity and its place in the feed's order |
+/// | `ChangeId` | a change's identity and its position in the feed's order |
 /// | `ChangeKind` | a write, or an event that concerns the whole table |
 /// | `ChangeRecord` | reads a log row |
 ///

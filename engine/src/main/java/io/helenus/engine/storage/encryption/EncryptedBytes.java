@@ -63,9 +63,7 @@ public final class EncryptedBytes {
 
     static byte[] readAll(BlockFile content) throws IOException {
         ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(content.size()));
-        while (all.hasRemaining() && content.read(all, all.position()) >= 0) {
-            // read on
-        }
+        content.readFully(all, 0);
         return all.array();
     }
 

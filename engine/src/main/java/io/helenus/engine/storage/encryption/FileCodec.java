@@ -83,9 +83,7 @@ final class FileCodec {
         while (offset < content.size()) {
             cancellation.check();
             buffer.clear();
-            while (buffer.hasRemaining() && content.read(buffer, offset + buffer.position()) >= 0) {
-                // read on
-            }
+            content.readFully(buffer, offset);
             if (buffer.position() == 0) {
                 throw new IOException(content.path() + " became shorter while it was copied");
             }

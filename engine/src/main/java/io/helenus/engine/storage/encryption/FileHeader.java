@@ -31,9 +31,7 @@ record FileHeader(Kind kind, @Nullable KeyEnvelope envelope) {
 
     static FileHeader read(BlockFile stored) throws IOException {
         ByteBuffer start = ByteBuffer.allocate((int) Math.min(BYTES, stored.size()));
-        while (start.hasRemaining() && stored.read(start, start.position()) >= 0) {
-            // read on
-        }
+        stored.readFully(start, 0);
         int length = start.position();
         if (!KeyEnvelope.hasMagic(start.array(), length)) {
             return new FileHeader(length == 0 ? Kind.EMPTY : Kind.PLAIN, null);

@@ -182,11 +182,8 @@ final class FrameScanner {
     /// Reads stored bytes. Those of a file that was truncated since it was opened are zeros, which no frame is.
     static void load(BlockFile stored, byte[] into, long position, int bytes) throws IOException {
         ByteBuffer target = ByteBuffer.wrap(into, 0, bytes);
-        while (target.hasRemaining()) {
-            if (stored.read(target, position + target.position()) < 0) {
-                Arrays.fill(into, target.position(), bytes, (byte) 0);
-                return;
-            }
+        if (!stored.readFully(target, position)) {
+            Arrays.fill(into, target.position(), bytes, (byte) 0);
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.helenus.engine.storage.encryption;
 
 import io.helenus.engine.error.NewerVersionException;
+import io.helenus.sstable.codec.Checksums;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
-import java.util.zip.CRC32C;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
@@ -69,9 +69,7 @@ final class KeyEnvelope {
     }
 
     private static int checksum(byte[] envelope) {
-        CRC32C crc = new CRC32C();
-        crc.update(envelope, 0, CRC_AT);
-        return (int) crc.getValue();
+        return Checksums.crc32c(envelope, 0, CRC_AT);
     }
 
     String keyId() {

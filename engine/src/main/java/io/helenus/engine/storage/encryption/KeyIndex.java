@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// The file `encryption_keys` in the metadata directory: one line for each key in use, with its id and where it was
-/// last read from. It tells a node without keys that it has encrypted files, and lets an error say which key file
+/// last read from. It shows a node without keys that it has encrypted files, and lets an error say which key file
 /// is missing. It holds no secret.
 record KeyIndex(StorageFiles files, Path directory) {
     private static final String NAME = "encryption_keys";
@@ -28,11 +28,7 @@ record KeyIndex(StorageFiles files, Path directory) {
             return sources;
         }
         try (BlockFile file = files.open(directory.resolve(NAME))) {
-            ByteBuffer text = ByteBuffer.allocate((int) Math.min(file.size(), BYTES_MAX));
-            while (text.hasRemaining() && file.read(text, text.position()) >= 0) {
-                // read on
-            }
-            new String(text.array(), StandardCharsets.UTF_8)
+            new String(file.readUpTo(BYTES_MAX), StandardCharsets.UTF_8)
                     .lines()
                     .map(line -> line.split(" ", 2))
                     .filter(fields -> fields.length == 2)

@@ -8,7 +8,6 @@ import io.helenus.engine.storage.snapshot.SnapshotFiles;
 import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,9 +99,7 @@ public final class KeyUsage {
 
     private List<Path> list(Path directory) {
         try {
-            return files.list(directory);
-        } catch (NotDirectoryException e) {
-            return List.of();
+            return files.entries(directory);
         } catch (IOException e) {
             unreadable.add(directory);
             return List.of();

@@ -3,7 +3,6 @@ package io.helenus.engine.storage.files;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.ChannelFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -32,15 +31,7 @@ public final class NioStorageFiles implements StorageFiles {
 
     @Override
     public BlockFile openToAppend(Path path) throws IOException {
-        FileChannel channel =
-                FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        try {
-            channel.position(channel.size());
-        } catch (IOException e) {
-            channel.close();
-            throw e;
-        }
-        return new AppendedFile(path, channel);
+        return channels.openToAppend(path);
     }
 
     @Override
@@ -148,35 +139,6 @@ public final class NioStorageFiles implements StorageFiles {
     public void forceDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
-        }
-    }
-
-    private record AppendedFile(Path path, FileChannel channel) implements BlockFile {
-        @Override
-        public int read(ByteBuffer target, long position) throws IOException {
-            return channel.read(target, position);
-        }
-
-        @Override
-        public void write(ByteBuffer source) throws IOException {
-            while (source.hasRemaining()) {
-                channel.write(source);
-            }
-        }
-
-        @Override
-        public long size() throws IOException {
-            return channel.size();
-        }
-
-        @Override
-        public void force() throws IOException {
-            channel.force(true);
-        }
-
-        @Override
-        public void close() throws IOException {
-            channel.close();
         }
     }
 }

@@ -79,10 +79,15 @@ public interface StorageFiles extends SSTableFiles {
 
     /// Writes and fsyncs `NAME.tmp`, and renames it. A power loss may bring the old content back.
     default void replaceWithoutDirectorySync(Path path, ByteBuffer content) throws IOException {
+        replaceWithoutDirectorySync(path, file -> file.write(content));
+    }
+
+    /// The same for content in several parts.
+    default void replaceWithoutDirectorySync(Path path, Content content) throws IOException {
         Path temporary = path.resolveSibling(path.getFileName() + TEMPORARY_ENDING);
         delete(temporary); // left by a crash
         try (BlockFile file = create(temporary)) {
-            file.write(content);
+            content.writeTo(file);
             file.force();
         }
         move(temporary, path);
@@ -101,14 +106,7 @@ public interface StorageFiles extends SSTableFiles {
     default int checksum(Path source) throws IOException {
         CRC32C crc = new CRC32C();
         try (BlockFile file = open(source).salvaging()) {
-            ByteBuffer buffer = ByteBuffer.allocate(1 << 20);
-            long position = 0;
-            while (file.read(buffer, position) > 0) {
-                buffer.flip();
-                position += buffer.remaining();
-                crc.update(buffer);
-                buffer.clear();
-            }
+            file.transferTo(crc::update);
         }
         return (int) crc.getValue();
     }
@@ -120,5 +118,11 @@ public interface StorageFiles extends SSTableFiles {
         } catch (NotDirectoryException _) {
             return List.of();
         }
+    }
+
+    /// Writes the new content of a file.
+    @FunctionalInterface
+    interface Content {
+        void writeTo(BlockFile file) throws IOException;
     }
 }

@@ -45,14 +45,7 @@ public final class Manifest implements AutoCloseable {
     /// Reads a table's manifest, or makes one if the table is new.
     ///
     /// @throws ManifestException if it is damaged, or missing although there are SSTables
-    public static Manifest open(StorageFiles files, Path directory, UUID tableId)
-            throws IOException {
-        return open(files, directory, tableId, new ManifestEdit());
-    }
-
-    /// The same for a table that may be new.
-    ///
-    /// @param initial what its manifest says then, from the beginning
+    /// @param initial what a new manifest says, from the beginning
     public static Manifest open(
             StorageFiles files, Path directory, UUID tableId, ManifestEdit initial)
             throws IOException {
@@ -116,10 +109,8 @@ public final class Manifest implements AutoCloseable {
                         path, BYTES_MAX, "the file has %d bytes".formatted(size));
             }
             ByteBuffer buffer = ByteBuffer.allocate((int) size);
-            while (buffer.hasRemaining()) {
-                if (source.read(buffer, buffer.position()) < 0) {
-                    throw new EOFException("%s ends at %d".formatted(path, buffer.position()));
-                }
+            if (!source.readFully(buffer, 0)) {
+                throw new EOFException("%s ends at %d".formatted(path, buffer.position()));
             }
             return buffer.array();
         }
@@ -207,12 +198,7 @@ public final class Manifest implements AutoCloseable {
         return List.copyOf(state.files.values());
     }
 
-    /// A number for a new file, never given before.
-    public long takeGeneration() {
-        return takeGeneration(1);
-    }
-
-    /// The same, and not lower than the given one.
+    /// A number for a new file, never given before, and at least `least`.
     public synchronized long takeGeneration(long least) {
         state.nextGeneration = Math.max(state.nextGeneration, least);
         return state.nextGeneration++;

@@ -34,31 +34,21 @@ public record ManifestFile(
         }
     }
 
-    /// One without components.
-    public ManifestFile(
-            long generation,
-            long bytes,
-            int checksum,
-            int level,
-            long repairedAt,
-            long minTimestamp,
-            long maxTimestamp,
-            byte[] firstKey,
-            byte[] lastKey) {
-        this(
-                generation,
-                bytes,
-                checksum,
-                level,
-                repairedAt,
-                minTimestamp,
-                maxTimestamp,
-                firstKey,
-                lastKey,
-                List.of());
+    public ManifestFile withLevel(int newLevel) {
+        return copy(newLevel, firstKey, lastKey, components);
     }
 
-    public ManifestFile withLevel(int newLevel) {
+    public ManifestFile withComponents(List<Component> all) {
+        return copy(level, firstKey, lastKey, all);
+    }
+
+    /// For when it is gone and only its bytes matter.
+    ManifestFile withoutKeys() {
+        byte[] none = {};
+        return copy(level, none, none, components);
+    }
+
+    private ManifestFile copy(int newLevel, byte[] first, byte[] last, List<Component> all) {
         return new ManifestFile(
                 generation,
                 bytes,
@@ -67,53 +57,9 @@ public record ManifestFile(
                 repairedAt,
                 minTimestamp,
                 maxTimestamp,
-                firstKey,
-                lastKey,
-                components);
-    }
-
-    public ManifestFile withRepairedAt(long millis) {
-        return new ManifestFile(
-                generation,
-                bytes,
-                checksum,
-                level,
-                millis,
-                minTimestamp,
-                maxTimestamp,
-                firstKey,
-                lastKey,
-                components);
-    }
-
-    public ManifestFile withComponents(List<Component> all) {
-        return new ManifestFile(
-                generation,
-                bytes,
-                checksum,
-                level,
-                repairedAt,
-                minTimestamp,
-                maxTimestamp,
-                firstKey,
-                lastKey,
+                first,
+                last,
                 all);
-    }
-
-    /// For when it is gone and only its bytes matter.
-    ManifestFile withoutKeys() {
-        byte[] none = {};
-        return new ManifestFile(
-                generation,
-                bytes,
-                checksum,
-                level,
-                repairedAt,
-                minTimestamp,
-                maxTimestamp,
-                none,
-                none,
-                components);
     }
 
     /// Whether the file may have a part of a partition, by its first and last key.

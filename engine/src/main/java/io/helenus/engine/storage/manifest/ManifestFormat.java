@@ -1,10 +1,10 @@
 package io.helenus.engine.storage.manifest;
 
 import io.helenus.engine.error.NewerVersionException;
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.file.Path;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the bytes of a manifest (layout: see the package). Pure.
@@ -46,7 +46,7 @@ final class ManifestFormat {
         out.writeInt(MAGIC).writeInt(content.incarnation == 0 ? VERSION_2 : VERSION);
         out.writeLong(tableId.getMostSignificantBits());
         out.writeLong(tableId.getLeastSignificantBits());
-        out.writeInt(crc(out.array(), out.length() - HEADER_CRC_AT, HEADER_CRC_AT));
+        out.writeInt(Checksums.crc32c(out.array(), out.length() - HEADER_CRC_AT, HEADER_CRC_AT));
     }
 
     void writeEdit(ByteWriter out, ManifestEdit edit, int number) {
@@ -58,7 +58,7 @@ final class ManifestFormat {
         out.writeInt(headCrc(items.length(), number));
         out.writeBytes(items.array(), 0, items.length());
         int covered = Integer.BYTES + items.length();
-        out.writeInt(crc(out.array(), out.length() - covered, covered));
+        out.writeInt(Checksums.crc32c(out.array(), out.length() - covered, covered));
     }
 
     /// @throws ManifestException if it is damaged elsewhere than in a torn last edit
@@ -102,7 +102,7 @@ final class ManifestFormat {
         if (ByteWriter.getInt(bytes, 0) != MAGIC) {
             throw new ManifestException(file, 0, "the file is not a manifest");
         }
-        if (ByteWriter.getInt(bytes, HEADER_CRC_AT) != crc(bytes, 0, HEADER_CRC_AT)) {
+        if (ByteWriter.getInt(bytes, HEADER_CRC_AT) != Checksums.crc32c(bytes, 0, HEADER_CRC_AT)) {
             throw new ManifestException(file, HEADER_CRC_AT, "the header's checksum is wrong");
         }
         int version = ByteWriter.getInt(bytes, VERSION_AT);
@@ -139,7 +139,7 @@ final class ManifestFormat {
         if (bytes.length - at - HEAD_BYTES - CRC_BYTES < length) {
             return "the file ends within an edit";
         }
-        int crc = crc(bytes, at + HEAD_CRC_AT, Integer.BYTES + length);
+        int crc = Checksums.crc32c(bytes, at + HEAD_CRC_AT, Integer.BYTES + length);
         if (ByteWriter.getInt(bytes, at + HEAD_BYTES + length) != crc) {
             return "the checksum of an edit is wrong";
         }
@@ -192,12 +192,6 @@ final class ManifestFormat {
         head.writeLong(tableId.getMostSignificantBits());
         head.writeLong(tableId.getLeastSignificantBits());
         head.writeInt(length).writeInt(number);
-        return crc(head.array(), 0, head.length());
-    }
-
-    private static int crc(byte[] bytes, int offset, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, offset, length);
-        return (int) crc.getValue();
+        return Checksums.crc32c(head.array(), 0, head.length());
     }
 }

@@ -123,7 +123,8 @@ final class ManifestState {
                         items.readLong(),
                         items.readLong(),
                         items.readBytes(),
-                        items.readBytes());
+                        items.readBytes(),
+                        List.of());
         long generation = file.generation();
         if (removed.contains(generation) || discarded.contains(generation)) {
             throw new IllegalArgumentException(

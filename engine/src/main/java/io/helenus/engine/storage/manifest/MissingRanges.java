@@ -1,6 +1,7 @@
 package io.helenus.engine.storage.manifest;
 
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
@@ -10,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// The token ranges of a table's discarded SSTables that have not been streamed from other replicas yet. Reads of them
@@ -83,14 +83,10 @@ public record MissingRanges(Path directory, List<Entry> entries) {
         if (!files.exists(path)) {
             return null;
         }
-        ByteBuffer in;
         try (BlockFile file = files.open(path).salvaging()) {
-            in = ByteBuffer.allocate((int) Math.min(file.size(), FILE_BYTES_MAX));
-            while (in.hasRemaining() && file.read(in, in.position()) >= 0) {
-                // A read may return less than was requested.
-            }
+            return new MissingRanges(
+                    directory, decode(ByteBuffer.wrap(file.readUpTo(FILE_BYTES_MAX))));
         }
-        return new MissingRanges(directory, decode(in.flip()));
     }
 
     private static List<Entry> decode(ByteBuffer in) {
@@ -98,7 +94,7 @@ public record MissingRanges(Path directory, List<Entry> entries) {
         if (in.limit() < FIXED_BYTES
                 || (in.limit() - FIXED_BYTES) % ENTRY_BYTES != 0
                 || in.getLong() != HEADER
-                || in.getInt(end) != checksum(in.slice(0, end))) {
+                || in.getInt(end) != Checksums.crc32c(in.array(), 0, end)) {
             return List.of(new Entry(0, Long.MIN_VALUE, Long.MAX_VALUE));
         }
         List<Entry> entries = new ArrayList<>();
@@ -122,13 +118,7 @@ public record MissingRanges(Path directory, List<Entry> entries) {
             out.writeLong(entry.generation());
             out.writeLong(entry.firstToken()).writeLong(entry.lastToken());
         }
-        out.writeInt(checksum(ByteBuffer.wrap(out.toArray())));
+        out.writeInt(Checksums.crc32c(out.array(), 0, out.length()));
         files.replace(path, ByteBuffer.wrap(out.toArray()));
-    }
-
-    private static int checksum(ByteBuffer bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes);
-        return (int) crc.getValue();
     }
 }

@@ -24,7 +24,15 @@ public final class CountedMemtable {
             List<IndexedTerms> indexes) {
         this.memory = memory;
         this.madeAtNanos = madeAtNanos;
-        memtable = new Memtable(readers, chunks, this::changed, random, indexes);
+        memtable =
+                new Memtable(
+                        readers,
+                        chunks,
+                        this::changed,
+                        random,
+                        indexes,
+                        Memtable.STRIPE_BITS,
+                        Memtable.SUPERSEDED_MIN);
     }
 
     private void changed(long bytes) {

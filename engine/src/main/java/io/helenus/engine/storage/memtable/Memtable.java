@@ -49,7 +49,7 @@ public final class Memtable {
     /// Enough for the loops of a large machine to seldom meet in one.
     public static final int STRIPE_BITS = 7;
 
-    private static final int SUPERSEDED_MIN = 32;
+    public static final int SUPERSEDED_MIN = 32;
 
     private final MemtableReaders readers;
     private final ChunkPool pool;
@@ -65,28 +65,8 @@ public final class Memtable {
 
     /// @param random seeds the levels of skip lists
     /// @param indexes that it has a part of
-    public Memtable(
-            MemtableReaders readers,
-            ChunkPool pool,
-            MemoryListener memory,
-            RandomGenerator random,
-            List<IndexedTerms> indexes) {
-        this(readers, pool, memory, random, indexes, STRIPE_BITS, SUPERSEDED_MIN);
-    }
-
-    /// One without indexes.
-    Memtable(
-            MemtableReaders readers,
-            ChunkPool pool,
-            MemoryListener memory,
-            RandomGenerator random,
-            int stripeBits,
-            int supersededMin) {
-        this(readers, pool, memory, random, List.of(), stripeBits, supersededMin);
-    }
-
     /// @param supersededMin versions of a stripe from which on it looks for those to drop
-    private Memtable(
+    public Memtable(
             MemtableReaders readers,
             ChunkPool pool,
             MemoryListener memory,

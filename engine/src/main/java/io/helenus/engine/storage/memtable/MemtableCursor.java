@@ -80,6 +80,13 @@ public final class MemtableCursor extends ValueCursor {
         return this;
     }
 
+    /// Until this cursor is closed, it reads the stripe that `other` holds at the sequence that `other` holds. That
+    /// cursor must not let go earlier.
+    public MemtableCursor heldBy(MemtableCursor other) {
+        holder = other;
+        return this;
+    }
+
     /// Gives up its pin for good.
     public void unregister() {
         close();
@@ -117,33 +124,8 @@ public final class MemtableCursor extends ValueCursor {
             int endOffset,
             int endLength,
             boolean reversed) {
-        return open(
-                memtable,
-                null,
-                start,
-                startOffset,
-                startLength,
-                end,
-                endOffset,
-                endLength,
-                reversed);
-    }
-
-    /// The same; in the stripe that `holder` holds, at the sequence that it holds. The holder must not
-    /// let go before this one is closed.
-    public MemtableCursor open(
-            Memtable memtable,
-            @Nullable MemtableCursor holder,
-            byte[] start,
-            int startOffset,
-            int startLength,
-            byte[] end,
-            int endOffset,
-            int endLength,
-            boolean reversed) {
         pin.unpin();
         this.memtable = memtable;
-        this.holder = holder;
         this.start = start;
         this.startOffset = startOffset;
         this.startLength = startLength;

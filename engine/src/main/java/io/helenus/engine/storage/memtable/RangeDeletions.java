@@ -126,10 +126,6 @@ final class RangeDeletions {
         this.freshBytes = freshBytes;
     }
 
-    boolean isEmpty() {
-        return chunks.length == 0;
-    }
-
     /// Heap that all of it takes.
     long bytes() {
         return bytes;

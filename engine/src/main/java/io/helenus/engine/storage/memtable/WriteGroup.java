@@ -74,10 +74,6 @@ public final class WriteGroup {
         return lateTo.get();
     }
 
-    public boolean isClosed() {
-        return closed;
-    }
-
     private void tellIfDrained() {
         if (sum() == 0) {
             Runnable task = whenDrained.getAndSet(null);

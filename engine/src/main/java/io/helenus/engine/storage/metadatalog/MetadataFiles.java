@@ -26,13 +26,25 @@ public interface MetadataFiles {
     ///
     /// @param content writes `NAME.tmp`, and must truncate it first: a crash may have left one
     default void replace(String name, FileContent content) throws IOException {
-        String temporary = name + ".tmp";
-        try (MetadataFile file = open(temporary)) {
+        writeReplacement(name, content).close();
+        rename(name + ".tmp", name);
+        forceDirectory();
+    }
+
+    /// The first half of [#replace], for a log that goes on appending to the new file: writes and fsyncs `NAME.tmp`.
+    ///
+    /// @return that file, open; the caller renames it
+    default MetadataFile writeReplacement(String name, FileContent content) throws IOException {
+        MetadataFile file = open(name + ".tmp");
+        try {
             content.writeTo(file);
             file.force();
+            return file;
+        } catch (IOException | RuntimeException e) {
+            try (file) {
+                throw e;
+            }
         }
-        rename(temporary, name);
-        forceDirectory();
     }
 
     /// Nothing happens if it is not there.

@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /// The file `metadata.log`, which is read in full when it is opened and then appended to. Used by one thread at a time.
@@ -195,22 +196,9 @@ public final class MetadataLog implements Closeable {
         RecordFormat newFormat =
                 new RecordFormat(
                         MAGIC, VERSION_OF_INITIAL_LEVEL + featureLevel - 1, random.nextLong());
-        MetadataFile newFile = files.open(TEMPORARY_NAME);
-        long newEnd = RecordFormat.HEADER_BYTES;
-        try {
-            newFile.truncate(0);
-            newFile.write(newFormat.header(), 0);
-            for (MetadataRecord written : content) {
-                long at = newEnd;
-                newEnd = write(newFile, newFormat, at, written);
-                newFile.write(newFormat.seal(at, newEnd), newEnd);
-                newEnd += RecordFormat.SEAL_BYTES;
-            }
-            newFile.force();
-        } catch (IOException e) {
-            newFile.close(); // the old file is as it was and stays in use
-            throw e;
-        }
+        AtomicLong newEnd = new AtomicLong();
+        MetadataFile newFile =
+                files.writeReplacement(NAME, to -> newEnd.set(writeAll(to, newFormat, content)));
         try {
             files.rename(TEMPORARY_NAME, NAME);
             files.forceDirectory();
@@ -222,8 +210,24 @@ public final class MetadataLog implements Closeable {
         MetadataFile old = file;
         file = newFile;
         format = newFormat;
-        end = newEnd;
+        end = newEnd.get();
         old.close();
+    }
+
+    /// @return the length of the file
+    private static long writeAll(
+            MetadataFile newFile, RecordFormat newFormat, List<MetadataRecord> content)
+            throws IOException {
+        long newEnd = RecordFormat.HEADER_BYTES;
+        newFile.truncate(0);
+        newFile.write(newFormat.header(), 0);
+        for (MetadataRecord written : content) {
+            long at = newEnd;
+            newEnd = write(newFile, newFormat, at, written);
+            newFile.write(newFormat.seal(at, newEnd), newEnd);
+            newEnd += RecordFormat.SEAL_BYTES;
+        }
+        return newEnd;
     }
 
     private void requireWhole() throws IOException {

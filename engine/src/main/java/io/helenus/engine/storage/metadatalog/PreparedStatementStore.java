@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -219,20 +220,10 @@ public final class PreparedStatementStore implements Closeable {
 
     private void rewrite() throws IOException {
         RecordFormat newFormat = new RecordFormat(MAGIC, VERSION, random.nextLong());
-        MetadataFile newFile = files.open(TEMPORARY_NAME);
-        long newEnd = RecordFormat.HEADER_BYTES;
+        AtomicLong newEnd = new AtomicLong();
+        MetadataFile newFile =
+                files.writeReplacement(NAME, to -> newEnd.set(writeAll(to, newFormat)));
         try {
-            newFile.truncate(0);
-            newFile.write(newFormat.header(), 0);
-            List<Prepared> records = new ArrayList<>();
-            removed.forEach(id -> records.add(removal(id)));
-            records.addAll(statements.values());
-            for (Prepared prepared : records) {
-                byte[] body = prepared.toBytes();
-                newFile.write(newFormat.record(newEnd, body), newEnd);
-                newEnd += RecordFormat.RECORD_HEADER_BYTES + body.length;
-            }
-            newFile.force();
             files.rename(TEMPORARY_NAME, NAME);
         } catch (IOException e) {
             newFile.close();
@@ -241,9 +232,25 @@ public final class PreparedStatementStore implements Closeable {
         MetadataFile old = file;
         file = newFile;
         format = newFormat;
-        end = newEnd;
+        end = newEnd.get();
         rewriteAt = Math.max(REWRITE_BYTES_MIN, REWRITE_FACTOR * end);
         old.close();
+    }
+
+    /// @return the length of the file
+    private long writeAll(MetadataFile newFile, RecordFormat newFormat) throws IOException {
+        long newEnd = RecordFormat.HEADER_BYTES;
+        newFile.truncate(0);
+        newFile.write(newFormat.header(), 0);
+        List<Prepared> records = new ArrayList<>();
+        removed.forEach(id -> records.add(removal(id)));
+        records.addAll(statements.values());
+        for (Prepared prepared : records) {
+            byte[] body = prepared.toBytes();
+            newFile.write(newFormat.record(newEnd, body), newEnd);
+            newEnd += RecordFormat.RECORD_HEADER_BYTES + body.length;
+        }
+        return newEnd;
     }
 
     /// All statements, the oldest first.

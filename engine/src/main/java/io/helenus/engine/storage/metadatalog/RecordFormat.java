@@ -1,6 +1,7 @@
 package io.helenus.engine.storage.metadatalog;
 
 import io.helenus.engine.error.NewerVersionException;
+import io.helenus.sstable.codec.Checksums;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -43,14 +44,13 @@ final class RecordFormat {
             throw new CorruptMetadataException(
                     name, 0, "magic is 0x%08x, expected 0x%08x".formatted(in.getInt(0), magic));
         }
-        CRC32C crc = new CRC32C();
-        crc.update(file, 0, HEADER_CRC_AT);
-        if (in.getInt(HEADER_CRC_AT) != (int) crc.getValue()) {
+        int crc = Checksums.crc32c(file, 0, HEADER_CRC_AT);
+        if (in.getInt(HEADER_CRC_AT) != crc) {
             throw new CorruptMetadataException(
                     name,
                     HEADER_CRC_AT,
                     "header checksum is 0x%08x, expected 0x%08x"
-                            .formatted(in.getInt(HEADER_CRC_AT), (int) crc.getValue()));
+                            .formatted(in.getInt(HEADER_CRC_AT), crc));
         }
         int version = in.getInt(VERSION_AT);
         if (NewerVersionException.isNewer(version, newest)) {
@@ -70,9 +70,7 @@ final class RecordFormat {
     ByteBuffer header() {
         ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES);
         out.putInt(magic).putInt(version).putLong(fileId);
-        CRC32C crc = new CRC32C();
-        crc.update(out.array(), 0, HEADER_CRC_AT);
-        return out.putInt((int) crc.getValue()).flip();
+        return out.putInt(Checksums.crc32c(out.array(), 0, HEADER_CRC_AT)).flip();
     }
 
     /// A record without its seal.

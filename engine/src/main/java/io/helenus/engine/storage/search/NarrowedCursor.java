@@ -75,14 +75,7 @@ public final class NarrowedCursor extends ForwardingCursor {
     }
 
     private boolean isBeforeStart() {
-        return RowKeys.compare(
-                        places.array(),
-                        places.offset(),
-                        places.length(),
-                        start.array(),
-                        0,
-                        start.length())
-                < 0;
+        return RowKeys.compare(places.array(), places.offset(), places.length(), start) < 0;
     }
 
     private Kind nextHere() {
@@ -99,13 +92,7 @@ public final class NarrowedCursor extends ForwardingCursor {
 
     private boolean isInPartition() {
         return partition.length() > 0
-                && RowKeys.startsWith(
-                        places.array(),
-                        places.offset(),
-                        places.length(),
-                        partition.array(),
-                        0,
-                        partition.length());
+                && RowKeys.startsWith(places.array(), places.offset(), places.length(), partition);
     }
 
     private void openStatics() {
@@ -134,10 +121,10 @@ public final class NarrowedCursor extends ForwardingCursor {
         if (compare(to.array(), 0, to.length(), end) > 0) {
             to.clear().writeBytes(end);
         }
-        if (RowKeys.compare(start.array(), 0, start.length(), from.array(), 0, from.length()) > 0) {
+        if (RowKeys.compare(start.array(), 0, start.length(), from) > 0) {
             from.clear().writeBytes(start.array(), 0, start.length());
         }
-        if (RowKeys.compare(from.array(), 0, from.length(), to.array(), 0, to.length()) >= 0) {
+        if (RowKeys.compare(from.array(), 0, from.length(), to) >= 0) {
             delegate = null;
             return;
         }

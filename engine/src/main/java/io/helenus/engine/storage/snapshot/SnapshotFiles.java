@@ -239,17 +239,8 @@ public final class SnapshotFiles {
             return Json.object();
         }
         try (BlockFile file = files.open(path)) {
-            ByteBuffer content = ByteBuffer.allocate((int) Math.min(file.size(), JSON_BYTES_MAX));
-            while (content.hasRemaining() && file.read(content, content.position()) >= 0) {
-                // read on
-            }
             Json parsed =
-                    Json.parse(
-                            new String(
-                                    content.array(),
-                                    0,
-                                    content.position(),
-                                    StandardCharsets.UTF_8));
+                    Json.parse(new String(file.readUpTo(JSON_BYTES_MAX), StandardCharsets.UTF_8));
             return parsed instanceof Json.Members members ? members : Json.object();
         } catch (IllegalArgumentException | NoSuchFileException e) {
             return Json.object(); // somebody else's file; the snapshot is listed without its times

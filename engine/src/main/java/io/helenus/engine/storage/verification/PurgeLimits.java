@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 
-/// Tells compaction which tombstones repair has verified. A snapshot of a table's verification; immutable.
+/// Decides which tombstones repair has verified. A snapshot of a table's verification; immutable.
 public final class PurgeLimits {
     /// For a table that needs no verification.
     public static final PurgeLimits NONE = new PurgeLimits(List.of());

@@ -2,6 +2,7 @@ package io.helenus.engine.storage.verification;
 
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.lifecycle.Arrivals;
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.EOFException;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the file `verified` of a table (format: see the package). Blocks; one thread at a time.
@@ -53,14 +53,13 @@ public final class VerificationFile {
         ByteBuffer in;
         try (BlockFile file = files.open(path)) {
             in = ByteBuffer.allocate((int) Math.min(BYTES_MAX, file.size()));
-            while (in.hasRemaining()) {
-                if (file.read(in, in.position()) < 0) {
-                    throw new EOFException(path + " is truncated");
-                }
+            if (!file.readFully(in, 0)) {
+                throw new EOFException(path + " is truncated");
             }
         }
         int length = in.flip().limit() - Integer.BYTES;
-        if (length < 4 * Long.BYTES || in.getInt(length) != checksum(in.array(), length)) {
+        if (length < 4 * Long.BYTES
+                || in.getInt(length) != Checksums.crc32c(in.array(), 0, length)) {
             throw new IOException(path + " has a wrong checksum");
         }
         int magic = in.getInt();
@@ -111,7 +110,7 @@ public final class VerificationFile {
 
     void write(Content content) throws IOException {
         ByteWriter out = encode(content);
-        out.writeInt(checksum(out.array(), out.length()));
+        out.writeInt(Checksums.crc32c(out.array(), 0, out.length()));
         files.replace(directory.resolve(NAME), ByteBuffer.wrap(out.array(), 0, out.length()));
     }
 
@@ -156,11 +155,5 @@ public final class VerificationFile {
             files.delete(path);
             files.forceDirectory(directory);
         }
-    }
-
-    private static int checksum(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 }

@@ -38,11 +38,11 @@ class ManifestTest {
         byte[] first = new byte[(int) generation * 7];
         byte[] last = new byte[40];
         Arrays.fill(last, (byte) 9);
-        return new ManifestFile(generation, 1000, 77, 0, 0, 5, 6, first, last);
+        return new ManifestFile(generation, 1000, 77, 0, 0, 5, 6, first, last, List.of());
     }
 
     private Manifest open() throws IOException {
-        return Manifest.open(disk, DIRECTORY, TABLE);
+        return Manifest.open(disk, DIRECTORY, TABLE, new ManifestEdit());
     }
 
     private static List<Long> generations(Manifest manifest) {
@@ -52,7 +52,7 @@ class ManifestTest {
     @Test
     void everyEditIsThereAfterAReopen() throws IOException {
         try (Manifest manifest = open()) {
-            assertThat(manifest.takeGeneration()).isEqualTo(1);
+            assertThat(manifest.takeGeneration(1)).isEqualTo(1);
             manifest.append(new ManifestEdit().add(file(1)).add(file(2)).replayPosition(10));
             manifest.append(new ManifestEdit().remove(1).add(file(3).withLevel(2)));
             manifest.append(new ManifestEdit().truncated(123, 44).discard(2));
@@ -65,7 +65,7 @@ class ManifestTest {
             assertThat(manifest.discarded()).containsExactly(2L);
             assertThat(manifest.replayPosition()).isEqualTo(10);
             assertThat(manifest.truncatedAtMicros()).isEqualTo(123);
-            assertThat(manifest.takeGeneration()).isEqualTo(4);
+            assertThat(manifest.takeGeneration(1)).isEqualTo(4);
         }
     }
 
@@ -103,7 +103,7 @@ class ManifestTest {
     @Test
     void theFormatIsThatOfTheGoldenFile() throws IOException {
         try (Manifest manifest = open()) {
-            assertThat(manifest.takeGeneration()).isEqualTo(1);
+            assertThat(manifest.takeGeneration(1)).isEqualTo(1);
             manifest.append(
                     new ManifestEdit().announce(2).add(file(1)).add(file(2)).replayPosition(10));
             ManifestFile third = file(3).withLevel(2).withComponents(COMPONENTS);
@@ -236,7 +236,7 @@ class ManifestTest {
     void theManifestOfAnotherTableIsRefused() throws IOException {
         byte[] whole = threeEdits();
         disk.setBytes(FILE, whole);
-        assertThatThrownBy(() -> Manifest.open(disk, DIRECTORY, new UUID(3, 4)))
+        assertThatThrownBy(() -> Manifest.open(disk, DIRECTORY, new UUID(3, 4), new ManifestEdit()))
                 .isInstanceOf(ManifestException.class)
                 .hasMessageContaining(TABLE.toString());
     }
@@ -280,7 +280,7 @@ class ManifestTest {
         for (int failsAt = 0; failsAt < 8; failsAt++) {
             SimulatedDisk own = new SimulatedDisk(new Random(failsAt));
             own.createDirectories(DIRECTORY);
-            try (Manifest manifest = Manifest.open(own, DIRECTORY, TABLE)) {
+            try (Manifest manifest = Manifest.open(own, DIRECTORY, TABLE, new ManifestEdit())) {
                 manifest.append(new ManifestEdit().add(longKeys(1)));
                 manifest.append(new ManifestEdit().remove(1));
                 manifest.append(new ManifestEdit().add(longKeys(2)));
@@ -296,7 +296,7 @@ class ManifestTest {
                 manifest.append(new ManifestEdit().add(file(6)));
             }
             own.crash();
-            try (Manifest manifest = Manifest.open(own, DIRECTORY, TABLE)) {
+            try (Manifest manifest = Manifest.open(own, DIRECTORY, TABLE, new ManifestEdit())) {
                 assertThat(generations(manifest)).as("failed at %d", failsAt).contains(6L);
             }
         }
@@ -304,7 +304,7 @@ class ManifestTest {
 
     private static ManifestFile longKeys(long generation) {
         byte[] key = new byte[20_000];
-        return new ManifestFile(generation, 1000, 77, 0, 0, 5, 6, key, key);
+        return new ManifestFile(generation, 1000, 77, 0, 0, 5, 6, key, key, List.of());
     }
 
     private byte[] threeEdits() throws IOException {

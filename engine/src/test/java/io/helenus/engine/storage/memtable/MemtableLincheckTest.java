@@ -7,6 +7,7 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowView;
 import io.helenus.sstable.model.RowWriter;
+import java.util.List;
 import java.util.Random;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt;
@@ -29,7 +30,7 @@ public class MemtableLincheckTest {
 
     private final MemtableReaders readers = new MemtableReaders();
     private final Memtable memtable =
-            new Memtable(readers, new ChunkPool(0), _ -> {}, new Random(1), 1, 1);
+            new Memtable(readers, new ChunkPool(0), _ -> {}, new Random(1), List.of(), 1, 1);
 
     @Operation
     public int read() {

@@ -85,6 +85,7 @@ class MemtablePropertyTest {
                         chunks,
                         _ -> {},
                         random,
+                        List.of(),
                         1 + random.nextInt(8),
                         random.nextInt(40));
         NavigableMap<byte[], Long> expected = new TreeMap<>(Arrays::compareUnsigned);
@@ -201,7 +202,7 @@ class MemtablePropertyTest {
 
     @Test
     void supersededVersionsAreGivenBackOnceNobodyReadsThem() {
-        Memtable memtable = new Memtable(readers, chunks, _ -> {}, new Random(1), 1, 4);
+        Memtable memtable = new Memtable(readers, chunks, _ -> {}, new Random(1), List.of(), 1, 4);
         byte[] key = {1};
         write(memtable, 5, key, row(1), 0);
         byte[] from = {};
@@ -231,7 +232,7 @@ class MemtablePropertyTest {
 
     @Test
     void aWriteThatBreaksAMemtableIsNeverSeenByHalves() {
-        Memtable memtable = new Memtable(readers, chunks, _ -> {}, new Random(1), 1, 4);
+        Memtable memtable = new Memtable(readers, chunks, _ -> {}, new Random(1), List.of(), 1, 4);
         byte[] key = {1};
         write(memtable, 5, key, row(1), 1);
         ByteWriter bytes =

@@ -58,7 +58,14 @@ public class MemtableBenchmark {
     }
 
     private Memtable empty() {
-        return new Memtable(new MemtableReaders(), chunks, _ -> {}, new Random(1), List.of());
+        return new Memtable(
+                new MemtableReaders(),
+                chunks,
+                _ -> {},
+                new Random(1),
+                List.of(),
+                Memtable.STRIPE_BITS,
+                Memtable.SUPERSEDED_MIN);
     }
 
     private static boolean apply(Memtable memtable, byte[] mutation) {

@@ -15,6 +15,7 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.sstable.model.RowReader;
 import java.util.List;
 import java.util.UUID;
 
@@ -93,7 +94,8 @@ final class NodeCompactions implements CompactionListener {
                         TableCompaction.Overlapping.NONE,
                         false,
                         table.droppedCells(),
-                        table.hasMultiCell()));
+                        table.hasMultiCell(),
+                        RowReader.ALL));
     }
 
     void forget(TableStore dropped) {

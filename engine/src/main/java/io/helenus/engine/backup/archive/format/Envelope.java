@@ -1,11 +1,11 @@
 package io.helenus.engine.backup.archive.format;
 
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.file.Compression;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Function;
-import java.util.zip.CRC32C;
 import net.jpountz.lz4.LZ4Compressor;
 
 /// Gives the archive's objects and local files a version and a checksum, and compresses them. Stateless.
@@ -89,8 +89,6 @@ public final class Envelope {
     }
 
     private static int checksum(byte[] bytes, int end) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, VERSION_AT, end - VERSION_AT);
-        return (int) crc.getValue();
+        return Checksums.crc32c(bytes, VERSION_AT, end - VERSION_AT);
     }
 }

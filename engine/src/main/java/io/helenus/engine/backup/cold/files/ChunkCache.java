@@ -69,7 +69,7 @@ public final class ChunkCache {
             return null;
         }
         try (BlockFile file = files.open(directory.resolve(name))) {
-            byte[] content = FileBytes.read(file, 0, size);
+            byte[] content = file.readBytes(0, size);
             if (stub.isIntact(chunk, content)) {
                 return content;
             }

@@ -1,6 +1,7 @@
 package io.helenus.engine.backup.cold.files;
 
 import io.helenus.engine.backup.objects.StoredObject;
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.CorruptFileException;
 import io.helenus.sstable.file.SSTableVersionException;
@@ -9,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.NavigableMap;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// The directory at the start of a stub: which object has the SSTable, and which of its bytes are local (format: see
@@ -62,13 +62,13 @@ final class Stub {
         out.putInt(chunkBytes).putInt(extents.size());
         extents.forEach((offset, end) -> out.putLong(offset).putLong(end - offset));
         Arrays.stream(checksums).forEach(out::putInt);
-        return out.putInt(checksum(out.array(), out.position())).flip();
+        return out.putInt(Checksums.crc32c(out.array(), 0, out.position())).flip();
     }
 
     /// @return null if the file is not a stub
     /// @throws CorruptFileException if it is a damaged one
     static @Nullable Stub read(BlockFile file) throws IOException {
-        ByteBuffer head = ByteBuffer.wrap(FileBytes.read(file, 0, HEAD_BYTES));
+        ByteBuffer head = ByteBuffer.wrap(file.readBytes(0, HEAD_BYTES));
         if (head.limit() < HEAD_BYTES || head.getLong() != MAGIC) {
             return null;
         }
@@ -78,9 +78,9 @@ final class Stub {
         if (checksumAt + Integer.BYTES > Math.min(size, Integer.MAX_VALUE)) {
             throw corrupt(file, "is truncated");
         }
-        byte[] bytes = FileBytes.read(file, 0, (int) checksumAt + Integer.BYTES);
+        byte[] bytes = file.readBytes(0, (int) checksumAt + Integer.BYTES);
         ByteBuffer directory = ByteBuffer.wrap(bytes);
-        if (directory.getInt((int) checksumAt) != checksum(bytes, (int) checksumAt)) {
+        if (directory.getInt((int) checksumAt) != Checksums.crc32c(bytes, 0, (int) checksumAt)) {
             throw corrupt(file, "has a wrong checksum");
         }
         if (version > VERSION) {
@@ -96,12 +96,6 @@ final class Stub {
     private static CorruptFileException corrupt(BlockFile file, String what) throws IOException {
         return new CorruptFileException(
                 file.path(), 0, file.size(), "the stub of this cold SSTable " + what);
-    }
-
-    static int checksum(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 
     StoredObject object() {
@@ -145,6 +139,6 @@ final class Stub {
 
     boolean isIntact(int chunk, byte[] content) {
         return content.length == chunkStart(chunk + 1) - chunkStart(chunk)
-                && checksum(content, content.length) == checksums[chunk];
+                && Checksums.crc32c(content, 0, content.length) == checksums[chunk];
     }
 }

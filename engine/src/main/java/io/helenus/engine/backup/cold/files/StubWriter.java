@@ -5,6 +5,7 @@ import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.backup.objects.TransferListener;
 import io.helenus.engine.storage.files.ReadOnlyFile;
 import io.helenus.sstable.cache.BlockCache;
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.file.SSTableVerifier;
@@ -55,9 +56,9 @@ public final class StubWriter {
         ContentHash hash = new ContentHash();
         int[] checksums = new int[Math.toIntExact(Math.ceilDiv(stored.size(), CHUNK_BYTES))];
         for (int i = 0; i < checksums.length; i++) {
-            byte[] chunk = FileBytes.read(stored, (long) i * CHUNK_BYTES, CHUNK_BYTES);
+            byte[] chunk = stored.readBytes((long) i * CHUNK_BYTES, CHUNK_BYTES);
             hash.update(chunk, 0, chunk.length);
-            checksums[i] = Stub.checksum(chunk, chunk.length);
+            checksums[i] = Checksums.crc32c(chunk, 0, chunk.length);
             listener.hashed(chunk.length);
         }
         StoredObject object = hash.finish();
@@ -67,7 +68,7 @@ public final class StubWriter {
             for (long at = extent.getKey(); at < end; at += CHUNK_BYTES) {
                 target.write(
                         ByteBuffer.wrap(
-                                FileBytes.read(stored, at, (int) Math.min(CHUNK_BYTES, end - at))));
+                                stored.readBytes(at, (int) Math.min(CHUNK_BYTES, end - at))));
             }
         }
         target.force();

@@ -34,14 +34,7 @@ public final class ReadResponseCursor extends ValueCursor {
             while (!isOver) {
                 step();
                 if (!isOver && isSkipping) {
-                    int order =
-                            RowKeys.compare(
-                                    key.array(),
-                                    0,
-                                    key.length(),
-                                    wanted.array(),
-                                    0,
-                                    wanted.length());
+                    int order = RowKeys.compare(key.array(), 0, key.length(), wanted);
                     if (reversed ? order >= 0 : order < 0) {
                         continue;
                     }

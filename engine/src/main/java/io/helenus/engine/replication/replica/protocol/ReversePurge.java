@@ -36,9 +36,7 @@ public final class ReversePurge extends ForwardingCursor implements PurgeRules {
         }
 
         private boolean isPrefix(int bytes) {
-            return RowKeys.compare(
-                            keyArray(), keyOffset(), bytes, prefix.array(), 0, prefix.length())
-                    == 0;
+            return RowKeys.compare(keyArray(), keyOffset(), bytes, prefix) == 0;
         }
     }
 

@@ -15,6 +15,7 @@ import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.objectstore.LocationMarker;
 import io.helenus.engine.storage.objectstore.RetryPolicy;
 import io.helenus.engine.storage.objectstore.StoreLocation;
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.ColdReadException;
 import io.helenus.sstable.file.CorruptFileException;
@@ -96,7 +97,7 @@ final class ColdFilesTest {
                 i -> {
                     int end = Math.min(content.length, (i + 1) * CHUNK_BYTES);
                     byte[] chunk = Arrays.copyOfRange(content, i * CHUNK_BYTES, end);
-                    return Stub.checksum(chunk, chunk.length);
+                    return Checksums.crc32c(chunk, 0, chunk.length);
                 });
         TreeMap<Long, Long> extents =
                 new TreeMap<>(Map.of(0L, 8L, 100L, 140L, 4_700L, (long) content.length));
@@ -118,7 +119,7 @@ final class ColdFilesTest {
     }
 
     private void assertReads(BlockFile file, int offset, int length) throws IOException {
-        assertThat(FileBytes.read(file, offset, length))
+        assertThat(file.readBytes(offset, length))
                 .isEqualTo(
                         Arrays.copyOfRange(
                                 content, offset, Math.min(content.length, offset + length)));
@@ -163,7 +164,7 @@ final class ColdFilesTest {
     void readsOfOneChunkShareAGetThatOutlivesTheirDeadline() throws IOException {
         try (BlockFile file = files(cache(CACHE_CHUNKS), gets::add).open(path)) {
             for (int i = 0; i < 3; i++) {
-                assertThatThrownBy(() -> FileBytes.read(file, 1_000, 1))
+                assertThatThrownBy(() -> file.readBytes(1_000, 1))
                         .isInstanceOf(ColdReadException.class)
                         .hasMessageContainingAll(object.key(), "timed out");
             }
@@ -178,7 +179,7 @@ final class ColdFilesTest {
         try (BlockFile file = files(cache(CACHE_CHUNKS), gets::add).open(path)) {
             for (int i = 0; i <= ChunkFetcher.WAITING_MAX; i++) {
                 long offset = (long) (290 - i) * CHUNK_BYTES; // backwards, so without read-ahead
-                assertThatThrownBy(() -> FileBytes.read(file, offset, 1))
+                assertThatThrownBy(() -> file.readBytes(offset, 1))
                         .hasMessageContaining(
                                 i < ChunkFetcher.WAITING_MAX ? "timed out" : "already waiting");
             }
@@ -242,7 +243,7 @@ final class ColdFilesTest {
 
         ByteBuffer newer = ByteBuffer.wrap(stub).putInt(8, 2);
         int checksumAt = 16 + newer.getInt(12);
-        newer.putInt(checksumAt, Stub.checksum(stub, checksumAt));
+        newer.putInt(checksumAt, Checksums.crc32c(stub, 0, checksumAt));
         Files.write(path, stub);
         assertThatThrownBy(() -> files.open(path)).isInstanceOf(SSTableVersionException.class);
     }
