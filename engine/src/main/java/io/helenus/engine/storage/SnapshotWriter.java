@@ -28,7 +28,7 @@ final class SnapshotWriter {
         Instant expiresAt = timeToLive == null ? null : now.plus(timeToLive);
         synchronized (table.tracker().fileLock()) {
             if (table.isClosed()) {
-                throw new IllegalStateException("Table " + table + " is table.isClosed()");
+                throw new IllegalStateException("Table " + table + " is closed");
             }
             return create(tag, table.tracker().manifest().files(), now, expiresAt);
         }

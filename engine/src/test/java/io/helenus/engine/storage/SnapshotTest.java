@@ -164,6 +164,16 @@ class SnapshotTest {
     }
 
     @Test
+    void aSnapshotOfAClosedTableFails() throws IOException {
+        TableStore closed = t.store();
+        node.engine().detachTable(closed);
+
+        assertThatThrownBy(() -> closed.snapshot("monday", null))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessage("Table ks.t is closed");
+    }
+
+    @Test
     void aTableThatWasDroppedMeanwhileIsLeftOut() throws IOException {
         put(1, 1, "a");
         t.flush();
