@@ -18,6 +18,7 @@ import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.storage.read.RowResult;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.gossip.Location;
 import io.helenus.sstable.file.ReadMode;

@@ -3,6 +3,7 @@ package io.helenus.engine.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.storage.read.RowResult;
 import io.helenus.engine.storage.read.ScanMemory;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
@@ -28,8 +29,9 @@ class ReadTouchTest {
     private final OneTable t =
             new OneTable(
                     new Random(11),
-                    TableSettings.defaults()
-                            .withSSTable(SSTableOptions.defaults().withBlockBytes(4 << 10)));
+                    Altered.withSSTable(
+                            TableSettings.defaults(),
+                            SSTableOptions.defaults().withBlockBytes(4 << 10)));
     private final SimulatedDisk disk = t.disk;
     private final TestNode node = t.node;
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.storage.files.NioStorageFiles;
+import io.helenus.engine.storage.snapshot.Snapshot;
 import io.helenus.engine.storage.snapshot.SnapshotFiles;
+import io.helenus.engine.storage.snapshot.TableBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +23,8 @@ class SnapshotTest {
     private static final TableBackup KEPT =
             new TableBackup(() -> "CREATE TABLE ks.t ();", true, Duration.ZERO, true);
 
-    private final OneTable t = new OneTable(new Random(5), TestNode.smallBlocks().withBackup(KEPT));
+    private final OneTable t =
+            new OneTable(new Random(5), Altered.withBackup(TestNode.smallBlocks(), KEPT));
     private final SimulatedDisk disk = t.disk;
     private final TestNode node = t.node;
 
@@ -79,7 +82,7 @@ class SnapshotTest {
     @Test
     void theLongestNameOfATableFitsIntoTheTag() throws IOException {
         node.kill();
-        t.name = node.define("t".repeat(222), TestNode.smallBlocks().withBackup(KEPT));
+        t.name = node.define("t".repeat(222), Altered.withBackup(TestNode.smallBlocks(), KEPT));
         node.start();
         put(1, 1, "a");
         t.truncate();
@@ -161,6 +164,16 @@ class SnapshotTest {
     }
 
     @Test
+    void aSnapshotOfAClosedTableFails() throws IOException {
+        TableStore closed = t.store();
+        node.engine().detachTable(closed);
+
+        assertThatThrownBy(() -> closed.snapshot("monday", null))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessage("Table ks.t is closed");
+    }
+
+    @Test
     void aTableThatWasDroppedMeanwhileIsLeftOut() throws IOException {
         put(1, 1, "a");
         t.flush();
@@ -237,9 +250,8 @@ class SnapshotTest {
         Duration day = Duration.ofDays(1);
         t.store()
                 .alter(
-                        t.store()
-                                .settings()
-                                .withBackup(new TableBackup(() -> "", true, day, false)));
+                        Altered.withBackup(
+                                t.store().settings(), new TableBackup(() -> "", true, day, false)));
         put(1, 1, "a");
         t.truncate();
         Snapshot kept = snapshots().getFirst();
@@ -264,7 +276,7 @@ class SnapshotTest {
         t.flush();
         Path backups = t.store().directory().resolve("backups");
         assertThat(disk.fileNames(backups)).containsExactly("2.sst");
-        t.store().alter(t.store().settings().withBackup(TableBackup.none()));
+        t.store().alter(Altered.withBackup(t.store().settings(), TableBackup.none()));
         put(3, 3, "c");
         t.flush();
         t.truncate();

@@ -35,11 +35,7 @@ final class ProjectingCursor extends FilterCursor {
             if (!source.nextWithin(left)) {
                 return false;
             }
-            kind = source.kind();
-            beforeTimestamp = source.beforeTimestamp();
-            beforeTime = source.beforeDeletionTime();
-            afterTimestamp = source.afterTimestamp();
-            afterTime = source.afterDeletionTime();
+            takeKindAndDeletions();
             if (kind == Kind.END) {
                 return true;
             }
@@ -132,9 +128,7 @@ final class ProjectingCursor extends FilterCursor {
     private boolean isRedundant(CellView cell, int collectionKeyBytes) {
         byte[] key = source.keyArray();
         int offset = source.keyOffset();
-        if (RowKeys.compare(
-                        key, offset, collectionKeyBytes, collection.array(), 0, collection.length())
-                != 0) {
+        if (RowKeys.compare(key, offset, collectionKeyBytes, collection) != 0) {
             collection.clear().writeBytes(key, offset, collectionKeyBytes);
             elementsKept = 0;
             latestExpiry = 0;
@@ -151,10 +145,5 @@ final class ProjectingCursor extends FilterCursor {
     @Override
     public void skipTo(byte[] key, int offset, int length) {
         source.skipTo(key, offset, length);
-    }
-
-    @Override
-    public void close() {
-        source.close();
     }
 }

@@ -33,11 +33,7 @@ public final class ShadowedCursor extends FilterCursor {
             if (!source.nextWithin(left)) {
                 return false;
             }
-            kind = source.kind();
-            beforeTimestamp = source.beforeTimestamp();
-            beforeTime = source.beforeDeletionTime();
-            afterTimestamp = source.afterTimestamp();
-            afterTime = source.afterDeletionTime();
+            takeKindAndDeletions();
             if (kind == Kind.END || kind == Kind.BOUNDARY) {
                 takeValue();
                 return true;
@@ -150,7 +146,7 @@ public final class ShadowedCursor extends FilterCursor {
     }
 
     private static boolean isUnder(ByteWriter prefix, byte[] key, int offset, int length) {
-        return RowKeys.startsWith(key, offset, length, prefix.array(), 0, prefix.length());
+        return RowKeys.startsWith(key, offset, length, prefix);
     }
 
     private boolean dropOverwritten() {

@@ -2,9 +2,9 @@ package io.helenus.engine.schema.sstable;
 
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.CompressionParams;
+import io.helenus.sstable.codec.ZstdLibrary;
 import io.helenus.sstable.file.Compression;
 import io.helenus.sstable.file.SSTableOptions;
-import io.helenus.sstable.file.ZstdLibrary;
 import java.io.IOException;
 import org.slf4j.LoggerFactory;
 

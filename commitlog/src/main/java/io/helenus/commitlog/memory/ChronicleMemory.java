@@ -1,0 +1,61 @@
+package io.helenus.commitlog.memory;
+
+import io.helenus.commitlog.files.SegmentFormat;
+import java.io.IOException;
+import java.nio.file.Path;
+import net.openhft.chronicle.bytes.MappedBytesStore;
+import net.openhft.chronicle.bytes.MappedFile;
+import net.openhft.chronicle.core.io.BackgroundResourceReleaser;
+import net.openhft.chronicle.core.io.ReferenceOwner;
+
+/// Segment memory that is one Chronicle Bytes mapping of the whole segment. Its writes bypass the JVM's bounds and
+/// liveness checks, so violating the rule of [SegmentMemory] about closing crashes the process.
+public final class ChronicleMemory extends SegmentMemory {
+
+    private final ReferenceOwner owner = ReferenceOwner.temporary("commitlog");
+    private final MappedFile file;
+    private final MappedBytesStore store;
+    private boolean closed; // of the closing thread alone
+
+    public ChronicleMemory(Path path, int bytes) throws IOException {
+        file = MappedFile.ofSingle(path.toFile(), bytes, false);
+        file.singleThreadedCheckDisabled(
+                true); // made by one agent, closed by whoever closes the log
+        try {
+            store = file.acquireByteStore(owner, 0);
+        } catch (IOException | RuntimeException | Error e) {
+            file.releaseLast(); // no memory to map it to, for instance: the file must not stay open
+            throw e;
+        }
+    }
+
+    @Override
+    public void put(int at, byte[] source, int offset, int length) {
+        store.write((long) at, source, offset, length);
+    }
+
+    @Override
+    public void touch(int from, int to) {
+        for (long at = from; at < to; at += SegmentFormat.PAGE_BYTES) {
+            // Writes only a zero over a zero, atomically: an append in the same place is not lost.
+            store.compareAndSwapInt(at & -Integer.BYTES, 0, 0);
+        }
+    }
+
+    @Override
+    public void flush(int to) {
+        // Used only where the fsync of the file covers its mappings: see Segment.usable.
+    }
+
+    @Override
+    public void close() {
+        if (!closed) {
+            closed = true;
+            store.release(owner);
+            store.releaseLast(); // the reference that it was made with; without this it stays
+            // mapped
+            file.releaseLast();
+            BackgroundResourceReleaser.releasePendingResources(); // unmapped when this returns
+        }
+    }
+}

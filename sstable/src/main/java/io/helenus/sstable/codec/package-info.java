@@ -1,0 +1,6 @@
+/// Byte-level algorithms of the stored formats: CRC32C, Snappy's raw format, and the loader of Zstandard's native
+/// library. Called on any thread that reads or writes files.
+@NullMarked
+package io.helenus.sstable.codec;
+
+import org.jspecify.annotations.NullMarked;
