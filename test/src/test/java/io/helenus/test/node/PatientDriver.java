@@ -46,6 +46,9 @@ public final class PatientDriver {
                 .withDuration(DefaultDriverOption.METADATA_SCHEMA_REQUEST_TIMEOUT, TIMEOUT)
                 .withDuration(DefaultDriverOption.METADATA_SCHEMA_WINDOW, WINDOW)
                 .withDuration(DefaultDriverOption.METADATA_TOPOLOGY_WINDOW, WINDOW)
+                .withDuration(
+                        DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_INTERVAL,
+                        Duration.ofMillis(50))
                 .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, Duration.ofMillis(50))
                 .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofMillis(100))
                 .withInt(DefaultDriverOption.REQUEST_TRACE_ATTEMPTS, 1_000)
