@@ -1,7 +1,7 @@
 #!/bin/bash
 # Checks a running server with Debian's Go driver, gocql: run.sh HOST PORT
 # Installs what is missing. Prints "N passed, N failed" and exits with 1 if any check failed.
-# With --logins FILE it tries the logins of test/cluster/secure-clients.sh instead,
+# With --logins FILE it tries the logins of test/cluster/secure_clients.py instead,
 # and with --follow HOST it is a consumer of test/cluster/changes.py.
 set -euo pipefail
 if (($# != 2)); then
@@ -25,5 +25,5 @@ fi
 export GOPATH=$packages GO111MODULE=off GOFLAGS='' CGO_ENABLED=0
 made=$(mktemp -d)
 trap 'rm -rf "$made"' EXIT
-/usr/bin/go build -o "$made/checks" "$here/checks.go" "$here/altered.go" "$here/logins.go" "$here/follow.go"
+/usr/bin/go build -o "$made/checks" "$here"/*.go
 "$made/checks" "$1" "$2"

@@ -559,19 +559,10 @@ final class AlteredStory {
                         new AlteredModel.Query(
                                 columns, key, slice, reversed, distinct, perPartition, now),
                         fields);
-        List<String> lines = new ArrayList<>();
         if (picked.equals("count(*)")) {
             return new Statement(cql, List.of("count bigint", ": " + rows.size()));
         }
-        lines.add(names.stream().map(this::spec).collect(Collectors.joining(", ")));
-        rows.stream()
-                .limit(limit)
-                .forEach(row ->
-                        lines.add(
-                                names.stream()
-                                        .map(column -> value(row, column))
-                                        .collect(Collectors.joining(", ", ": ", ""))));
-        return new Statement(cql, lines);
+        return new Statement(cql, new AlteredResults(keys, columns).lines(names, rows, limit));
     }
 
     private List<String> names(String picked) {
@@ -596,27 +587,5 @@ final class AlteredStory {
 
     private String order() {
         return " ORDER BY %s %s".formatted(keys.get(1), descending.getFirst() ? "ASC" : "DESC");
-    }
-
-    private String spec(String column) {
-        return column
-                + " "
-                + columns.stream()
-                        .filter(one -> one.name().equals(column))
-                        .map(Column::shownType)
-                        .findFirst()
-                        .orElse("int");
-    }
-
-    private String value(AlteredModel.Shown row, String column) {
-        int key = keys.indexOf(column);
-        if (key == 0) {
-            return String.valueOf(row.key());
-        }
-        if (key > 0) {
-            List<Integer> clustering = row.clustering();
-            return clustering == null ? "null" : String.valueOf(clustering.get(key - 1));
-        }
-        return row.values().getOrDefault(column, "null");
     }
 }

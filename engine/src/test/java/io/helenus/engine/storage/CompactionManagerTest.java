@@ -10,8 +10,6 @@ import io.helenus.engine.compaction.Compactions.Outcome;
 import io.helenus.engine.compaction.Compactions.Task;
 import io.helenus.engine.compaction.StrategyOptions;
 import io.helenus.engine.compaction.TableCompaction;
-import io.helenus.sstable.model.ByteWriter;
-import io.helenus.sstable.model.RowWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -20,80 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What starts, runs, waits and ends.
-class CompactionManagerTest {
-    private final CompactedTable t = new CompactedTable(new Random(1));
-
-    @BeforeEach
-    void start() throws IOException {
-        t.settings = CompactedTable.settings(100);
-        t.start();
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        t.close();
-    }
-
-    /// Flushes a file of some partitions.
-    private void file(int firstPartition, int partitions, long timestamp) {
-        for (int i = 0; i < partitions; i++) {
-            assertThat(
-                            t.node.write(
-                                            t.table(),
-                                            Cql.insertMutation(
-                                                    firstPartition + i,
-                                                    Cql.row(1, 1),
-                                                    timestamp,
-                                                    "v"))
-                                    .applied)
-                    .isTrue();
-        }
-        t.flush();
-    }
-
-    private void files(int count) {
-        for (int i = 0; i < count; i++) {
-            file(0, 10, 10L + i);
-        }
-    }
-
-    /// Has the plans made that are due, and starts what they start, but no step.
-    private void planOnly() {
-        step();
-    }
-
-    /// The next thing that waits for the executor.
-    private void step() {
-        t.node.executor.remove().run();
-    }
-
-    /// Flips a bit, or flips it back.
-    private void flip(SSTable file) throws IOException {
-        byte[] bytes = t.disk.bytes(file.path());
-        bytes[40] ^= 1;
-        t.disk.setBytes(file.path(), bytes);
-    }
-
-    /// Flushes a file of one row that has expired.
-    private void expiredFile() {
-        var mutation = Cql.mutation(1);
-        var value = new ByteWriter();
-        new RowWriter().beginExpiringRow(value, 50, 10, 500).end();
-        Cql.entry(mutation, Cql.row(1, 1), value);
-        t.node.write(t.table(), mutation.finish());
-        t.flush();
-    }
-
-    private static StrategyOptions.TimeWindow windows() {
-        return new StrategyOptions.TimeWindow(
-                1_000, 1_000, StrategyOptions.SizeTiered.DEFAULT, 600, false);
-    }
-
+/// When compactions start, wait and end.
+class CompactionManagerTest extends CompactionManagerFixture {
     @Test
     void flushesStartCompactions() {
         files(3);
@@ -424,58 +352,6 @@ class CompactionManagerTest {
         t.node.runExecutor();
         assertThat(t.compactions().running()).isEmpty();
         assertThat(t.disk.list(dropped.directory())).isEmpty();
-    }
-
-    @Test
-    void damagedBlockAbortsAndTheFileIsLeftAlone() throws IOException {
-        files(4);
-        SSTable victim = damaged();
-        assertThat(t.table().sstables()).hasSize(4);
-        assertThat(t.events).anyMatch(event -> event.contains("Corrupt"));
-        file(0, 10, 99);
-        t.node.nanos.addAndGet(120_000_000_000L);
-        t.compactions().tick();
-        t.node.runExecutor();
-        assertThat(t.table().sstables()).hasSize(2).contains(victim);
-    }
-
-    private SSTable damaged() throws IOException {
-        SSTable victim = t.table().sstables().getFirst();
-        flip(victim);
-        t.node.runExecutor();
-        assertThat(victim.isDamaged()).isTrue();
-        return victim;
-    }
-
-    @Test
-    void aDamagedFileIsUsedAgainOnceItIsSound() throws IOException {
-        files(4);
-        SSTable victim = damaged();
-        assertThat(t.table().recheck(victim)).contains("checksum");
-        assertThat(t.table().sstables()).contains(victim);
-        flip(victim);
-        assertThat(t.table().recheck(victim)).isNull();
-        assertThat(t.table().sstables()).hasSize(4).doesNotContain(victim);
-        Map<String, NaiveTable.Item> before = t.stored();
-        t.node.nanos.addAndGet(120_000_000_000L);
-        t.compactions().tick();
-        t.node.runExecutor();
-        assertThat(t.table().sstables()).hasSize(1);
-        assertThat(t.stored()).isEqualTo(before);
-        assertThat(t.disk.openFiles()).isLessThan(8);
-    }
-
-    @Test
-    void aSoundFileOfAnotherContentIsNotTakenForIt() throws IOException {
-        files(4);
-        SSTable victim = damaged();
-        SSTable other = t.table().sstables().getLast();
-        t.disk.setBytes(victim.path(), t.disk.bytes(other.path()));
-        assertThat(t.table().recheck(victim)).isNotNull();
-        assertThat(victim.isDamaged()).isTrue();
-        t.table().discard(victim);
-        assertThat(t.table().sstables()).hasSize(3).doesNotContain(victim);
-        assertThat(t.disk.list(t.table().directory().resolve("lost+found"))).hasSize(1);
     }
 
     @Test

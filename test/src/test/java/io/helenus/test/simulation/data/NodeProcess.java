@@ -40,7 +40,6 @@ import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.hints.Hints;
 import io.helenus.engine.replication.hints.HintsEnvironment;
 import io.helenus.engine.replication.hints.HintsOptions;
-import io.helenus.engine.replication.replica.HintSink;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.sync.RepairTopology;
 import io.helenus.engine.schema.describe.DescribeResult;
@@ -60,15 +59,12 @@ import io.helenus.test.simulation.Simulation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -81,7 +77,6 @@ public final class NodeProcess {
     private static final Path HINTS = Path.of("/node/hints");
     private static final int PREPARED_MAX = 100;
     private static final long TICK_NANOS = SECOND;
-    private static final long FORCE_NANOS_MAX = 4 * MILLI;
     private static final long TURN_NANOS_MAX = MILLI / 20;
 
     final DataNode node;
@@ -95,8 +90,7 @@ public final class NodeProcess {
     private final VirtualThreads threads;
     private final NodeStorage storage;
     private final RepairTopology topology;
-    private final List<Runnable> stalled = new ArrayList<>();
-    private boolean isDiskStalled;
+    private final DiskScheduler disk;
     private long pausedUntil;
     private boolean isClosed; // to clients
     private @Nullable ClientPort clients;
@@ -117,6 +111,7 @@ public final class NodeProcess {
         this.node = node;
         this.clockNanos = clockNanos;
         simulation = cluster.simulation;
+        disk = new DiskScheduler(this, simulation);
         clock = ClockGuard.of(node::wallMicros, this::nanoTime);
         random = new SplittableRandom(simulation.random.nextLong());
         transport = new SimulatedTransport(cluster, this);
@@ -185,21 +180,11 @@ public final class NodeProcess {
 
     /// Stalls the disk: the commit log neither syncs nor prepares segments, and replica reads that miss the cache wait.
     public void stallDisk() {
-        isDiskStalled = true;
+        disk.stall();
     }
 
     public void resumeDisk() {
-        isDiskStalled = false;
-        stalled.forEach(task -> later(0, () -> onDisk(task)));
-        stalled.clear();
-    }
-
-    private void onDisk(Runnable task) {
-        if (isDiskStalled) {
-            stalled.add(task);
-        } else {
-            task.run();
-        }
+        disk.resume();
     }
 
     /// Its clients notice.
@@ -211,32 +196,7 @@ public final class NodeProcess {
 
     /// A part of the commit log that has a thread of its own in a real node.
     void drive(LogAgent agent) {
-        new AgentTurns(agent).plan(0);
-    }
-
-    private final class AgentTurns {
-        private final LogAgent agent;
-        private long dueNanos = Long.MAX_VALUE;
-
-        AgentTurns(LogAgent agent) {
-            this.agent = agent;
-            agent.wakeWith(() -> plan(simulation.between(0, FORCE_NANOS_MAX)));
-        }
-
-        void plan(long nanos) {
-            long due = nanos == LogAgent.UNTIL_WOKEN ? nanos : simulation.nowNanos() + nanos;
-            if (due < dueNanos) {
-                dueNanos = due;
-                later(nanos, () -> onDisk(() -> work(due)));
-            }
-        }
-
-        private void work(long due) {
-            if (dueNanos == due) {
-                dueNanos = Long.MAX_VALUE;
-                plan(agent.doWork(nanoTime()));
-            }
-        }
+        disk.drive(agent);
     }
 
     // ---- its parts
@@ -253,7 +213,7 @@ public final class NodeProcess {
                                 this::nanoTime,
                                 this::wallMicros,
                                 random),
-                        new HintMembers(node));
+                        new NodeHints.Members(node));
         handoff.rules().setEnabled(cluster.keepsHints());
         handoff.isUp(node.hostId(), true);
         hints = handoff;
@@ -285,10 +245,10 @@ public final class NodeProcess {
                                 placed,
                                 catalog::stored,
                                 epochs,
-                                keeping(handoff),
+                                NodeHints.sink(this, handoff),
                                 cluster.timeouts(),
                                 threads,
-                                task -> later(0, () -> onDisk(task)),
+                                task -> later(0, () -> disk.run(task)),
                                 ServiceLevelScheduler.withoutLevels(),
                                 tasks));
         started = coordinator;
@@ -330,43 +290,6 @@ public final class NodeProcess {
                         () -> storage.engine().tables().stream().map(TableStore::metrics),
                         0,
                         this::nanoTime));
-    }
-
-    private record HintMembers(DataNode node) implements Hints.Members {
-        @Override
-        public @Nullable String datacenter(UUID host) {
-            ClusterNode known = node.state().node(host);
-            return known == null ? null : known.location().dataCenter();
-        }
-
-        @Override
-        public int count() {
-            return node.state().nodes().size();
-        }
-    }
-
-    private HintSink keeping(Hints handoff) {
-        return new HintSink() {
-            @Override
-            public boolean keep(
-                    UUID host,
-                    byte[] payload,
-                    long begunMillis,
-                    int graceSeconds,
-                    @Nullable Kept kept) {
-                return handoff.keep(
-                        host,
-                        payload,
-                        begunMillis,
-                        wallMicros() / 1_000_000 + graceSeconds,
-                        kept == null ? null : kept::kept);
-            }
-
-            @Override
-            public CompletionStage<Boolean> force(long sinceNanos) {
-                return handoff.forceAll(sinceNanos);
-            }
-        };
     }
 
     /// Begins to talk to others.
@@ -550,18 +473,7 @@ public final class NodeProcess {
             activation.changed(now);
         }
         if (hints != null) {
-            follow(hints, before, now);
-        }
-    }
-
-    private void follow(Hints handoff, ClusterState before, ClusterState now) {
-        for (ClusterNode each : now.nodes().values()) {
-            if (before.node(each.hostId()) == null && sees(each.endpoint())) {
-                handoff.isUp(each.hostId(), true);
-            }
-        }
-        if (handoff.pending().stream().anyMatch(kept -> now.node(kept.host()) == null)) {
-            handoff.hostsHaveLeft();
+            NodeHints.follow(this, hints, before, now);
         }
     }
 
