@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.EmbeddedResult;
 import io.helenus.engine.Helenus;
 import io.helenus.test.node.Waiting;
-import io.helenus.testing.Reserved;
+import io.helenus.testing.TestCluster;
 import io.helenus.tools.command.nodetool.NodeTool;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,36 +37,37 @@ final class ColdRepairTest {
             "SELECT verified_at FROM system_views.repair_status WHERE keyspace_name = 'ks' AND table_name = 't'";
 
     @TempDir private Path directory;
-    private final String network = Reserved.network();
-    private String port = "";
-    private final List<Helenus> nodes = new ArrayList<>();
+    private TestCluster<Helenus> nodes;
+
+    @BeforeEach
+    void createCluster() throws IOException {
+        nodes = new TestCluster<>(directory, this::startMember);
+    }
 
     @AfterEach
     void stopCluster() {
-        nodes.reversed().forEach(Helenus::close);
+        nodes.close();
     }
 
-    private Helenus start(int node) throws IOException {
-        return Helenus.embedded()
-                .dataDirectory(directory.resolve("node" + node))
-                .set(
-                        "backup_location",
-                        Files.createDirectories(directory.resolve("store")).toUri().toString())
-                .set("listen_address", network + (1 + node))
-                .set("storage_port", port)
-                .set("seeds", network + 1)
-                .set("hinted_handoff_enabled", "false")
-                .set("auto_repair_enabled", "false")
-                .set("auto_repair_full_interval", "1s")
-                .set("archive_retention", "0s")
-                .set("read_request_timeout", "5m")
-                .set("write_request_timeout", "5s")
-                .set("block_cache_size", "0")
-                .set("memory_total", "512MiB")
-                .set("start_admin", "true")
-                .set("admin_address", "127.0.0.1")
-                .set("admin_port", "0")
-                .start();
+    private Helenus startMember(TestCluster.Member member) throws IOException {
+        Helenus.Builder node =
+                Helenus.embedded()
+                        .dataDirectory(member.directory())
+                        .set(
+                                "backup_location",
+                                Files.createDirectories(directory.resolve("store"))
+                                        .toUri()
+                                        .toString())
+                        .set("hinted_handoff_enabled", "false")
+                        .set("auto_repair_enabled", "false")
+                        .set("auto_repair_full_interval", "1s")
+                        .set("archive_retention", "0s")
+                        .set("read_request_timeout", "5m")
+                        .set("write_request_timeout", "5s")
+                        .set("block_cache_size", "0")
+                        .set("memory_total", "512MiB");
+        member.settings().forEach(node::set);
+        return node.start();
     }
 
     @Test
@@ -89,7 +91,7 @@ final class ColdRepairTest {
 
         missAndRepair(-1, 41);
 
-        nodes.add(start(2));
+        nodes.start(2);
         awaitUp();
         assertThat(cql(2, "SELECT * FROM ks.t").rows()).hasSize(3 * SENSORS + 2);
     }
@@ -103,9 +105,9 @@ final class ColdRepairTest {
         for (int node = 0; node < 2; node++) {
             moveCold(node);
         }
-        nodes.removeLast().close();
+        nodes.stop(nodes.numbers().getLast());
         awaitUp();
-        nodetool(0, "assassinate", network + 3);
+        nodetool(0, "assassinate", nodes.member(2).host());
 
         awaitAutomaticRepair();
 
@@ -229,12 +231,12 @@ final class ColdRepairTest {
 
     private void stopLast() throws IOException {
         nodetool(0, "disableautorepair");
-        nodes.removeLast().close();
+        nodes.stop(nodes.numbers().getLast());
         awaitUp();
     }
 
     private void startLast() throws IOException {
-        nodes.add(start(nodes.size()));
+        nodes.start(nodes.nodes().size());
         awaitUp();
     }
 
@@ -257,10 +259,7 @@ final class ColdRepairTest {
     }
 
     private void startCluster(int size) throws IOException {
-        port = Integer.toString(Reserved.port());
-        for (int node = 0; node < size; node++) {
-            nodes.add(start(node));
-        }
+        nodes.startNodes(size);
         awaitUp();
         cql(
                 0,
@@ -331,7 +330,7 @@ final class ColdRepairTest {
     /// On all nodes since they started, whether or not the disk cache had the chunk.
     private double chunkReads() {
         double reads = 0;
-        for (int node = 0; node < nodes.size(); node++) {
+        for (int node = 0; node < nodes.nodes().size(); node++) {
             var series =
                     cql(
                                     node,
@@ -347,7 +346,7 @@ final class ColdRepairTest {
     }
 
     private EmbeddedResult cql(int node, String statement, Object... values) {
-        return nodes.get(node).session().execute(statement, values);
+        return nodes.node(node).session().execute(statement, values);
     }
 
     private String nodetool(int node, String... arguments) {
@@ -355,7 +354,7 @@ final class ColdRepairTest {
     }
 
     private String nodetoolExiting(int status, int node, String... arguments) {
-        int adminPort = nodes.get(node).adminAddress().orElseThrow().getPort();
+        int adminPort = nodes.node(node).adminAddress().orElseThrow().getPort();
         List<String> all = new ArrayList<>(List.of("-p", Integer.toString(adminPort)));
         all.addAll(List.of(arguments));
         StringWriter text = new StringWriter();
@@ -364,16 +363,7 @@ final class ColdRepairTest {
         return text.toString();
     }
 
-    private void awaitUp() throws IOException {
-        for (int i = 0; i < nodes.size(); i++) {
-            int node = i;
-            Waiting.until(
-                    "all nodes are up",
-                    () -> {
-                        String status = nodetool(node, "status");
-                        long up = status.lines().filter(line -> line.startsWith("UN")).count();
-                        return up == nodes.size() ? null : status;
-                    });
-        }
+    private void awaitUp() {
+        nodes.awaitGossip(node -> node.adminAddress().orElseThrow());
     }
 }

@@ -33,7 +33,7 @@ final class ConditionalReplicasTest {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = MemberCluster.start(directory, 121, NODES);
+        cluster = MemberCluster.start(directory, NODES);
         clients = cluster.clients();
         clients.execute(
                 0,

@@ -25,7 +25,7 @@ final class HintedHandoffTest {
 
     @Test
     void replicaThatWasAwayHasEverything() throws IOException {
-        try (MemberCluster cluster = MemberCluster.start(directory, 71, NODES);
+        try (MemberCluster cluster = MemberCluster.start(directory, NODES);
                 NodeSessions clients = cluster.clients()) {
             clients.execute(
                     0,

@@ -23,7 +23,7 @@ final class LargeRowReplicasTest {
 
     @Test
     void everyNodeReadsIt() throws IOException {
-        try (MemberCluster cluster = MemberCluster.start(directory, 131, NODES);
+        try (MemberCluster cluster = MemberCluster.start(directory, NODES);
                 NodeSessions clients = cluster.clients()) {
             clients.execute(
                     0,

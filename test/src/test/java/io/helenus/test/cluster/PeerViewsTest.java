@@ -35,7 +35,7 @@ final class PeerViewsTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        cluster = MemberCluster.start(directory, 111, NODES);
+        cluster = MemberCluster.start(directory, NODES);
         clients = cluster.clients();
     }
 

@@ -3,78 +3,65 @@ package io.helenus.test.cluster;
 import io.helenus.test.node.FreePorts;
 import io.helenus.test.node.ServerProgram;
 import io.helenus.test.node.Waiting;
+import io.helenus.testing.TestCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Nodes that are processes, all on one address: `helenus server` each. One thread kills them.
 final class ProgramCluster implements AutoCloseable {
-    private static final String ADDRESS = "127.0.0.1";
-
     /// Shorter than usual, as tests wait for them.
     private static final String[] SETTINGS = {
         "write_request_timeout=1s", "counter_write_request_timeout=1s"
     };
 
-    private final Path directory;
-    private final List<ServerProgram> nodes = new ArrayList<>();
-    private final InetSocketAddress seed;
+    private final TestCluster<ServerProgram> nodes;
 
     private ProgramCluster(Path directory) throws IOException {
-        this.directory = directory;
-        seed = free();
+        nodes = new TestCluster<>(directory, ProgramCluster::startMember);
     }
 
-    /// Starts it; returns when all nodes serve.
-    static ProgramCluster start(Path directory, int nodes)
-            throws IOException, InterruptedException {
+    /// Returns when all nodes serve.
+    static ProgramCluster start(Path directory, int count) throws IOException {
         ProgramCluster cluster = new ProgramCluster(directory);
-        try {
-            for (int i = 0; i < nodes; i++) {
-                cluster.join();
-            }
-        } catch (AssertionError | IOException | InterruptedException e) {
-            cluster.close();
-            throw e;
-        }
+        cluster.nodes.startNodes(count);
         return cluster;
     }
 
-    /// Starts one more node; returns when it serves.
-    void join() throws IOException, InterruptedException {
-        ServerProgram node =
-                new ServerProgram(
-                        directory.resolve("node" + nodes.size()),
-                        free(),
-                        nodes.isEmpty() ? seed : free(),
-                        List.of(ADDRESS + ":" + seed.getPort()));
-        nodes.add(node);
-        node.start(SETTINGS);
-        node.awaitReady();
+    private static ServerProgram startMember(TestCluster.Member member)
+            throws IOException, InterruptedException {
+        String host = member.seedHost();
+        InetSocketAddress seed = new InetSocketAddress(host, member.storagePort());
+        return new ServerProgram(
+                        member.directory(),
+                        FreePorts.at(host),
+                        member.number() == 0 ? seed : FreePorts.at(host),
+                        List.of(host + ":" + seed.getPort()))
+                .startAndAwait(SETTINGS);
     }
 
-    private static InetSocketAddress free() throws IOException {
-        return FreePorts.at(ADDRESS);
+    /// Starts one more node; returns when it serves.
+    void join() throws IOException {
+        nodes.start(size());
     }
 
     int size() {
-        return nodes.size();
+        return nodes.nodes().size();
     }
 
     /// Where clients go.
     List<InetSocketAddress> clients() {
-        return nodes.stream().map(ServerProgram::client).toList();
+        return nodes.nodes().stream().map(ServerProgram::client).toList();
     }
 
     /// SIGKILL, and back after so long.
     void kill(int node, Duration away) throws IOException, InterruptedException {
-        nodes.get(node).kill();
+        nodes.node(node).kill();
         Waiting.pause(away);
-        nodes.get(node).start(SETTINGS);
-        nodes.get(node).awaitReady();
+        nodes.node(node).start(SETTINGS);
+        nodes.node(node).awaitReady();
     }
 
     /// Lets it stand still for so long.
@@ -86,28 +73,28 @@ final class ProgramCluster implements AutoCloseable {
 
     /// From now on it stands still.
     void pause(int node) throws IOException, InterruptedException {
-        nodes.get(node).pause();
+        nodes.node(node).pause();
     }
 
     void resume(int node) throws IOException, InterruptedException {
-        nodes.get(node).resume();
+        nodes.node(node).resume();
     }
 
     /// SIGKILL to this one, then to the others; returns when all are back.
     void killAll(int first) throws IOException, InterruptedException {
-        for (int i = 0; i < nodes.size(); i++) {
-            nodes.get((first + i) % nodes.size()).kill();
+        for (int i = 0; i < size(); i++) {
+            nodes.node((first + i) % size()).kill();
         }
-        for (ServerProgram node : nodes) {
+        for (ServerProgram node : nodes.nodes()) {
             node.start(SETTINGS);
         }
-        for (ServerProgram node : nodes) {
+        for (ServerProgram node : nodes.nodes()) {
             node.awaitReady();
         }
     }
 
     @Override
     public void close() {
-        nodes.forEach(ServerProgram::close);
+        nodes.close();
     }
 }

@@ -8,7 +8,7 @@ import io.helenus.engine.Helenus;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.util.json.Json;
 import io.helenus.test.node.Waiting;
-import io.helenus.testing.Reserved;
+import io.helenus.testing.TestCluster;
 import io.helenus.tools.command.nodetool.NodeTool;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -44,34 +44,29 @@ final class RepairCommandTest {
     private static final int REMOTE = 2;
 
     @TempDir private static Path directory;
-    private final List<Helenus.Builder> builders = new ArrayList<>();
-    private final List<Helenus> nodes = new ArrayList<>();
-    private final String network = Reserved.network();
+    private TestCluster<Helenus> nodes;
     private volatile long secondsAhead;
+
+    private Helenus startMember(TestCluster.Member member) throws IOException {
+        Helenus.Builder node =
+                Helenus.embedded()
+                        .dataDirectory(member.directory())
+                        .clock(new AdvancingClock())
+                        .set("endpoint_snitch", "GossipingPropertyFileSnitch")
+                        .set("data_center", member.number() == REMOTE ? "b" : "a")
+                        .set("hinted_handoff_enabled", "false")
+                        .set("auto_repair_enabled", "false")
+                        .set("write_request_timeout", "30s")
+                        .set("memory_total", "512MiB");
+        member.settings().forEach(node::set);
+        return node.start();
+    }
 
     @BeforeAll
     void startCluster() throws IOException {
-        String port = Integer.toString(Reserved.port());
-        for (int i = 0; i < NODES; i++) {
-            builders.add(
-                    Helenus.embedded()
-                            .dataDirectory(directory.resolve("node" + i))
-                            .clock(new AdvancingClock())
-                            .set("listen_address", network + (1 + i))
-                            .set("storage_port", port)
-                            .set("seeds", network + 1)
-                            .set("endpoint_snitch", "GossipingPropertyFileSnitch")
-                            .set("data_center", i == REMOTE ? "b" : "a")
-                            .set("hinted_handoff_enabled", "false")
-                            .set("auto_repair_enabled", "false")
-                            .set("write_request_timeout", "30s")
-                            .set("memory_total", "512MiB")
-                            .set("start_admin", "true")
-                            .set("admin_address", "127.0.0.1")
-                            .set("admin_port", "0"));
-            nodes.add(builders.getLast().start());
-        }
-        awaitUp(NODES, 0, 1, 2);
+        nodes = new TestCluster<>(directory, this::startMember);
+        nodes.startNodes(NODES);
+        awaitGossip();
         cql(
                 0,
                 "CREATE KEYSPACE ks WITH replication = {'class': 'NetworkTopologyStrategy', 'a': 2, 'b': 1}");
@@ -79,7 +74,7 @@ final class RepairCommandTest {
 
     @AfterAll
     void stopCluster() {
-        nodes.reversed().forEach(Helenus::close);
+        nodes.close();
     }
 
     @Test
@@ -90,7 +85,7 @@ final class RepairCommandTest {
             cql(0, "INSERT INTO ks.flags (k, v) VALUES (?, ?)", k, k);
         }
         assertThat(nodetool(0, 1, "repair", "ks", "flags"))
-                .contains("Repair did not complete", network + 3, "is down");
+                .contains("Repair did not complete", nodes.member(2).host(), "is down");
         nodetool(0, 0, "repair", "-local", "ks", "flags");
         start(REMOTE);
 
@@ -210,7 +205,7 @@ final class RepairCommandTest {
                 () -> sstables(0, "windows").findAny().isEmpty() ? null : "not yet");
         assertThat(nodetool(0, 0, "repairstatus"))
                 .contains(
-                        "tombstones are not purged while " + network + "3 is down",
+                        "tombstones are not purged while " + nodes.member(2).host() + " is down",
                         "one replica, nothing to verify");
         assertThat(status(0, "held").get("purge_held_back")).isEqualTo(true);
 
@@ -225,7 +220,7 @@ final class RepairCommandTest {
     }
 
     private EmbeddedResult cql(int node, String statement, Object... values) {
-        return nodes.get(node).session().execute(statement, values);
+        return nodes.node(node).session().execute(statement, values);
     }
 
     private long count(int node, String from) {
@@ -243,7 +238,7 @@ final class RepairCommandTest {
     }
 
     private Stream<SSTable> sstables(int node, String table) {
-        return nodes.get(node).storage().tables().stream()
+        return nodes.node(node).storage().tables().stream()
                 .filter(store -> store.name().table().equals(table))
                 .flatMap(store -> store.sstables().stream());
     }
@@ -270,7 +265,7 @@ final class RepairCommandTest {
                         List.of(
                                 "-p",
                                 Integer.toString(
-                                        nodes.get(node).adminAddress().orElseThrow().getPort())));
+                                        nodes.node(node).adminAddress().orElseThrow().getPort())));
         all.addAll(List.of(arguments));
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
@@ -279,26 +274,17 @@ final class RepairCommandTest {
     }
 
     private void stop(int node) throws IOException {
-        nodes.get(node).close();
-        awaitUp(NODES - 1, 0, 1);
+        nodes.stop(node);
+        awaitGossip();
     }
 
     private void start(int node) throws IOException {
-        nodes.set(node, builders.get(node).start());
-        awaitUp(NODES, 0, 1, 2);
+        nodes.start(node);
+        awaitGossip();
     }
 
-    private void awaitUp(int count, int... observers) throws IOException {
-        for (int node : observers) {
-            Waiting.until(
-                    count + " nodes are up",
-                    () -> {
-                        String status = nodetool(node, 0, "status");
-                        return status.lines().filter(line -> line.startsWith("UN")).count() == count
-                                ? null
-                                : status;
-                    });
-        }
+    private void awaitGossip() {
+        nodes.awaitGossip(node -> node.adminAddress().orElseThrow());
     }
 
     private final class AdvancingClock extends Clock {

@@ -19,7 +19,7 @@ final class TracedClusterTest {
 
     @Test
     void bothNodesTell() throws IOException {
-        try (MemberCluster cluster = MemberCluster.start(directory, 24, 2);
+        try (MemberCluster cluster = MemberCluster.start(directory, 2);
                 NodeSessions clients = cluster.clients()) {
             clients.execute(
                     0,

@@ -28,7 +28,7 @@ final class ViewedReplicasTest {
 
     @Test
     void viewHasWhatItsTableHasThoughANodeWasAway() throws IOException {
-        try (MemberCluster cluster = MemberCluster.start(directory, 91, NODES);
+        try (MemberCluster cluster = MemberCluster.start(directory, NODES);
                 NodeSessions clients = cluster.clients()) {
             clients.execute(
                     0,

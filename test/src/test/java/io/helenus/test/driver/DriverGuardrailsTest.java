@@ -13,11 +13,9 @@ import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.helenus.engine.Helenus;
-import io.helenus.test.node.Administration;
-import io.helenus.test.node.FreePorts;
 import io.helenus.test.node.PatientDriver;
 import io.helenus.test.node.Waiting;
-import io.helenus.testing.Reserved;
+import io.helenus.testing.TestCluster;
 import io.helenus.tools.command.nodetool.NodeTool;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -48,39 +46,38 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
 @Tag("ci")
 final class DriverGuardrailsTest {
-    private static final List<Helenus> nodes = new ArrayList<>();
+    private static TestCluster<Helenus> nodes;
     private static CqlSession session;
     private static List<Node> coordinators;
 
     private final List<String> resets = new ArrayList<>();
 
+    private static Helenus startMember(TestCluster.Member member) throws IOException {
+        Helenus.Builder node =
+                Helenus.embedded()
+                        .dataDirectory(member.directory())
+                        .nativeAddress(new InetSocketAddress(member.host(), 0))
+                        .set("num_tokens", "4")
+                        .set("read_request_timeout", "30s")
+                        .set("write_request_timeout", "30s")
+                        .set("cas_contention_timeout", "30s")
+                        .set("drop_keyspace_enabled", "false");
+        member.settings().forEach(node::set);
+        return node.start();
+    }
+
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        String network = Reserved.network();
-        int port = FreePorts.at(network + 1).getPort();
-        for (int i = 1; i <= 3; i++) {
-            nodes.add(
-                    Helenus.embedded()
-                            .dataDirectory(directory.resolve("node" + i))
-                            .nativeAddress(new InetSocketAddress(network + i, 0))
-                            .set("listen_address", network + i)
-                            .set("storage_port", Integer.toString(port))
-                            .set("seeds", network + 1)
-                            .set("num_tokens", "4")
-                            .set("read_request_timeout", "30s")
-                            .set("write_request_timeout", "30s")
-                            .set("cas_contention_timeout", "30s")
-                            .set("start_admin", "true")
-                            .set("admin_address", "127.0.0.1")
-                            .set("admin_port", "0")
-                            .set("drop_keyspace_enabled", "false")
-                            .start());
-        }
-        Administration.awaitAllUp(nodes);
-        session = PatientDriver.open(nodes.getFirst().nativeAddress().orElseThrow());
+        nodes = new TestCluster<>(directory, DriverGuardrailsTest::startMember);
+        nodes.startNodes(3);
+        nodes.awaitGossip(node -> node.adminAddress().orElseThrow());
+        session = PatientDriver.open(nodes.node(0).nativeAddress().orElseThrow());
         Waiting.until(
                 "all known",
-                () -> session.getMetadata().getNodes().size() == nodes.size() ? null : "not yet");
+                () ->
+                        session.getMetadata().getNodes().size() == nodes.nodes().size()
+                                ? null
+                                : "not yet");
         coordinators = List.copyOf(session.getMetadata().getNodes().values());
         Waiting.until(
                 "connected to all",
@@ -103,13 +100,13 @@ final class DriverGuardrailsTest {
     @AfterAll
     static void stop() {
         session.close();
-        nodes.reversed().forEach(Helenus::close);
+        nodes.close();
     }
 
     /// Runs on every node, and returns the output for the last.
     private static String nodetool(int exitCode, String command) {
         String output = "";
-        for (Helenus node : nodes) {
+        for (Helenus node : nodes.nodes()) {
             output = nodetool(node, exitCode, command);
         }
         return output;

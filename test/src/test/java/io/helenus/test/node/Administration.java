@@ -1,6 +1,5 @@
 package io.helenus.test.node;
 
-import io.helenus.engine.Helenus;
 import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +8,6 @@ import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Asks a node's endpoint for administration. Any thread.
@@ -32,24 +30,6 @@ public final class Administration {
         RefusedException(String message) {
             super(message);
         }
-    }
-
-    /// Waits until each node sees all of them up and normal. A node's start returns before gossip has told it of the others.
-    ///
-    /// @param nodes with `start_admin`
-    public static void awaitAllUp(List<Helenus> nodes) throws IOException {
-        for (Helenus node : nodes) {
-            Administration admin = new Administration(node.adminAddress().orElseThrow());
-            Waiting.until("all up", () -> admin.countUp() == nodes.size() ? null : "some are down");
-        }
-    }
-
-    private long countUp() throws IOException {
-        return get("/v1/status").objects("datacenters").stream()
-                .flatMap(dataCenter -> dataCenter.objects("nodes").stream())
-                .filter(seen -> seen.text("status").equals("UP"))
-                .filter(seen -> seen.text("state").equals("NORMAL"))
-                .count();
     }
 
     public Json.Members get(String path) throws IOException {

@@ -1,12 +1,12 @@
 package io.helenus.test.node;
 
 import io.helenus.engine.Helenus;
+import io.helenus.testing.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,8 +18,6 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /// [TestNode#DATACENTER]; a fourth is in a data centre without replicas, so it can only coordinate. One test thread.
 public final class QueryCluster implements AutoCloseable {
     static final int NODE_WITHOUT_DATA = 3;
-    private static final String NETWORK = "127.0.34.";
-    private static final int FIRST_HOST = 11;
 
     /// So that a busy machine causes no timeouts.
     private static final List<String> TIMEOUTS =
@@ -31,18 +29,20 @@ public final class QueryCluster implements AutoCloseable {
                     "cas_contention_timeout");
 
     private final Path directory;
-    private final List<Helenus> nodes = new ArrayList<>();
+    private final TestCluster<Helenus> nodes;
     private final Helenus reference;
 
     private QueryCluster(Path directory) throws IOException {
         this.directory = directory;
-        reference = builder("reference", NETWORK + (FIRST_HOST - 1)).start();
+        nodes = new TestCluster<>(directory, QueryCluster::startMember);
+        reference = builder(nodes.member(NODE_WITHOUT_DATA + 1)).start();
     }
 
     private static QueryCluster start() throws IOException {
         QueryCluster cluster = new QueryCluster(Files.createTempDirectory("helenus-query-cluster"));
         try {
-            cluster.startNodes();
+            cluster.nodes.startNodes(NODE_WITHOUT_DATA + 1);
+            cluster.nodes.awaitGossip(node -> node.adminAddress().orElseThrow());
             return cluster;
         } catch (IOException | RuntimeException | AssertionError e) {
             cluster.close();
@@ -50,27 +50,22 @@ public final class QueryCluster implements AutoCloseable {
         }
     }
 
-    private void startNodes() throws IOException {
-        int port = FreePorts.at(NETWORK + FIRST_HOST).getPort();
-        for (int i = 0; i <= NODE_WITHOUT_DATA; i++) {
-            Helenus.Builder node =
-                    builder("node" + i, NETWORK + (FIRST_HOST + i))
-                            .set("storage_port", Integer.toString(port))
-                            .set("seeds", NETWORK + FIRST_HOST)
-                            .set("endpoint_snitch", "GossipingPropertyFileSnitch")
-                            .set("data_center", dataCenter(i))
-                            .set("num_tokens", "4");
-            TIMEOUTS.forEach(timeout -> node.set(timeout, "30s"));
-            nodes.add(node.start());
-        }
-        Administration.awaitAllUp(nodes);
+    private static Helenus startMember(TestCluster.Member member) throws IOException {
+        Helenus.Builder node =
+                builder(member)
+                        .set("endpoint_snitch", "GossipingPropertyFileSnitch")
+                        .set("data_center", dataCenter(member.number()))
+                        .set("num_tokens", "4");
+        member.settings().forEach(node::set);
+        TIMEOUTS.forEach(timeout -> node.set(timeout, "30s"));
+        return node.start();
     }
 
-    private Helenus.Builder builder(String name, String host) {
+    private static Helenus.Builder builder(TestCluster.Member member) {
         return Helenus.embedded()
-                .dataDirectory(directory.resolve(name))
-                .nativeAddress(new InetSocketAddress(host, 0))
-                .set("listen_address", host)
+                .dataDirectory(member.directory())
+                .nativeAddress(new InetSocketAddress(member.host(), 0))
+                .set("listen_address", member.host())
                 .set("memory_total", "256MiB")
                 .set("auto_snapshot", "false")
                 .set("user_defined_functions_enabled", "true")
@@ -85,12 +80,12 @@ public final class QueryCluster implements AutoCloseable {
     }
 
     public List<Helenus> nodes() {
-        return List.copyOf(nodes);
+        return nodes.nodes();
     }
 
     /// Where clients of the layout connect.
     public InetSocketAddress coordinator(Layout layout) {
-        return nodes.get(layout.coordinator()).nativeAddress().orElseThrow();
+        return nodes.node(layout.coordinator()).nativeAddress().orElseThrow();
     }
 
     /// The single node, which is no member of the cluster.
@@ -100,7 +95,7 @@ public final class QueryCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        nodes.reversed().forEach(Helenus::close);
+        nodes.close();
         reference.close();
         List<Path> files;
         try (Stream<Path> walk = Files.walk(directory)) {

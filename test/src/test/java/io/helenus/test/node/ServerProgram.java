@@ -47,17 +47,22 @@ public final class ServerProgram implements AutoCloseable {
     public static ServerProgram startAlone(Path directory, String... settings)
             throws IOException, InterruptedException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        ServerProgram server =
-                new ServerProgram(
-                        directory, FreePorts.at(loopback), FreePorts.at(loopback), List.of());
-        server.start(settings);
+        return new ServerProgram(
+                        directory, FreePorts.at(loopback), FreePorts.at(loopback), List.of())
+                .startAndAwait(settings);
+    }
+
+    /// Returns this server when it is ready; closes it if it does not become ready.
+    public ServerProgram startAndAwait(String... settings)
+            throws IOException, InterruptedException {
+        start(settings);
         try {
-            server.awaitReady();
+            awaitReady();
         } catch (AssertionError | InterruptedException e) {
-            server.close();
+            close();
             throw e;
         }
-        return server;
+        return this;
     }
 
     /// Returns before it is ready.

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.EmbeddedResult;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.error.CqlException;
-import io.helenus.test.node.Administration;
-import io.helenus.test.node.FreePorts;
 import io.helenus.test.node.Waiting;
+import io.helenus.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,8 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
 final class TransactionRestoreTest {
-    private static final String NETWORK = "127.0.47.";
-    private static final int FIRST_HOST = 121;
     private static final Duration SKEW = Duration.ofSeconds(2);
     private static final Duration STALL = Duration.ofSeconds(40);
     private static final List<String> TABLES = List.of("single.accounts", "pair.accounts");
@@ -48,7 +46,7 @@ final class TransactionRestoreTest {
 
     @TempDir Path directory;
 
-    private final List<Helenus> nodes = new ArrayList<>();
+    private TestCluster<Helenus> nodes;
     private final Random random = new Random(1);
     private volatile Duration skipped = Duration.ZERO;
 
@@ -62,15 +60,21 @@ final class TransactionRestoreTest {
     /// @param accounts to each of which it has added its number
     private record Request(List<Account> accounts, Instant begun, Instant ended) {}
 
+    @BeforeEach
+    void createCluster() throws IOException {
+        nodes = new TestCluster<>(directory, this::startMember);
+    }
+
     @AfterEach
     void stop() {
-        nodes.reversed().forEach(Helenus::close);
+        nodes.close();
     }
 
     /// The clocks of the three nodes differ by seconds, so a cut by arrival time would split most transactions.
     @Test
     void twoTablesAreRestoredWithTheSameWholeTransactions() throws IOException {
-        startNodes();
+        nodes.startNodes(3);
+        nodes.awaitGossip(node -> node.adminAddress().orElseThrow());
         createTable("single", 1);
         createTable("pair", 2);
         skipped = SKEW.multipliedBy(3);
@@ -108,7 +112,8 @@ final class TransactionRestoreTest {
                     }
                     return start.plus(skipped);
                 };
-        nodes.add(builder("alone", clock).start());
+        nodes = new TestCluster<>(directory, member -> builder(member, clock).start());
+        nodes.start(0);
         createTable("single", 1);
         List<Integer> outcomes = new ArrayList<>();
         for (int request = 1; readingsLeft.get() <= 0; request++) {
@@ -136,11 +141,11 @@ final class TransactionRestoreTest {
         return "BEGIN TRANSACTION %s; COMMIT TRANSACTION".formatted(String.join("; ", updates));
     }
 
-    private Helenus.Builder builder(String name, InstantSource clock) {
+    private Helenus.Builder builder(TestCluster.Member member, InstantSource clock) {
         Helenus.Builder node =
                 Helenus.embedded()
                         .clock(clock.withZone(ZoneOffset.UTC))
-                        .dataDirectory(directory.resolve(name))
+                        .dataDirectory(member.directory())
                         .set("backup_location", directory.resolve("location").toUri().toString())
                         .set("num_tokens", "4")
                         .set("memory_total", "128MiB")
@@ -156,26 +161,16 @@ final class TransactionRestoreTest {
         return Instant.now().plus(skipped);
     }
 
-    private void startNodes() throws IOException {
-        int port = FreePorts.at(NETWORK + FIRST_HOST).getPort();
-        for (int i = 0; i < 3; i++) {
-            Duration offset = SKEW.multipliedBy(i - 1);
-            nodes.add(
-                    builder("node" + i, () -> now().plus(offset))
-                            .set("listen_address", NETWORK + (FIRST_HOST + i))
-                            .set("storage_port", Integer.toString(port))
-                            .set("seeds", NETWORK + FIRST_HOST)
-                            .set("start_admin", "true")
-                            .set("admin_address", "127.0.0.1")
-                            .set("admin_port", "0")
-                            .start());
-        }
-        Administration.awaitAllUp(nodes);
+    private Helenus startMember(TestCluster.Member member) throws IOException {
+        Duration offset = SKEW.multipliedBy(member.number() - 1);
+        Helenus.Builder node = builder(member, () -> now().plus(offset));
+        member.settings().forEach(node::set);
+        return node.start();
     }
 
     /// Through the node with the latest clock, for which no moment of the test is in the future.
     private EmbeddedResult execute(String statement) {
-        return nodes.getLast().session().execute(statement);
+        return nodes.nodes().getLast().session().execute(statement);
     }
 
     private void createTable(String keyspace, int factor) throws IOException {
@@ -185,7 +180,7 @@ final class TransactionRestoreTest {
         execute(
                 "CREATE TABLE %s.accounts (id int PRIMARY KEY, requests set<int>) WITH transactional_mode = 'full'"
                         .formatted(keyspace));
-        for (Helenus node : nodes) {
+        for (Helenus node : nodes.nodes()) {
             Waiting.until("readable", () -> scanError(node, keyspace + ".accounts"));
         }
     }
@@ -210,7 +205,7 @@ final class TransactionRestoreTest {
                         .toList();
         List<String> updates = accounts.stream().map(account -> account.update(number)).toList();
         Instant begun = now();
-        nodes.get(random.nextInt(nodes.size()))
+        nodes.node(random.nextInt(nodes.nodes().size()))
                 .session()
                 .execute(updates.size() == 1 ? updates.getFirst() : transaction(updates));
         return new Request(accounts, begun, now());

@@ -2,7 +2,7 @@ package io.helenus.engine.query.cluster;
 
 import io.helenus.engine.Helenus;
 import io.helenus.engine.util.json.Json;
-import io.helenus.testing.Reserved;
+import io.helenus.testing.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -11,14 +11,11 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class EmbeddedCluster implements AutoCloseable {
     static final String DATA_CENTER = "datacenter1";
     static final int NODE_WITHOUT_DATA = 3;
-    private static final String NETWORK = "127.0.34.";
-    private static final Duration WAIT_MAX = Duration.ofMinutes(2);
-    private static final Duration POLL = Duration.ofMillis(1);
 
     /// So that a busy machine causes no timeouts.
     private static final List<String> TIMEOUTS =
@@ -40,8 +34,8 @@ public final class EmbeddedCluster implements AutoCloseable {
                     "counter_write_request_timeout",
                     "cas_contention_timeout");
 
-    private final List<Helenus.Builder> builders = new ArrayList<>();
-    private final List<Helenus> nodes = new ArrayList<>();
+    private final TestCluster<Helenus> nodes;
+    private volatile List<Helenus> byNumber;
     private volatile long seconds = Instant.parse("2026-01-01T00:00:00Z").getEpochSecond();
 
     private final Clock clock =
@@ -62,40 +56,44 @@ public final class EmbeddedCluster implements AutoCloseable {
                 }
             };
 
-    private EmbeddedCluster() {}
+    private EmbeddedCluster(Path directory, boolean isSingle) throws IOException {
+        nodes =
+                new TestCluster<>(
+                        directory, isSingle ? _ -> builder(directory).start() : this::startMember);
+        nodes.startNodes(isSingle ? 1 : NODE_WITHOUT_DATA + 1);
+        byNumber = nodes.nodes();
+    }
 
     public static EmbeddedCluster single(Path directory) throws IOException {
-        EmbeddedCluster cluster = new EmbeddedCluster();
-        cluster.add(cluster.builder(directory));
-        return cluster;
+        return new EmbeddedCluster(directory, true);
     }
 
     /// Returns when every node sees all others as up.
     public static EmbeddedCluster start(Path directory) throws IOException {
-        EmbeddedCluster cluster = new EmbeddedCluster();
+        EmbeddedCluster cluster = new EmbeddedCluster(directory, false);
         try {
-            int port = Reserved.port();
-            for (int i = 0; i <= NODE_WITHOUT_DATA; i++) {
-                Helenus.Builder node =
-                        cluster.builder(directory.resolve("node" + i))
-                                .set("listen_address", NETWORK + (1 + i))
-                                .set("storage_port", Integer.toString(port))
-                                .set("seeds", NETWORK + 1)
-                                .set("endpoint_snitch", "GossipingPropertyFileSnitch")
-                                .set("data_center", i == NODE_WITHOUT_DATA ? "remote" : DATA_CENTER)
-                                .set("num_tokens", "4")
-                                .set("hinted_handoff_enabled", "false") // replicas can be stale
-                                .set("auto_repair_enabled", "false")
-                                .set("memory_total", "256MiB");
-                TIMEOUTS.forEach(timeout -> node.set(timeout, "30s"));
-                cluster.add(node);
-            }
             cluster.awaitAllUp();
             return cluster;
-        } catch (IOException | RuntimeException | AssertionError e) {
+        } catch (RuntimeException | AssertionError e) {
             cluster.close();
             throw e;
         }
+    }
+
+    private Helenus startMember(TestCluster.Member member) throws IOException {
+        Helenus.Builder node =
+                builder(member.directory())
+                        .set("endpoint_snitch", "GossipingPropertyFileSnitch")
+                        .set(
+                                "data_center",
+                                member.number() == NODE_WITHOUT_DATA ? "remote" : DATA_CENTER)
+                        .set("num_tokens", "4")
+                        .set("hinted_handoff_enabled", "false") // replicas can be stale
+                        .set("auto_repair_enabled", "false")
+                        .set("memory_total", "256MiB");
+        member.settings().forEach(node::set);
+        TIMEOUTS.forEach(timeout -> node.set(timeout, "30s"));
+        return node.start();
     }
 
     private Helenus.Builder builder(Path directory) {
@@ -110,13 +108,9 @@ public final class EmbeddedCluster implements AutoCloseable {
                 .set("admin_port", "0");
     }
 
-    private void add(Helenus.Builder builder) throws IOException {
-        builders.add(builder);
-        nodes.add(builder.start());
-    }
-
+    /// All nodes by number, also one that [#runWithout] has stopped.
     public List<Helenus> nodes() {
-        return List.copyOf(nodes);
+        return byNumber;
     }
 
     /// The wall clock, in seconds since 1970.
@@ -135,29 +129,22 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /// Stops a node, runs the task, and starts the node again as [#restart] does.
     public void runWithout(int node, Runnable task) throws IOException {
-        nodes.get(node).close();
+        nodes.stop(node);
         task.run();
         advanceClock(1);
-        nodes.set(node, builders.get(node).start());
+        nodes.start(node);
+        byNumber = nodes.nodes();
         awaitAllUp();
     }
 
     private void awaitAllUp() {
-        await("all nodes are up", node -> countUp(node) == nodes.size());
-    }
-
-    private static long countUp(Helenus node) {
-        return request(node, "/v1/status", null).objects("datacenters").stream()
-                .flatMap(dataCenter -> dataCenter.objects("nodes").stream())
-                .filter(seen -> seen.text("status").equals("UP"))
-                .filter(seen -> seen.text("state").equals("NORMAL"))
-                .count();
+        nodes.awaitGossip(node -> node.adminAddress().orElseThrow());
     }
 
     /// Waits until materialized views are built and have all updates. A base replica sends those to other nodes after it
     /// has acknowledged the write, and keeps them in its batchlog until they are applied.
     public void awaitViews() {
-        if (nodes.size() > 1) {
+        if (nodes().size() > 1) {
             await("views are built", node -> isEmpty(node, "system.view_builds_in_progress"));
             await("view updates are delivered", node -> isEmpty(node, "system.batches"));
         }
@@ -168,15 +155,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     void await(String what, Predicate<Helenus> holds) {
-        long begin = System.nanoTime();
-        for (Helenus node : nodes) {
-            while (!holds.test(node)) {
-                if (System.nanoTime() - begin > WAIT_MAX.toNanos()) {
-                    throw new AssertionError("Timed out waiting until " + what);
-                }
-                LockSupport.parkNanos(POLL.toNanos());
-            }
-        }
+        nodes.await(what, holds);
     }
 
     /// Sends a request to a node's admin endpoint, and fails the test unless it succeeds.
@@ -214,6 +193,6 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.reversed().forEach(Helenus::close);
+        nodes.close();
     }
 }

@@ -1,31 +1,31 @@
 package io.helenus.tools.command.backup;
 
-import io.helenus.testing.Reserved;
+import io.helenus.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SequencedMap;
-import java.util.TreeMap;
 
 /// Embedded nodes that form one cluster and share a backup location.
 final class BackupCluster implements AutoCloseable {
     private final Path directory;
-    private final String network;
-    private final int port;
     private final List<String> settings = new ArrayList<>();
-    private final SequencedMap<Integer, BackupNode> running = new TreeMap<>();
+    private final TestCluster<BackupNode> nodes;
 
-    /// @param network a node's address without its number
-    BackupCluster(Path directory, String network) throws IOException {
+    BackupCluster(Path directory) throws IOException {
         this.directory = directory;
-        this.network = network;
-        port = Reserved.port();
-        set(
-                "storage_port=" + port,
-                "seeds=" + network + 0,
-                "num_tokens=4",
-                "backup_location=" + location());
+        nodes = new TestCluster<>(directory, this::startMember);
+        set("num_tokens=4", "backup_location=" + location());
+    }
+
+    private BackupNode startMember(TestCluster.Member member) throws IOException {
+        List<String> all = new ArrayList<>();
+        member.settings().forEach((name, value) -> all.add(name + "=" + value));
+        all.add(
+                "admin_address="
+                        + member.host()); // the tool has one --host for CQL and administration
+        all.addAll(settings);
+        return BackupNode.start(member.directory(), member.host(), all.toArray(String[]::new));
     }
 
     /// For the nodes that start afterwards.
@@ -43,50 +43,33 @@ final class BackupCluster implements AutoCloseable {
     }
 
     String endpoint(int number) {
-        return network + number + ":" + port;
+        return nodes.member(number).endpoint();
     }
 
     BackupNode node(int number) {
-        return running.get(number);
+        return nodes.node(number);
     }
 
     /// Returns when all running nodes see each other up.
     void start(int... numbers) throws Exception {
         for (int number : numbers) {
-            running.put(
-                    number,
-                    BackupNode.start(
-                            directory.resolve("node" + number),
-                            network + number,
-                            settings.toArray(String[]::new)));
+            nodes.start(number);
         }
         awaitAgreement();
     }
 
     /// Returns when the other nodes see it down.
     void stop(int number) throws Exception {
-        running.remove(number).close();
+        nodes.stop(number);
         awaitAgreement();
     }
 
-    private void awaitAgreement() throws Exception {
-        for (BackupNode node : running.values()) {
-            BackupNode.await(
-                    running.size() + " nodes are up",
-                    () ->
-                            node.admin().get("/v1/status").objects("datacenters").stream()
-                                            .flatMap(dataCenter ->
-                                                    dataCenter.objects("nodes").stream())
-                                            .filter(it ->
-                                                    it.text("status").equals("UP")
-                                                            && it.text("state").equals("NORMAL"))
-                                            .count()
-                                    == running.size());
-        }
+    private void awaitAgreement() {
+        nodes.awaitGossip(node -> node.node().adminAddress().orElseThrow());
     }
 
     @Override
     public void close() {
-        running.sequencedValues().reversed().forEach(BackupNode::close);
+        nodes.close();
     }
 }

@@ -49,7 +49,7 @@ final class BackupClusterTest {
 
     @BeforeEach
     void configure() throws IOException {
-        cluster = new BackupCluster(directory, "127.0.45.10");
+        cluster = new BackupCluster(directory);
     }
 
     @AfterEach

@@ -40,7 +40,7 @@ final class ClusterRestoreTest {
 
     @BeforeEach
     void configure() throws IOException {
-        cluster = new BackupCluster(directory, "127.0.45.14");
+        cluster = new BackupCluster(directory);
     }
 
     @AfterEach
