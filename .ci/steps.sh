@@ -136,19 +136,14 @@ step_nine_nodes() { PATH=$PATH:/usr/bin short_lived test/cluster/nine-nodes.sh; 
 
 step drivers 900 'the Go, Node.js and Python drivers'
 step_drivers() {
-  local server port script
-  tools/bin/helenus server --native-port 0 >"$work/server.out" 2>"$work/server.err" &
-  server=$!
-  until grep -q '^Helenus is ready' "$work/server.out"; do
-    kill -0 "$server" || { cat "$work/server.err"; exit 1; }
-    sleep 0.1
-  done
-  port=$(sed -n 's/^Helenus is ready: CQL on [^,]*:\([0-9]*\),.*/\1/p' "$work/server.out")
+  local endpoint script
+  . test/cluster/harness.sh
+  start_node server --native-port 0
+  endpoint=$(cql_address server)
   for script in test/drivers/*/run.sh; do
-    "$script" 127.0.0.1 "$port"
+    "$script" 127.0.0.1 "${endpoint##*:}"
   done
-  kill "$server"
-  wait "$server"
+  stop_node server
 }
 
 step tour 300 "the README's tour"
@@ -184,7 +179,7 @@ step secure-switch 900 "the manual's switch of a running cluster to TLS and pass
 step_secure_switch() { test/cluster/secure.sh --first-address 127.0.23.1; }
 
 step secure-clients 900 'drivers and tools against a secure cluster'
-step_secure_clients() { short_lived test/cluster/secure-clients.sh --first-address 127.0.24.1; }
+step_secure_clients() { test/cluster/secure_clients.py --first-address 127.0.24.1; }
 
 step migration 900 'helenus migrate between two clusters, and back'
 step_migration() { test/cluster/migrate.sh --first-address 127.0.28.1; }
@@ -196,7 +191,7 @@ step cold 600 'cold storage in S3'
 step_cold() { test/cluster/cold.py --network 127.0.32; }
 
 step changes 600 'a change feed through four drivers'
-step_changes() { short_lived test/cluster/changes.py; }
+step_changes() { test/cluster/changes.py; }
 
 step transactions 600 'transfers while nodes are killed and paused'
 step_transactions() { test/cluster/transactions.py; }

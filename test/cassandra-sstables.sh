@@ -20,16 +20,14 @@ take_options 'first-seed seeds formats golden network' 'peer work' "$@"
 . test/bench/java.sh
 
 resources=$PWD/test/src/test/resources/cassandra-sstables
-temporary=$(mktemp -d)
-work=${work:-$temporary}
+recorded=$work
+. test/cluster/harness.sh
+workspace
+recorded=${recorded:-$work}
 export PEER_HEAP=${PEER_HEAP:-1G} PEER_SKIP_GOSSIP_WAIT=0 PEER_ADDR=$network.4 PEER_NODE=${PEER_NODE:-sstables}
 export PEER_JMX_PORT=${PEER_JMX_PORT:-7399}
-cleanup() {
-  "$peer/cassandra-stop.sh" >/dev/null 2>&1 || true
-  tools/bin/helenus cluster stop --data "$temporary/cluster" >/dev/null 2>&1 || true
-  rm -rf "$temporary"
-}
-trap cleanup EXIT
+stop_cassandra() { "$peer/cassandra-stop.sh" >/dev/null 2>&1; }
+exit_hooks+=(stop_cassandra)
 
 program() {
   "$java" @conf/jvm.options -Xmx256m -XX:TieredStopAtLevel=1 -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider \
@@ -38,9 +36,9 @@ program() {
 
 # Packs the components that a load reads. The other ones would triple the size.
 save_golden() { # format, data directory
-  program golden "$PEER_ADDR" "127.0.0.1:$PEER_JMX_PORT" golden "$work/$1.golden" "$resources/statements.cql"
-  [ "$1" = "${formats%% *}" ] || cmp "$work/$1.golden" "$resources/expected.txt"
-  cp "$work/$1.golden" "$resources/expected.txt"
+  program golden "$PEER_ADDR" "127.0.0.1:$PEER_JMX_PORT" golden "$recorded/$1.golden" "$resources/statements.cql"
+  [ "$1" = "${formats%% *}" ] || cmp "$recorded/$1.golden" "$resources/expected.txt"
+  cp "$recorded/$1.golden" "$resources/expected.txt"
   (cd "$2" && find golden -type f -path '*/snapshots/*' |
     grep -E '(Data|Statistics|CompressionInfo|CRC)\.db$|(Digest\.crc32|TOC\.txt|schema\.cql)$' | sort |
     xargs "${java%/*}/jar" --create --no-manifest --file "$resources/$1.zip")
@@ -64,26 +62,26 @@ record() { # format
   data=$(. "$peer/env.sh" && echo "${cass_home:?}/data")
   "$peer/cassandra-start.sh" --fresh >/dev/null
   [ "$golden" != yes ] || save_golden "$1" "$data"
-  program random "$PEER_ADDR" "127.0.0.1:$PEER_JMX_PORT" "random_$1" "$work/$1.txt" "$first_seed" "$seeds" $ordered
+  program random "$PEER_ADDR" "127.0.0.1:$PEER_JMX_PORT" "random_$1" "$recorded/$1.txt" "$first_seed" "$seeds" $ordered
   "$peer/cassandra-stop.sh"
-  cp -a "$data" "$work/$1"
+  cp -a "$data" "$recorded/$1"
 }
 
-mkdir -p "$work"
+mkdir -p "$recorded"
 for format in $formats; do
-  [ -d "$work/$format" ] || record "$format"
+  [ -d "$recorded/$format" ] || record "$format"
   first_seed=$((first_seed + seeds))
 done
 
-tools/bin/helenus cluster start --nodes datacenter1:3 --first-address "$network.1" --data "$temporary/cluster" >/dev/null
+cluster start --nodes datacenter1:3 --first-address "$network.1" >/dev/null
 code=0
 for format in $formats; do
-  load=(tools/bin/helenus bulk load --source "$work/$format" --host "$network.1")
+  load=(tools/bin/helenus bulk load --source "$recorded/$format" --host "$network.1")
   "${load[@]}" --snapshot "random_$format" --create-schema --replication "{'class': 'SimpleStrategy', 'replication_factor': 2}" \
-    >"$temporary/out" 2>&1 || { cat "$temporary/out"; exit 1; }
-  program check "$network.2" "random_$format" "$work/$format.txt" || code=1
+    >"$work/out" 2>&1 || { cat "$work/out"; exit 1; }
+  program check "$network.2" "random_$format" "$recorded/$format.txt" || code=1
   # The live files hold the same rows.
-  tools/bin/sstableloader -d "$network.3" "$work/$format/random_$format" >"$temporary/out" 2>&1 || { cat "$temporary/out"; exit 1; }
-  program check "$network.3" "random_$format" "$work/$format.txt" || code=1
+  tools/bin/sstableloader -d "$network.3" "$recorded/$format/random_$format" >"$work/out" 2>&1 || { cat "$work/out"; exit 1; }
+  program check "$network.3" "random_$format" "$recorded/$format.txt" || code=1
 done
 exit $code

@@ -10,18 +10,12 @@ if [ "${1:-}" != --inside ]; then
   exec unshare --map-root-user --mount test/host-limits.sh --inside
 fi
 
-work=$(mktemp -d)
-server=
-cleanup() {
-  local status=$?
-  [ -z "$server" ] || { kill -9 "$server" && wait "$server"; } 2>/dev/null || true
-  [ "$status" = 0 ] || tail -n 60 "$work/out" "$work/data/logs/helenus.log"
-  umount "$work/tmp"
-  rm -rf "$work"
-}
+. test/cluster/harness.sh
+workspace
 mkdir "$work/tmp"
 mount -t tmpfs -o noexec tmpfs "$work/tmp"
-trap cleanup EXIT
+unmount() { umount "$work/tmp"; }
+exit_hooks+=(unmount)
 
 await() { # what, command
   local what=$1 deadline=$((SECONDS + 60))
@@ -33,13 +27,9 @@ await() { # what, command
 }
 
 start() { # transport
-  : >"$work/out"
   # The native transports are unpacked too, and Netty has a setting of its own for where.
   HELENUS_JVM_OPTS="-Djava.io.tmpdir=$work/tmp -Duser.home=$work/tmp -Dio.netty.native.workdir=$work" \
-    tools/bin/helenus server --data "$work/data" --native-port 0 --internode-port 0 --set "native_transport_io=$1" \
-    >"$work/out" 2>&1 &
-  server=$!
-  await "the node" grep -q '^Helenus is ready' "$work/out"
+    start_node data --native-port 0 --internode-port 0 --set "native_transport_io=$1"
   read -r _ port <"$work/data/address"
   read -r _ admin <"$work/data/admin-address"
 }
@@ -61,12 +51,12 @@ for transport in auto nio; do
   : >"$work/data/logs/helenus.log"
   exec 3<>"/dev/tcp/127.0.0.1/$admin"
   tools/bin/nodetool --port "$admin" info >/dev/null # accepted after it
-  soft=$(prlimit --pid "$server" --nofile --output SOFT --noheadings --raw)
-  prlimit --pid "$server" --nofile=3:
+  soft=$(prlimit --pid "${node_pids[data]}" --nofile --output SOFT --noheadings --raw)
+  prlimit --pid "${node_pids[data]}" --nofile=3:
   exec 4<>"/dev/tcp/127.0.0.1/$port" 5<>"/dev/tcp/127.0.0.1/$admin"
   printf 'POST /v1/flush HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}' >&3
   await "the flush to fail" logged 'flushing failed'
-  prlimit --pid "$server" --nofile="$soft:"
+  prlimit --pid "${node_pids[data]}" --nofile="$soft:"
   exec 3<&- 4<&- 5<&-
 
   flush
@@ -75,8 +65,6 @@ for transport in auto nio; do
     echo "The Zstandard library was not loaded from the data directory"
     exit 1
   fi
-  kill "$server"
-  wait "$server"
-  server=
+  stop_node data
   echo "$transport: the node flushed a Zstd table and served clients after a shortage of file descriptors"
 done

@@ -6,29 +6,13 @@ set -eu
 set -o pipefail
 cd "${BASH_SOURCE[0]%/*}/.."
 
-work=$(mktemp -d)
-server=
-
-cleanup() {
-  if [ -n "$server" ]; then
-    kill "$server" 2>/dev/null || true
-    wait "$server" || true
-  fi
-  rm -rf "$work"
-}
-trap cleanup EXIT
+. test/cluster/harness.sh
+workspace
 
 address=${1:-}
 if [ -z "$address" ]; then
-  tools/bin/helenus version # builds what is missing
-  tools/bin/helenus server --data "$work/data" --native-port 0 --internode-port 0 --set admin_port=0 \
-    >"$work/server.out" 2>"$work/server.err" &
-  server=$!
-  until grep -q '^Helenus is ready' "$work/server.out"; do
-    kill -0 "$server" || { cat "$work/server.err"; exit 1; }
-    sleep 0.1
-  done
-  address=$(sed -n 's/^Helenus is ready: CQL on \([^,]*\),.*/\1/p' "$work/server.out")
+  start_node server --native-port 0 --internode-port 0 --set admin_port=0
+  address=$(cql_address server)
 fi
 
 SPRING_CASSANDRA_CONTACTPOINTS=$address mvn -f test/spring test >"$work/out" 2>&1 || {

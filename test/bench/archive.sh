@@ -14,25 +14,16 @@ writes=1000000 rounds=4 warmups=2 location='' network=127.0.46.
 . test/bench/options.sh
 take_options 'writes rounds warmups location network' '' "$@"
 
-work=$(mktemp -d)
-declare -A pids=() hosts=([off]=${network}21 [on]=${network}22)
-trap 'kill "${pids[@]}" && wait "${pids[@]}"; rm -rf "$work"' EXIT
+. test/cluster/harness.sh
+workspace
+declare -A hosts=([off]=${network}21 [on]=${network}22)
 
 serve() { # mode, more options
-  local mode=$1
-  shift
-  : >"$work/$mode.out"
-  HELENUS_JVM_OPTS="-Xms512m -Xmx512m" tools/bin/helenus server --data "$work/$mode" --address "${hosts[$mode]}" \
-    "$@" >"$work/$mode.out" 2>&1 &
-  pids[$mode]=$!
-  until grep -q '^Helenus is ready' "$work/$mode.out"; do
-    kill -0 "${pids[$mode]}" || { cat "$work/$mode.out" >&2; exit 1; }
-    sleep 0.1
-  done
+  HELENUS_JVM_OPTS="-Xms512m -Xmx512m" start_node "$1" --address "${hosts[$1]}" "${@:2}"
 }
 
 ticks() { # mode
-  awk '{print $14 + $15}' "/proc/${pids[$1]}/stat"
+  awk '{print $14 + $15}' "/proc/${node_pids[$1]}/stat"
 }
 
 write_to_both() {

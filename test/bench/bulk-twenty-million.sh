@@ -21,32 +21,15 @@ take_options 'rows memory limit' 'work' "$@"
 limit=${limit:-$((memory + 160))}
 . test/bench/java.sh
 
-work=$(mktemp -d -p "$work")
-address=127.0.0.23 server=
-
-cleanup() {
-  if [ -n "$server" ]; then
-    kill "$server" 2>/dev/null || true
-    wait "$server" 2>/dev/null || true
-  fi
-  rm -rf "$work"
-}
-trap cleanup EXIT
-
-fail() {
-  echo "FAILED: $1"
-  exit 1
-}
+. test/cluster/harness.sh
+workspace "$work"
+address=127.0.0.23
 
 checksum=$(bench_program 128m VolumeCsv "$rows" "$work/rows.csv")
 echo "{\"phase\":\"generate\",\"rows\":$rows,\"csv_mib\":$(du -m "$work/rows.csv" | cut -f1),\"checksum\":\"$checksum\"}"
 
-tools/bin/helenus server --data "$work/data" --address "$address" >"$work/out" 2>&1 &
-server=$!
-until grep -q '^Helenus is ready' "$work/out"; do
-  kill -0 "$server" 2>/dev/null || { cat "$work/out"; fail "the node did not start"; }
-  sleep 0.1
-done
+start_node data --address "$address"
+server=${node_pids[data]}
 check() { bench_program 384m VolumeCheck "$address" 9042 "$server" "$rows" "$@"; }
 check create
 

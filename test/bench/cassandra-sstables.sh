@@ -20,22 +20,17 @@ take_options 'rows replicas network' 'peer work' "$@"
 [ -e "$peer/bulk.sh" ] || { echo "--peer DIR names the kit that starts a Cassandra" >&2; exit 2; }
 . test/bench/java.sh
 
-work=$(mktemp -d -p "$work")
+. test/cluster/harness.sh
+workspace "$work"
 export PEER_HEAP=${PEER_HEAP:-2G} PEER_SKIP_GOSSIP_WAIT=0 PEER_ADDR=$network.4 PEER_NODE=${PEER_NODE:-sstables}
 export PEER_JMX_PORT=${PEER_JMX_PORT:-7399} PEER_YAML_EXTRA='storage_compatibility_mode: NONE' # bulk.sh writes version oa
 . "$peer/env.sh"
 files=$PEER_WORK/bulk/sstables-$$
-cleanup() {
+remove_cassandra() {
   "$peer/cassandra-stop.sh" >/dev/null 2>&1 || true
-  tools/bin/helenus cluster stop --data "$work/cluster" >/dev/null 2>&1 || true
-  rm -rf "$work" "$files" "${cass_home:?}"
+  rm -rf "$files" "${cass_home:?}"
 }
-trap cleanup EXIT
-
-fail() {
-  echo "FAILED: $1"
-  exit 1
-}
+exit_hooks+=(remove_cassandra)
 
 create() { # host, replicas
   tools/bin/cqlsh "$1" --request-timeout 60 -e "DROP KEYSPACE IF EXISTS bench;
@@ -61,7 +56,7 @@ read -r scanned checksum scan_cpu < <(bench_program 256m TableScan "$PEER_ADDR" 
 echo "{\"phase\":\"cassandra scan\",\"rows\":$scanned,\"cpu_s\":$scan_cpu}"
 [ "$scanned" = "$rows" ] || fail "Cassandra returned $scanned rows"
 
-nodes=$(tools/bin/helenus cluster start --nodes datacenter1:3 --first-address "$network.1" --data "$work/cluster" \
+nodes=$(cluster start --nodes datacenter1:3 --first-address "$network.1" \
   --set auto_snapshot=false | sed -n 's/.* is up, pid //p')
 for factor in ${replicas//,/ }; do
   create "$network.1" "$factor"

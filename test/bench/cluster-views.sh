@@ -8,8 +8,9 @@
 set -eu
 set -o pipefail
 cd "${BASH_SOURCE[0]%/*}/../.."
+. test/cluster/harness.sh
 
-rows=500000 queries=5000 network=127.0.29 helenus=tools/bin/helenus
+rows=500000 queries=5000 network=127.0.29
 while [ $# -gt 0 ]; do
   [ $# -ge 2 ] || { echo "Option $1 needs a value" >&2; exit 2; }
   case $1 in
@@ -22,29 +23,15 @@ while [ $# -gt 0 ]; do
   shift 2
 done
 
-work=$(mktemp -d)
-servers=()
-cleanup() {
-  for server in "${servers[@]}"; do kill "$server" 2>/dev/null || true; done
-  wait
-  rm -rf "$work"
-}
-trap cleanup EXIT
+workspace
 
 for node in 1 2 3; do
-  : >"$work/$node.out"
-  "$helenus" server --data "$work/$node" --address "$network.$node" --seeds "$network.1" \
-    --set "admin_address=$network.$node" >"$work/$node.out" 2>&1 &
-  servers+=($!)
-  until grep -q '^Helenus is ready' "$work/$node.out"; do
-    kill -0 "${servers[-1]}" 2>/dev/null || { cat "$work/$node.out" >&2; exit 1; }
-    sleep 0.1
-  done
+  start_node "$node" --address "$network.$node" --seeds "$network.1" --set "admin_address=$network.$node"
 done
 
 cql() { "$helenus" shell "$network.1" "$@" >"$work/shell.out" 2>&1 || { tail "$work/shell.out" >&2; exit 1; }; }
 ticks() {
-  for server in "${servers[@]}"; do cat "/proc/$server/stat" "/proc/$server"/task/*/stat 2>/dev/null || true; echo; done |
+  for server in "${node_pids[@]}"; do cat "/proc/$server/stat" "/proc/$server"/task/*/stat 2>/dev/null || true; echo; done |
     awk 'NF == 0 { seen = 0; next } !seen++ { sum += $14 + $15; next } /CompilerThre/ { sum -= $15 + $16 } END { print sum }'
 }
 measure() { # label, operations, arguments of the shell

@@ -19,16 +19,11 @@ seconds=6 trials=reads,local,writes,quota,latency first_address=127.0.0.1 work=$
 take_options 'seconds trials first-address' 'work' "$@"
 . test/bench/java.sh
 
-work=$(mktemp -d -p "$work")
-cleanup() {
-  tools/bin/helenus cluster stop --data "$work/cluster" >&2 || true
-  rm -rf "$work"
-}
-trap cleanup EXIT
+. test/cluster/harness.sh
+workspace "$work"
 
 export HELENUS_SUPERUSER_PASSWORD=super-$RANDOM$RANDOM
-tools/bin/helenus cluster start --data "$work/cluster" --nodes dc1:3 --first-address "$first_address" \
+cluster start --nodes dc1:3 --first-address "$first_address" \
   --set authenticator=PasswordAuthenticator >&2
-last=${first_address##*.}
-nodes=$first_address,${first_address%.*}.$((last + 1)),${first_address%.*}.$((last + 2))
+nodes=$(address 0),$(address 1),$(address 2)
 bench_program 128m FairnessBench "$nodes" "$seconds" "load,$trials"

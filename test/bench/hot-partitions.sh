@@ -11,8 +11,8 @@ seconds=10 network=127.0.0
 take_options 'seconds network' '' "$@"
 . test/bench/java.sh
 
-work=$(mktemp -d)
-trap 'HOME=$work tools/bin/helenus cluster stop --data "$work/cluster" >/dev/null 2>&1 || true; rm -rf "$work"' EXIT
-HOME=$work tools/bin/helenus cluster start --nodes dc1:3 --first-address "$network.1" --data "$work/cluster" >/dev/null
-pids=$(sed -n 's|.*"pid": \([0-9]*\).*|\1|p' "$work/cluster/cluster.json" | paste -sd,)
+. test/cluster/harness.sh
+workspace
+cluster start --nodes dc1:3 --first-address "$network.1" >/dev/null
+pids=$(cluster_pids | paste -sd,)
 bench_program 512m HotPartitionBench "$network.1" "$pids" "$seconds"

@@ -24,23 +24,14 @@ while [ $# -gt 0 ]; do
 done
 . test/bench/java.sh
 
-work=$(mktemp -d)
-server='' peer_running=''
-cleanup() {
-  if [ -n "$server" ] && kill "$server" 2>/dev/null; then wait "$server" 2>/dev/null || true; fi
-  if [ -n "$peer_running" ]; then "$kit/cassandra-stop.sh" >/dev/null 2>&1 || true; fi
-  rm -rf "$work"
-}
-trap cleanup EXIT
+. test/cluster/harness.sh
+workspace
+stop_cassandra() { "$kit/cassandra-stop.sh" >/dev/null 2>&1; }
 
 echo "Helenus"
-HELENUS_JVM_OPTS="-Xms$heap -Xmx$heap ${HELENUS_JVM_OPTS:-}" tools/bin/helenus server --data "$work/data" \
-  --address "$address" --native-port 28000 --internode-port 28001 >"$work/helenus.out" 2>&1 &
-server=$!
-until grep -q '^Helenus is ready' "$work/helenus.out"; do
-  kill -0 "$server" 2>/dev/null || { cat "$work/helenus.out" >&2; exit 1; }
-  sleep 0.1
-done
+HELENUS_JVM_OPTS="-Xms$heap -Xmx$heap ${HELENUS_JVM_OPTS:-}" start_node data \
+  --address "$address" --native-port 28000 --internode-port 28001
+server=${node_pids[data]}
 
 # Prints what the indexes of all tables take, and the tables themselves.
 sizes() { # directory, pattern of index files
@@ -55,15 +46,13 @@ tools/bin/helenus node --host "$address" flush
 bench_program 512m IndexBench "$address" 28000 "$server" "$rows" query
 bench_program 512m IndexBench "$address" 28000 "$server" "$rows" check
 sizes "$work/data" 'index-'
-kill "$server"
-wait "$server" || true
-server=''
+stop_node data
 
 if [ -n "$kit" ]; then
   echo "Cassandra"
   export PEER_HEAP=$heap PEER_NODE=${PEER_NODE:-indexes}
   . "$kit/env.sh"
-  peer_running=yes
+  exit_hooks+=(stop_cassandra)
   pid=$("$kit/cassandra-start.sh" --fresh | sed -n 's/.*"pid":\([0-9]*\).*/\1/p')
   bench_program 512m IndexBench "$PEER_ADDR" "$PEER_CQL_PORT" "$pid" "$rows" write
   "$kit/nodetool.sh" flush

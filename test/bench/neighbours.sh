@@ -19,20 +19,12 @@ seconds=20 rows=5000000 rate=500 trials=unpaged,in,product,slow,count work=${TMP
 take_options 'seconds rows rate trials' 'work' "$@"
 . test/bench/java.sh
 
-work=$(mktemp -d -p "$work")
-address=${BENCH_ADDRESS:-127.0.0.26} port=9042 small=100000 server=
-cleanup() {
-  if [ -n "$server" ] && kill "$server" 2>/dev/null; then wait "$server" 2>/dev/null || true; fi
-  rm -rf "$work"
-}
-trap cleanup EXIT
+. test/cluster/harness.sh
+workspace "$work"
+address=${BENCH_ADDRESS:-127.0.0.26} port=9042 small=100000
 
-tools/bin/helenus server --data "$work/data" --address "$address" --native-port "$port" >"$work/out" 2>&1 &
-server=$!
-until grep -q '^Helenus is ready' "$work/out"; do
-  kill -0 "$server" 2>/dev/null || { cat "$work/out" >&2; exit 1; }
-  sleep 0.1
-done
+start_node data --address "$address" --native-port "$port"
+server=${node_pids[data]}
 
 others() { # seconds
   tools/bin/helenus bench mixed --host "$address:$port" --rows "$small" --rate "$rate" --warmup 2 --duration "$1" --quiet --json
@@ -72,8 +64,6 @@ for trial in ${trials//,/ }; do
   cat "$work/$trial" >&2
   line "$trial"
 done
-kill "$server"
-wait "$server" || failed="$failed end"
-server=
+stop_node data
 [ -z "$failed" ] || { echo "FAILED:$failed" >&2; exit 1; }
 echo PASSED

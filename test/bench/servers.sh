@@ -12,18 +12,19 @@ results=''    # the directory of the result files
 settings=()   # options of "helenus server"
 connection=() # options of "helenus bench"
 
-work=$(mktemp -d)
+. test/cluster/harness.sh
+workspace
+await_seconds=86400 # a bootstrap takes as long as the data makes it
 server='' server_nodes=0 server_pids=() failed=0
-trap 'stop_server; rm -rf "$work"' EXIT
+exit_hooks+=(stop_server)
 
 begin_results() {
   results=${results:-$(mktemp -d)}
   mkdir -p "$results"
-  tools/bin/helenus version >&2 # builds what is missing
 }
 
 address_of() { # node, from 1
-  echo "${first_address%.*}.$((${first_address##*.} + $1 - 1))"
+  address $(($1 - 1))
 }
 
 on_cassandra() { # node, script, arguments
@@ -34,16 +35,10 @@ on_cassandra() { # node, script, arguments
 
 # Starts a Helenus node on the data that it has, and waits until it is ready. Like Cassandra, it pre-touches its heap.
 start_helenus_node() { # node, more options
-  local address
-  address=$(address_of "$1")
-  : >"$work/$1.out"
-  HELENUS_JVM_OPTS="-Xms$heap -Xmx$heap -XX:+AlwaysPreTouch ${HELENUS_JVM_OPTS:-}" tools/bin/helenus server \
-    --data "$work/data/$1" --address "$address" --seeds "$first_address" "${settings[@]}" "${@:2}" >"$work/$1.out" 2>&1 &
-  server_pids+=($!)
-  until grep -q '^Helenus is ready' "$work/$1.out"; do
-    kill -0 "${server_pids[-1]}" 2>/dev/null || { cat "$work/$1.out" >&2; exit 1; }
-    sleep 0.1
-  done
+  mkdir -p "$work/data"
+  HELENUS_JVM_OPTS="-Xms$heap -Xmx$heap -XX:+AlwaysPreTouch ${HELENUS_JVM_OPTS:-}" start_node "data/$1" \
+    --address "$(address_of "$1")" --seeds "$first_address" "${settings[@]}" "${@:2}"
+  server_pids+=("${node_pids["data/$1"]}")
 }
 
 # Adds an empty node to the cluster.
@@ -66,8 +61,7 @@ start_server() { # name, nodes
 
 # Restarts a single Helenus node, which keeps its data.
 restart_helenus() { # more options
-  kill "${server_pids[0]}"
-  wait "${server_pids[0]}"
+  stop_node data/1
   server_pids=()
   start_helenus_node 1 "$@"
 }
@@ -82,7 +76,7 @@ stop_server() {
   if [[ $server == cassandra-* ]]; then
     for node in $(seq "$server_nodes"); do on_cassandra "$node" cassandra-stop.sh || true; done
   fi
-  server='' server_nodes=0 server_pids=()
+  server='' server_nodes=0 server_pids=() node_pids=()
   rm -rf "$work/data"
 }
 

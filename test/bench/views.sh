@@ -23,32 +23,21 @@ while [ $# -gt 0 ]; do
 done
 . test/bench/java.sh
 
-work=$(mktemp -d)
-server='' peer_running=''
-cleanup() {
-  if [ -n "$server" ] && kill "$server" 2>/dev/null; then wait "$server" 2>/dev/null || true; fi
-  if [ -n "$peer_running" ]; then "$kit/cassandra-stop.sh" >/dev/null 2>&1 || true; fi
-  rm -rf "$work"
-}
-trap cleanup EXIT
+. test/cluster/harness.sh
+workspace
+stop_cassandra() { "$kit/cassandra-stop.sh" >/dev/null 2>&1; }
 
 echo "Helenus"
-HELENUS_JVM_OPTS="-Xms$heap -Xmx$heap ${HELENUS_JVM_OPTS:-}" tools/bin/helenus server --data "$work/data" \
-  --address 127.0.0.29 --native-port 29000 --internode-port 29001 >"$work/helenus.out" 2>&1 &
-server=$!
-until grep -q '^Helenus is ready' "$work/helenus.out"; do
-  kill -0 "$server" 2>/dev/null || { cat "$work/helenus.out" >&2; exit 1; }
-  sleep 0.1
-done
+HELENUS_JVM_OPTS="-Xms$heap -Xmx$heap ${HELENUS_JVM_OPTS:-}" start_node data \
+  --address 127.0.0.29 --native-port 29000 --internode-port 29001
+server=${node_pids[data]}
 bench_program 512m ViewBench 127.0.0.29 29000 "$server" "$rows"
-kill "$server"
-wait "$server" || true
-server=''
+stop_node data
 
 if [ -n "$kit" ]; then
   echo "Cassandra"
   export PEER_HEAP=$heap PEER_WORK=${PEER_WORK:-${XDG_CACHE_HOME:-$HOME/.cache}/helenus-peer}
-  peer_running=yes
+  exit_hooks+=(stop_cassandra)
   pid=$("$kit/cassandra-start.sh" --fresh | sed -n 's/.*"pid":\([0-9]*\).*/\1/p')
   bench_program 512m ViewBench "${PEER_ADDR:-127.0.0.1}" "${PEER_CQL_PORT:-9042}" "$pid" "$rows"
 fi

@@ -12,19 +12,15 @@ Needs python3-cassandra.
 
 import base64
 import json
-import logging
 import os
 import random
 import re
 import shutil
-import ssl
 import subprocess
 import sys
-import tempfile
 import threading
 import time
 import urllib.request
-import warnings
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
@@ -33,16 +29,11 @@ from pathlib import Path
 from typing import Any
 
 from cassandra import ConsistencyLevel, Unauthorized
-from cassandra.auth import PlainTextAuthProvider
-from cassandra.cluster import Cluster
 from cassandra.concurrent import execute_concurrent_with_args
 
-warnings.filterwarnings("ignore")
-logging.getLogger("cassandra").setLevel(logging.CRITICAL)
+from harness import HTTP, SecureCluster, helenus, say, start_s3, wait_until, workspace
 
-ROOT = Path(__file__).resolve().parents[2]
 PREFIX = sys.argv[2] if len(sys.argv) > 2 else "127.0.29."
-HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 ROWS, GROUPS, COUNTERS = 2000, 10, 50
 # A compaction between two backups would change the SSTables of an unchanged table.
 MANUAL = "WITH compaction = {'class': 'SizeTieredCompactionStrategy', 'enabled': false}"
@@ -94,24 +85,6 @@ CATALOG = [
     "SELECT * FROM system_auth.identity_to_role",
 ]
 
-work = Path(tempfile.mkdtemp(prefix="helenus-backup-"))
-started = time.monotonic()
-environment = {name: value for name, value in os.environ.items() if not name.startswith("AWS_")}
-environment |= {"HOME": str(work)}  # `helenus cluster` remembers its directory there
-environment |= {"AWS_ACCESS_KEY_ID": "helenus", "AWS_SECRET_ACCESS_KEY": "helenus-secret"}
-environment |= {"HELENUS_JVM_OPTS": "-Xmx256m -XX:TieredStopAtLevel=1"}
-
-
-def step(text: str) -> None:
-    print(f"{time.monotonic() - started:4.0f} s  {text}", flush=True)
-
-
-def helenus(*arguments: object, code: int = 0, **variables: str) -> str:
-    command = [str(ROOT / "tools/bin/helenus"), *map(str, arguments)]
-    done = subprocess.run(command, capture_output=True, text=True, timeout=400, env=environment | variables)
-    assert done.returncode == code, (arguments, done.stdout, done.stderr)
-    return done.stdout + done.stderr
-
 
 class Store:
     """A directory, or a bucket behind the fault proxy."""
@@ -120,11 +93,7 @@ class Store:
         self.endpoint = ""
         self.location = f"file://{work}/location"
         if kind == "s3":
-            server = subprocess.Popen([ROOT / "test/s3/server.py", work / "s3"], text=True,
-                                      stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-            cleanup.enter_context(server)  # closes its input, which ends it
-            assert server.stdout
-            self.endpoint = server.stdout.readline().split()[-1]
+            self.endpoint = start_s3(cleanup, work / "s3")
             self.location = f"s3://helenus/backups?endpoint={self.endpoint}"
 
     def control(self, method: str, path: str) -> str:
@@ -165,58 +134,36 @@ class Store:
         return subprocess.run([*command, url], input=content, capture_output=True, check=True).stdout
 
 
-class Nodes:
-    def __init__(self, count: int, first: int) -> None:
-        self.count = count
-        self.is_destroyed = False
-        self.data = work / f"cluster{count}"
-        self.address = f"{PREFIX}{first}"
-        self.options = ["--host", self.address, "--cqlshrc", self.data / "security/cqlshrc"]
+class Nodes(SecureCluster):
+    def __init__(self, cleanup: ExitStack, count: int, first: int, *settings: str) -> None:
+        addresses = [f"{PREFIX}{first + i}" for i in range(count)]
+        super().__init__(cleanup, work / f"cluster{count}", addresses, *settings)
+        self.options = ["--host", addresses[0], "--cqlshrc", self.directory / "security/cqlshrc"]
+        for name in "HELENUS_USERNAME", "HELENUS_PASSWORD", "SSL_CERTFILE":
+            del os.environ[name]  # the cqlshrc must suffice
 
     def backup(self, *arguments: object, code: int = 0) -> str:
         return helenus("backup", *arguments, *self.options, code=code)
 
-    def password(self) -> str:
-        return (self.data / "security/credentials").read_text().split("password = ")[1].strip()
-
-    def admin(self, address: str, path: str, body: dict[str, object] | None = None) -> Any:
-        login = base64.b64encode(f"cassandra:{self.password()}".encode()).decode()
-        data = None if body is None else json.dumps(body).encode()
-        headers = {"Authorization": f"Basic {login}", "Content-Type": "application/json"}
-        request = urllib.request.Request(f"http://{address}:7199/v1/{path}", data, headers)
-        with HTTP.open(request, timeout=240) as response:
-            return json.load(response)
-
     def start(self, *settings: str) -> None:
         timeouts = [f"{kind}_request_timeout=60s" for kind in ("read", "range", "write", "counter_write")]
-        options = [f"--set={each}" for each in (*settings, *timeouts, "user_defined_functions_enabled=true")]
-        helenus("cluster", "start", "--secure", "--nodes", f"dc1:{self.count}", "--data", self.data,
-                "--first-address", self.address, *options)
+        super().start(*settings, *timeouts, "user_defined_functions_enabled=true")
 
     @contextmanager
-    def session(self, user: str = "cassandra", password: str = "") -> Iterator[Any]:
-        login = PlainTextAuthProvider(user, password or self.password())
-        tls = ssl.create_default_context(cafile=self.data / "security/ca.pem")
-        tls.check_hostname = False
-        with Cluster([self.address], ssl_context=tls, auth_provider=login, connect_timeout=60,
-                     control_connection_timeout=60, schema_metadata_enabled=False) as cluster:
-            session = cluster.connect()
+    def session(self, login: tuple[str, str] | None = None) -> Iterator[Any]:
+        session = self.connect(login, protocol_version=5, schema_metadata_enabled=False)
+        with session.cluster:
             session.default_consistency_level = ConsistencyLevel.QUORUM
-            session.default_timeout = 60
             session.default_fetch_size = 100
             yield session
 
 
 @contextmanager
 def cluster(count: int, first: int, *settings: str) -> Iterator[Nodes]:
-    nodes = Nodes(count, first)
-    try:
-        nodes.start(*settings)
+    with ExitStack() as cleanup:
+        nodes = Nodes(cleanup, count, first, *settings)
         yield nodes
-    finally:
-        if not nodes.is_destroyed:
-            helenus("cluster", "stop", "--data", nodes.data)
-    shutil.rmtree(nodes.data)
+    shutil.rmtree(nodes.directory)
 
 
 def photo(key: int) -> bytes:
@@ -262,7 +209,7 @@ def back_up_under_load(nodes: Nodes, session: Any, store: Store) -> int:
         with store.fault("denied&method=PUT&path=/sstables/"):
             output = nodes.backup("create", "--name", "loaded", code=1)
         assert re.search(f"Node {PREFIX}3:7000: .*/sstables/.*AccessDenied", output), output
-        step("a store that refuses uploads is reported by name")
+        say("a store that refuses uploads is reported by name")
     while len(acknowledged) < 100 and not failures:
         time.sleep(0.1)
     before = len(acknowledged)
@@ -271,7 +218,7 @@ def back_up_under_load(nodes: Nodes, session: Any, store: Store) -> int:
     stop.set()
     writer.join()
     assert "complete: 3 nodes" in output and not failures, (output, failures)
-    step(f"{output.strip().splitlines()[-1]}; {len(acknowledged) - before} writes meanwhile")
+    say(f"{output.strip().splitlines()[-1]}; {len(acknowledged) - before} writes meanwhile")
     return before
 
 
@@ -284,7 +231,7 @@ def back_up_unchanged(nodes: Nodes, store: Store) -> dict[str, Any]:
     summary = json.loads(helenus("backup", "list", "--from", store.location, "--json"))["backups"][0]
     size = sum(node["bytes"] for node in summary["nodes"])
     assert summary["name"] == "loaded" and written < size / 100, (summary, written)
-    step(f"a backup of the unchanged cluster wrote {written} bytes, {100 * written / size:.2f} % of {size}")
+    say(f"a backup of the unchanged cluster wrote {written} bytes, {100 * written / size:.2f} % of {size}")
     nodes.backup("delete", "--name", "quiet")
     return summary
 
@@ -307,7 +254,7 @@ def verify(store: Store, summary: dict[str, Any]) -> None:
         store.replace(key, content)
     if store.endpoint:
         assert "SignatureDoesNotMatch" in helenus(*command, code=1, AWS_SECRET_ACCESS_KEY="wrong")
-    step("verify names a damaged and a missing object")
+    say("verify names a damaged and a missing object")
 
 
 def open_bank(nodes: Nodes, session: Any) -> None:
@@ -418,14 +365,12 @@ def check(nodes: Nodes, expected: list[list[str]], events: int) -> None:
         assert rows("SELECT id FROM shop.items WHERE name = 'name 7'") == {(k,) for k in range(7, ROWS, 100)}
         assert rows("SELECT id FROM shop.events") >= {(key,) for key in range(events)}
         assert rows("SELECT shop.total(g) FROM shop.items") == {(sum(g for _, g, _ in items),)}
-        deadline = time.monotonic() + 120  # view updates for other nodes are asynchronous
-        while rows("SELECT id, g, name FROM shop.by_g") != items:
-            assert time.monotonic() < deadline, "the view lacks rows"
-            time.sleep(0.2)
+        # View updates for other nodes are asynchronous.
+        wait_until("the view has all rows", lambda: rows("SELECT id, g, name FROM shop.by_g") == items)
         session.default_consistency_level = ConsistencyLevel.ALL
         session.execute("UPDATE shop.hits SET n = n + 10 WHERE id = 0")
         assert rows("SELECT * FROM shop.hits") == {(key, 6 if key else 16) for key in range(COUNTERS)}
-    with nodes.session("Ann O'Neil", "secret") as session:
+    with nodes.session(("Ann O'Neil", "secret")) as session:
         assert session.execute("SELECT * FROM shop.items WHERE id = 1").one()
         try:
             session.execute("SELECT * FROM shop.photos")
@@ -438,7 +383,7 @@ def check_secrets(nodes: Nodes, key: Path, restore: list[str]) -> None:
     """The key that the command has sent is in no log, and only a superuser may send one."""
     text = key.read_text().split()[-1]
     sent = base64.b64encode(bytes.fromhex(text)).decode() if len(text) == 64 else text
-    logs = "".join(file.read_text("latin-1") for file in nodes.data.rglob("*.log"))
+    logs = "".join(file.read_text("latin-1") for file in nodes.directory.rglob("*.log"))
     assert '"master_keys":***' in logs.replace(" ", "") and sent not in logs
     with nodes.session() as session:
         session.execute("CREATE ROLE operator WITH LOGIN = true AND PASSWORD = 'secret'")
@@ -460,11 +405,11 @@ def main(kind: str, cleanup: ExitStack) -> None:
         with nodes.session() as session:
             fill(nodes, session)
             expected = catalog(session)
-            step("three nodes have their rows")
+            say("three nodes have their rows")
             events = back_up_under_load(nodes, session, store)
             summary = back_up_unchanged(nodes, store)
             open_bank(nodes, session)
-        helenus("cluster", "stop", "--data", nodes.data)
+        nodes.stop()
         verify(store, summary)
         nodes.start(*archiving, "archive_retention=1d")
         with nodes.session() as session:
@@ -472,14 +417,14 @@ def main(kind: str, cleanup: ExitStack) -> None:
             moment, model = run_bank(session)
             session.execute("DROP KEYSPACE bank")
             session.execute("SELECT * FROM system_views.restorable_windows")  # uploads the log
-        step(f"the archive has {moment}")
-        helenus("cluster", "kill", f"{PREFIX}3", "--data", nodes.data)
+        say(f"the archive has {moment}")
+        nodes.command("kill", f"{PREFIX}3")
         output = nodes.backup("create", "--name", "degraded")
         assert f"Node {PREFIX}3:7000 was left out" in output and "at least 1 replica" in output, output
-        step("a backup with a node down is complete")
+        say("a backup with a node down is complete")
         for number in 1, 2:
-            helenus("cluster", "kill", f"{PREFIX}{number}", "--data", nodes.data)
-        nodes.is_destroyed = True
+            nodes.command("kill", f"{PREFIX}{number}")
+        nodes.running.pop_all()  # no node is left to stop
     # The two nodes have no location and no key; the five are configured like the lost ones.
     for count, first, name in (2, 11, "degraded"), (5, 21, "loaded"):
         settings = archiving if count == 5 else []
@@ -491,19 +436,18 @@ def main(kind: str, cleanup: ExitStack) -> None:
                 check_secrets(nodes, key, [*restore, "--at", moment])
             check_bank(nodes, model)
             check(nodes, expected, events)
-            step(f"{count} nodes have everything as of {moment}")
+            say(f"{count} nodes have everything as of {moment}")
             with nodes.session() as session:
                 session.execute("DROP KEYSPACE shop")
             with store.fault("truncate&method=GET&every=3&count=10"):
                 output = nodes.backup(*restore, "--name", name)
             assert "through this machine" not in output, output
             check(nodes, expected, events)
-            step(f"{count} nodes have everything of backup {name}")
+            say(f"{count} nodes have everything of backup {name}")
 
 
 if __name__ == "__main__":
     if len(sys.argv) < 2 or sys.argv[1] not in ("s3", "directory"):
         sys.exit(__doc__)
-    with ExitStack() as stack:
+    with workspace(keep_on_failure=True) as (work, stack):
         main(sys.argv[1], stack)
-    shutil.rmtree(work)

@@ -15,7 +15,6 @@ each change. A negative P ends a table."""
 import argparse
 import ipaddress
 import json
-import logging
 import os
 import re
 import signal
@@ -23,13 +22,12 @@ import sqlite3
 import ssl
 import subprocess
 import sys
-import tempfile
 import threading
 import time
 import warnings
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, suppress
+from contextlib import chdir, closing, suppress
 from pathlib import Path
 from typing import Any
 
@@ -41,10 +39,8 @@ with warnings.catch_warnings(action="ignore"):
     from cassandra.policies import FallthroughRetryPolicy
     from cassandra.query import SimpleStatement
 
-warnings.filterwarnings("ignore")
-logging.getLogger("cassandra").setLevel(logging.CRITICAL)
+from harness import ROOT, USER_HOME, Server, helenus, workspace
 
-ROOT = Path(__file__).resolve().parents[2]
 DRIVERS = ("java", "python", "node", "go")
 MODES = ("prepared", "plain")
 WRITERS, PARTITIONS_PER_WRITER, PAUSE = 4, 4, 0.04
@@ -63,15 +59,11 @@ hosts = [str(options.first_address + i) for i in range(3)]
 processes: dict[str, subprocess.Popen[bytes]] = {}
 
 
-def helenus(*arguments: str, **variables: str) -> None:
-    subprocess.run(["helenus", *arguments], check=True, timeout=180, cwd=work, stdout=subprocess.DEVNULL,
-                   env=os.environ | variables)
-
-
 def start(name: str, *command: str | Path) -> None:
     with open(work / f"{name}.out", "ab") as out, open(work / f"{name}.err", "ab") as err:
         processes[name] = subprocess.Popen(
-            command, stdin=subprocess.DEVNULL, stdout=out, stderr=err, cwd=work, process_group=0
+            command, stdin=subprocess.DEVNULL, stdout=out, stderr=err, cwd=work, process_group=0,
+            env=os.environ | USER_HOME,
         )
 
 
@@ -90,6 +82,7 @@ def output(name: str) -> list[str]:
 def wait_until(what: str, condition: Callable[[], bool]) -> None:
     deadline = time.monotonic() + 180
     while not condition():
+        assert all(node.is_running() for node in nodes), f"a node exited while waiting for {what}"
         failed = [name for name, process in processes.items() if process.poll()]
         if failed or time.monotonic() > deadline:
             for name in failed or processes:
@@ -101,11 +94,11 @@ def wait_until(what: str, condition: Callable[[], bool]) -> None:
 def set_up() -> Any:
     authority = str(work / "security/ca.pem")
     os.environ.update(SSL_CERTFILE=authority, HELENUS_SUPERUSER_PASSWORD=PASSWORD)
-    helenus("security", "init", "--dir", "security", "--hosts", ",".join(hosts))
-    for host in hosts:
-        start(host, "helenus", "server", "--config", work / f"security/{host}.yaml", "--data", work / host,
-              "--address", host, "--seeds", hosts[0])
-    wait_until("the nodes", lambda: all("Helenus is ready" in str(output(host)) for host in hosts))
+    helenus("security", "init", "--dir", work / "security", "--hosts", ",".join(hosts))
+    for node in nodes:
+        node.spawn("--config", f"{work}/security/{node.address}.yaml", "--seeds", hosts[0])
+    for node in nodes:
+        node.ready()
     session = Cluster(
         hosts,
         auth_provider=PlainTextAuthProvider("cassandra", PASSWORD),
@@ -142,16 +135,12 @@ def are_all_up() -> bool:
 
 
 def start_drivers() -> None:
-    pid = processes[hosts[0]].pid
-    start("java", Path(f"/proc/{pid}/exe").resolve(), "-Xmx256m", "-XX:TieredStopAtLevel=1",
-          "-XX:+UseSerialGC", "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
-          "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
-          "-cp", f"{ROOT}/tools/target/lib/*", ROOT / "test/cluster/Follow.java", hosts[0])
+    start("java", *nodes[0].java_client("Follow.java"), hosts[0])
     for driver in DRIVERS[1:]:
         start(driver, ROOT / f"test/drivers/{driver}/run.sh", "--follow", hosts[0])
 
 
-def write(table: str, meanwhile: Callable[[], None]) -> tuple[dict[Key, float], set[Key]]:
+def write(table: str, meanwhile: Callable[[], object]) -> tuple[dict[Key, float], set[Key]]:
     """Returns the acknowledged writes with their times in milliseconds, and the failed ones."""
     wait_until(f"the consumers of {table}", lambda: all(
         f"{table} {mode} ready" in output(driver) for driver in DRIVERS for mode in MODES))
@@ -274,8 +263,8 @@ def check_recipe() -> None:
     mirror(item + "(2, 'rye', 1)", "UPDATE shop.items SET stock = 4 WHERE id = 1")
     mirror("TRUNCATE shop.items", item + "(3, 'oat', 2)", item + "(4, 'fig', 9)")
     (work / "items.csv").write_text("id,name,stock\n5,loaded,7\n")
-    helenus("bulk", "import", "--table", "shop.items", "--input", "items.csv", "--host", hosts[0], "--ssl",
-            HELENUS_USERNAME="cassandra", HELENUS_PASSWORD=PASSWORD)
+    helenus("bulk", "import", "--table", "shop.items", "--input", work / "items.csv", "--host", hosts[0],
+            "--ssl", HELENUS_USERNAME="cassandra", HELENUS_PASSWORD=PASSWORD)
     mirror()
     kill("recipe")
     start_recipe("DELETE FROM shop.items WHERE id = 3", "DELETE name FROM shop.items WHERE id = 4")
@@ -284,11 +273,8 @@ def check_recipe() -> None:
 
 
 os.environ["PATH"] = f"{ROOT}/tools/bin:{os.environ['PATH']}"
-# Short-lived JVMs do not repay the optimizing compiler.
-os.environ.setdefault("HELENUS_JVM_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1")
-signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
-with tempfile.TemporaryDirectory() as directory:
-    work = Path(directory)
+with workspace() as (work, cleanup), chdir(work):
+    nodes = [Server(cleanup, work, host) for host in hosts]
     try:
         session = set_up()
         wait_until("the nodes to see each other", are_all_up)
@@ -297,7 +283,7 @@ with tempfile.TemporaryDirectory() as directory:
         check_recipe()
         wait_until("the end of the snapshot", is_snapshot_saved)
         all_up = write("two.events", lambda: time.sleep(options.seconds))
-        one_down = write("three.events", lambda: kill(hosts[2]))
+        one_down = write("three.events", lambda: nodes.pop().kill())
         wait_until("the end of the consumers", lambda: all(processes[name].poll() == 0 for name in DRIVERS))
         check_drivers("two.events", *all_up)
         check_drivers("three.events", *one_down)

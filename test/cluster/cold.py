@@ -10,41 +10,28 @@ With --measure, the table is larger and waits for automatic repair, and the CPU 
 rows is compared with that of a table with the same rows and no cold storage. Needs python3-cassandra."""
 
 import argparse
-import base64
-import configparser
-import json
-import logging
 import os
 import random
-import ssl
 import statistics
-import subprocess
-import tempfile
 import time
-import urllib.request
 import warnings
-from collections.abc import Callable
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
 with warnings.catch_warnings(action="ignore"):
     from cassandra import ConsistencyLevel, ReadFailure
-    from cassandra.auth import PlainTextAuthProvider
-    from cassandra.cluster import Cluster
     from cassandra.concurrent import execute_concurrent, execute_concurrent_with_args
     from cassandra.policies import WhiteListRoundRobinPolicy
     from cassandra.query import BatchStatement, BatchType
 
-warnings.filterwarnings("ignore")
-logging.getLogger("cassandra").setLevel(logging.CRITICAL)
+from harness import HTTP, SecureCluster, helenus, start_s3, wait_until, workspace
 
 parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
 parser.add_argument("--network", default="127.0.0", help="the nodes get the addresses .1 to .3 in it")
 parser.add_argument("--measure", action="store_true")
 OPTIONS = parser.parse_args()
 
-ROOT = Path(__file__).resolve().parents[2]
 NODES = [f"{OPTIONS.network}.{node}" for node in (1, 2, 3)]
 WINDOWS = 10
 SENSORS = 100 if OPTIONS.measure else 30
@@ -52,21 +39,7 @@ ROWS_PER_WINDOW = 40  # of one sensor
 VALUE_BYTES = 200
 NEWEST = 20
 DAY_MICROS = 86_400_000_000
-HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-
-
-def helenus(*arguments: object) -> str:
-    command = [str(each) for each in (ROOT / "tools/bin/helenus", *arguments)]
-    done = subprocess.run(command, capture_output=True, text=True, timeout=300)
-    assert done.returncode == 0, (arguments, done.stdout, done.stderr)
-    return done.stdout
-
-
-def wait_until(what: str, condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + 240
-    while not condition():
-        assert time.monotonic() < deadline, f"timed out: {what}"
-        time.sleep(0.2)
+MOVE_SECONDS = 240
 
 
 def value(sensor: int, at: int) -> bytes:
@@ -75,11 +48,7 @@ def value(sensor: int, at: int) -> bytes:
 
 class Store:
     def __init__(self, stack: ExitStack, directory: Path) -> None:
-        command = [ROOT / "test/s3/server.py", directory]
-        server = stack.enter_context(subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE))
-        assert server.stdout
-        self.endpoint = server.stdout.readline().decode().removeprefix("S3 is ready: ").strip()
-        assert self.endpoint.startswith("http://127."), "SeaweedFS did not start"
+        self.endpoint = start_s3(stack, directory)
 
     def fault(self, kind: str, more: str = "") -> None:
         HTTP.open(f"{self.endpoint}/_faults?kind={kind}{more}", b"").close()
@@ -91,40 +60,18 @@ class Store:
                        for line in response)
 
 
-class Nodes:
+class Nodes(SecureCluster):
     """The cluster, with a session that uses the first node, which is never killed."""
 
     def __init__(self, stack: ExitStack, directory: Path, store: Store) -> None:
-        self.directory = directory
-        stack.callback(self.command, "stop")
         settings = [f"backup_location=s3://helenus/cold?endpoint={store.endpoint}"]
         settings += ["cold_storage_cache_size=4MiB"]
         settings += ["concurrent_reads=2", "read_request_timeout=10s", "write_request_timeout=30s"]
         settings += [] if OPTIONS.measure else ["block_cache_size=0"]
-        topology = ["--nodes", "dc1:3", "--first-address", NODES[0]]
-        self.command("start", "--secure", *topology, *(f"--set={each}" for each in settings))
-        credentials = configparser.ConfigParser(interpolation=None)
-        credentials.read(directory / "security/credentials")
-        user, password = (credentials["PlainTextAuthProvider"][name] for name in ("username", "password"))
-        os.environ.update(HELENUS_USERNAME=user, HELENUS_PASSWORD=password)
-        self.login = "Basic " + base64.b64encode(f"{user}:{password}".encode()).decode()
-        context = ssl.create_default_context(cafile=directory / "security/ca.pem")
-        context.check_hostname = False
-        cluster = Cluster(NODES[:1], ssl_context=context, auth_provider=PlainTextAuthProvider(user, password),
-                          load_balancing_policy=WhiteListRoundRobinPolicy(NODES[:1]), protocol_version=4,
-                          connect_timeout=60, control_connection_timeout=60)
-        self.session = stack.enter_context(cluster).connect()
+        super().__init__(stack, directory, NODES, *settings)
+        self.session = self.connect(contact_points=NODES[:1],
+                                    load_balancing_policy=WhiteListRoundRobinPolicy(NODES[:1]))
         self.session.default_timeout = 120
-
-    def command(self, action: str, *arguments: str) -> None:
-        helenus("cluster", action, *arguments, "--data", self.directory)
-
-    def admin(self, node: str, path: str, body: dict[str, object] | None = None) -> Any:
-        data = None if body is None else json.dumps(body).encode()
-        headers = {"Authorization": self.login, "Content-Type": "application/json"}
-        request = urllib.request.Request(f"http://{node}:7199/v1/{path}", data, headers)
-        with HTTP.open(request, timeout=240) as response:
-            return json.load(response)
 
     def prepare(self, statement: str, level: int = ConsistencyLevel.ALL) -> Any:
         prepared = self.session.prepare(statement)
@@ -187,12 +134,13 @@ def move(nodes: Nodes, store: Store) -> None:
     if not OPTIONS.measure:
         for node in NODES[:2]:
             helenus("node", "-h", node, "repair", "ks", "cold")
-    wait_until("a move has begun", lambda: any(nodes.directory.glob(f"{NODES[2]}/cold/references/*")))
+    wait_until("a move has begun", lambda: any(nodes.directory.glob(f"{NODES[2]}/cold/references/*")),
+               MOVE_SECONDS)
     nodes.command("kill", NODES[2])
     store.fault("error", "&path=/sstables/&every=7")
     nodes.command("restart", NODES[2])
     for node in NODES:
-        wait_until(f"the move on {node}", lambda: nodes.cold_sstables(node) == WINDOWS - 1)
+        wait_until(f"the move on {node}", lambda: nodes.cold_sstables(node) == WINDOWS - 1, MOVE_SECONDS)
     store.fault("none")
     after = nodes.disk_bytes()
     print(f"disk: {before:,} bytes before, {after:,} with 9 of 10 windows cold ({after / before:.1%})")
@@ -265,13 +213,10 @@ def check_backup(nodes: Nodes, store: Store) -> None:
 
 
 def main() -> None:
-    helenus("version")  # builds what is missing, with the user's Maven repository
-    with ExitStack() as stack:
-        work = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+    with workspace() as (work, stack):
         store = Store(stack, work / "s3")
-        jvm = "-Xmx256m" if OPTIONS.measure else "-Xmx256m -XX:TieredStopAtLevel=1"
-        os.environ.update(HOME=str(work), HELENUS_JVM_OPTS=jvm)
-        os.environ.update(AWS_ACCESS_KEY_ID="helenus", AWS_SECRET_ACCESS_KEY="helenus-secret")
+        if OPTIONS.measure:
+            os.environ.update(HELENUS_JVM_OPTS="-Xmx256m")
         nodes = Nodes(stack, work / "cluster", store)
         load(nodes, ["cold", "local"] if OPTIONS.measure else ["cold"])
         move(nodes, store)

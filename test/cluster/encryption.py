@@ -10,14 +10,9 @@ search must find the marker there. Needs python3-cassandra.
 """
 
 import json
-import logging
 import os
-import subprocess
 import sys
-import tempfile
-import time
-import warnings
-from collections.abc import Callable
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
@@ -27,13 +22,11 @@ from cassandra.cluster import Cluster
 from cassandra.concurrent import execute_concurrent_with_args
 from cassandra.policies import WhiteListRoundRobinPolicy
 
-warnings.filterwarnings("ignore")
-logging.getLogger("cassandra").setLevel(logging.CRITICAL)
+from harness import Server, helenus, wait_until, workspace
 
 Rows = list[tuple[str, str]]
 Options = dict[str, object]
 
-HELENUS = str(Path(__file__).resolve().parents[2] / "tools/bin/helenus")
 PREFIX = sys.argv[1] if len(sys.argv) > 1 else "127.0.35."
 MARKER = "plainmarker"
 ROWS = 1500
@@ -43,54 +36,21 @@ os.environ |= {"HELENUS_SUPERUSER_PASSWORD": PASSWORD}
 os.environ |= {"HELENUS_USERNAME": "cassandra", "HELENUS_PASSWORD": PASSWORD}
 
 
-def helenus(*arguments: object, code: int = 0) -> str:
-    done = subprocess.run([HELENUS, *map(str, arguments)], capture_output=True, text=True, timeout=120)
-    assert done.returncode == code, (arguments, done.stdout, done.stderr)
-    return done.stdout + done.stderr
-
-
-def wait_until(what: str, condition: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + 90
-    while not condition():
-        assert time.monotonic() < deadline, f"timed out: {what}"
-        time.sleep(0.1)
-
-
-class Node:
-    def __init__(self, work: Path, number: int) -> None:
-        self.address = f"{PREFIX}{number}"
-        self.data = work / f"node{number}"
-        self.log = work / f"node{number}.log"
+class Node(Server):
+    def __init__(self, cleanup: ExitStack, work: Path, number: int) -> None:
+        super().__init__(cleanup, work, f"{PREFIX}{number}")
         self.key = work / f"{number}.key"
-        self.process: subprocess.Popen[bytes] | None = None
         helenus("encryption", "keygen", self.key)
         self.options: Options = {"enabled": "true", "key_file": self.key}
 
-    def arguments(self, options: Options) -> list[object]:
+    def settings(self, options: Options) -> list[str]:
         settings = [f"seeds={PREFIX}1", "commitlog_sync=group", "slow_query_log_timeout=1ms"]
         settings += ["authenticator=PasswordAuthenticator", "authorizer=CassandraAuthorizer"]
         settings += [f"transparent_data_encryption_options.{name}={value}" for name, value in options.items()]
-        overrides = [f"--set={each}" for each in settings]
-        return ["server", "--data", self.data, "--address", self.address, *overrides]
+        return [f"--set={each}" for each in settings]
 
     def start(self) -> None:
-        with self.log.open("w") as log:
-            self.process = process = subprocess.Popen(
-                [HELENUS, *map(str, self.arguments(self.options))],
-                stdout=log,
-                stderr=log,
-                env=os.environ | {"HELENUS_JVM_OPTS": "-Xmx256m -XX:TieredStopAtLevel=1"},
-            )
-        wait_until(
-            f"start of {self.address}",
-            lambda: "Helenus is ready" in self.log.read_text() or process.poll() is not None,
-        )
-        assert process.poll() is None, self.log.read_text()
-
-    def kill(self) -> None:
-        if self.process:
-            self.process.kill()
-            self.process.wait()
+        self.spawn(*self.settings(self.options)).ready()
 
     def tool(self, *arguments: str) -> str:
         return helenus("node", "-h", self.address, *arguments)
@@ -211,7 +171,7 @@ def change_keys(nodes: list[Node], work: Path) -> None:
     only_new: Options = {"enabled": "true", "key_file": new_key}
     no_key: Options = {}
     for options in [only_new, no_key]:
-        message = helenus(*rotated.arguments(options), code=1)
+        message = helenus(*rotated.arguments(*rotated.settings(options)), code=1)
         assert old_id in message, message
         after = rotated.files()
         changed = {path for path in before | after if before.get(path) != after.get(path)}
@@ -264,19 +224,8 @@ def run(work: Path, nodes: list[Node]) -> None:
 
 
 def main() -> None:
-    with tempfile.TemporaryDirectory(prefix="helenus-encryption-") as directory:
-        work = Path(directory)
-        nodes = [Node(work, number) for number in range(1, 5)]
-        try:
-            run(work, nodes)
-        except BaseException:
-            for node in nodes:
-                if node.log.exists():
-                    print(node.address, *node.log.read_text().splitlines()[-10:], sep="\n", file=sys.stderr)
-            raise
-        finally:
-            for node in nodes:
-                node.kill()
+    with workspace() as (work, cleanup):
+        run(work, [Node(cleanup, work, number) for number in range(1, 5)])
     print("PASSED")
 
 

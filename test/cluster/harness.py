@@ -1,19 +1,23 @@
 """Runs real nodes for the Python scripts of this folder. Needs python3-cassandra."""
 
+import base64
 import configparser
+import json
 import logging
 import os
+import shutil
 import signal
 import ssl
 import subprocess
 import sys
 import tempfile
 import time
+import urllib.request
 import warnings
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
-from typing import Any
+from typing import Any, Self
 
 with warnings.catch_warnings(action="ignore"):
     from cassandra.auth import PlainTextAuthProvider
@@ -24,6 +28,10 @@ warnings.filterwarnings("ignore")
 logging.getLogger("cassandra").setLevel(logging.CRITICAL)
 
 ROOT = Path(__file__).resolve().parents[2]
+HELENUS = str(ROOT / "tools/bin/helenus")
+HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+# The environment of programs that keep a cache in the user's home, which workspace() replaces.
+USER_HOME = {"HOME": str(Path.home())}
 DEADLINE_SECONDS = 120
 BEGIN = time.monotonic()
 
@@ -39,26 +47,111 @@ def run(*command: object, stdin: str = "") -> str:
     return done.stdout
 
 
-def wait_until(what: str, condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + DEADLINE_SECONDS
+def helenus(*arguments: object, code: int = 0, **variables: str) -> str:
+    """Returns the standard output and error of a command that must exit with the code."""
+    done = subprocess.run([HELENUS, *map(str, arguments)], capture_output=True, text=True, timeout=400,
+                          env=os.environ | variables)
+    assert done.returncode == code, (arguments, done.stdout, done.stderr)
+    return done.stdout + done.stderr
+
+
+def wait_until(what: str, condition: Callable[[], object], seconds: int = DEADLINE_SECONDS) -> None:
+    deadline = time.monotonic() + seconds
     while not condition():
-        assert time.monotonic() < deadline, f"not within {DEADLINE_SECONDS} s: {what}"
-        time.sleep(0.2)
+        assert time.monotonic() < deadline, f"not within {seconds} s: {what}"
+        time.sleep(0.1)
+
+
+def admin(address: str, login: tuple[str, str], path: str, body: object = None) -> Any:
+    """Sends a request to a node's admin port: a POST if it has a body."""
+    basic = base64.b64encode(":".join(login).encode()).decode()
+    headers = {"Authorization": f"Basic {basic}", "Content-Type": "application/json"}
+    data = None if body is None else json.dumps(body).encode()
+    request = urllib.request.Request(f"http://{address}:7199/v1/{path}", data, headers)
+    with HTTP.open(request, timeout=240) as response:
+        return json.load(response)
 
 
 @contextmanager
-def workspace() -> Iterator[tuple[Path, ExitStack]]:
+def workspace(keep_on_failure: bool = False) -> Iterator[tuple[Path, ExitStack]]:
     """A temporary directory, and a stack of cleanups that also runs on SIGTERM."""
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
-    run(ROOT / "tools/bin/helenus", "version")  # builds what is missing, with the user's Maven repository
-    with ExitStack() as cleanup:
-        work = Path(cleanup.enter_context(tempfile.TemporaryDirectory()))
+    helenus("version")  # builds what is missing, with the user's Maven repository
+    with ExitStack() as removal, ExitStack() as cleanup:
+        work = Path(tempfile.mkdtemp(prefix="helenus-"))
+        removal.callback(shutil.rmtree, work)
         os.environ.update(
             HOME=str(work),  # `helenus cluster` remembers its directory there
             HELENUS_BUILDING="1",  # no launcher builds from here on
             HELENUS_JVM_OPTS="-Xmx256m -XX:TieredStopAtLevel=1",
         )
-        yield work, cleanup
+        try:
+            yield work, cleanup
+        except Exception:
+            for log in sorted(work.glob("**/logs/helenus.log")):
+                print(f"==> {log}", *log.read_text(errors="replace").splitlines()[-10:], sep="\n", flush=True)
+            if keep_on_failure:
+                removal.pop_all()
+                say(f"the nodes' files are in {work}")
+            raise
+
+
+def start_s3(cleanup: ExitStack, directory: Path) -> str:
+    """Starts test/s3/server.py and returns its endpoint. Later processes have its credentials only."""
+    server = subprocess.Popen([ROOT / "test/s3/server.py", directory], text=True, stdin=subprocess.PIPE,
+                              stdout=subprocess.PIPE, env=os.environ | USER_HOME)
+    cleanup.enter_context(server)  # closes its input, which ends it
+    assert server.stdout
+    endpoint = server.stdout.readline().removeprefix("S3 is ready: ").strip()
+    assert endpoint.startswith("http://127."), "SeaweedFS did not start"
+    for name in [name for name in os.environ if name.startswith("AWS_")]:
+        del os.environ[name]
+    os.environ.update(AWS_ACCESS_KEY_ID="helenus", AWS_SECRET_ACCESS_KEY="helenus-secret")
+    return endpoint
+
+
+class Server:
+    """One `helenus server`, for nodes that need settings of their own. It can be launched repeatedly."""
+
+    def __init__(self, cleanup: ExitStack, work: Path, address: str) -> None:
+        self.address, self.data, self.output = address, work / address, work / f"{address}.out"
+        self.process: Any = None
+        cleanup.callback(self.kill)
+
+    def arguments(self, *options: str) -> list[str]:
+        return ["server", "--data", str(self.data), "--address", self.address, *options]
+
+    def spawn(self, *options: str, **variables: str) -> Self:
+        """Returns before the node is ready."""
+        with self.output.open("w") as output:
+            self.process = subprocess.Popen([HELENUS, *self.arguments(*options)], stdin=subprocess.DEVNULL,
+                                            stdout=output, stderr=output, env=os.environ | variables)
+        return self
+
+    def ready(self) -> Self:
+        def is_ready() -> bool:
+            assert self.is_running(), f"{self.address} exited: {self.output.read_text()}"
+            return "Helenus is ready" in self.output.read_text()
+
+        wait_until(f"{self.address} is ready", is_ready)
+        return self
+
+    def is_running(self) -> bool:
+        return self.process is not None and self.process.poll() is None
+
+    def kill(self) -> Self:
+        if self.is_running():
+            self.process.kill()
+            self.process.wait()
+        return self
+
+    def java_client(self, source: str) -> list[str]:
+        """The command that runs a Java source file of this folder with the driver, on the node's JDK."""
+        return [os.readlink(f"/proc/{self.process.pid}/exe"), "-Xmx256m", "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC", "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+                "-Dslf4j.internal.verbosity=ERROR", "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow", "-cp", f"{ROOT}/tools/target/lib/*",
+                f"{ROOT}/test/cluster/{source}"]
 
 
 class SecureCluster:
@@ -69,9 +162,7 @@ class SecureCluster:
         self.cleanup, self.directory, self.nodes, self.checkout = cleanup, directory, nodes, checkout
         self.authority = directory / "security/ca.pem"
         self.running = cleanup.enter_context(ExitStack())
-        self.running.callback(self.command, "stop")
-        self.command("start", "--secure", "--nodes", f"dc1:{len(nodes)}", "--first-address", nodes[0],
-                     *(f"--set={each}" for each in settings))
+        self.start(*settings)
         credentials = configparser.ConfigParser(interpolation=None)
         credentials.read(directory / "security/credentials")
         login = credentials["PlainTextAuthProvider"]
@@ -85,23 +176,31 @@ class SecureCluster:
     def command(self, action: str, *arguments: str) -> None:
         self.helenus("cluster", action, *arguments, "--data", self.directory)
 
+    def start(self, *settings: str) -> None:
+        self.running.callback(self.command, "stop")
+        self.command("start", "--secure", "--nodes", f"dc1:{len(self.nodes)}",
+                     "--first-address", self.nodes[0], *(f"--set={each}" for each in settings))
+
     def stop(self) -> None:
         self.running.close()
+
+    def admin(self, node: str, path: str, body: object = None) -> Any:
+        return admin(node, self.superuser, path, body)
 
     def connect(self, login: tuple[str, str] | None = None, **options: object) -> Any:
         """A session of the superuser by default. The options are those of the driver's Cluster."""
         context = ssl.create_default_context(cafile=self.authority)
         context.check_hostname = False
-        cluster = Cluster(
-            self.nodes,
+        defaults: dict[str, object] = dict(
+            contact_points=self.nodes,
             ssl_context=context,
             auth_provider=PlainTextAuthProvider(*(login or self.superuser)),
             load_balancing_policy=RoundRobinPolicy(),
             protocol_version=4,
             connect_timeout=60,
             control_connection_timeout=60,
-            **options,
         )
+        cluster = Cluster(**defaults | options)
         session = self.cleanup.enter_context(cluster).connect(wait_for_all_pools=True)
         session.default_timeout = 60
         return session

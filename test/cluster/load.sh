@@ -6,38 +6,18 @@
 #
 # N (3) is how long each state lasts.
 set -euo pipefail
-seconds=3 first=127.0.0.1
-while [ $# -gt 0 ]; do
-  [ $# -ge 2 ] || { echo "Option $1 needs a value" >&2; exit 2; }
-  case $1 in
-    --seconds) seconds=$2 ;;
-    --first-address) first=$2 ;;
-    *) echo "Unknown option $1" >&2; exit 2 ;;
-  esac
-  shift 2
-done
-cd "${BASH_SOURCE[0]%/*}"
-root=$(cd ../.. && pwd -P)
-work=$(mktemp -d)
-export HOME=$work # the commands remember a directory in the user's
-helenus=$root/tools/bin/helenus
+cd "${BASH_SOURCE[0]%/*}/../.."
+seconds=3 first_address=127.0.0.1
+. test/bench/options.sh
+take_options 'seconds first-address' '' "$@"
+. test/cluster/harness.sh
+workspace
 
-cleanup() {
-  "$helenus" cluster stop --data "$work/cluster" >/dev/null 2>&1 || true
-  rm -rf "$work"
-}
-trap cleanup EXIT
-
-"$helenus" version # builds what is missing
-"$helenus" cluster start --nodes dc1:3 --first-address "$first" --data "$work/cluster"
-java=$(readlink -f "/proc/$(sed -n 's|.*"pid": \([0-9]*\).*|\1|p;T;q' "$work/cluster/cluster.json")/exe")
-nodes=()
-for i in 0 1 2; do
-  nodes+=("${first%.*}.$((${first##*.} + i))")
-done
-"$java" -Xmx256m -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=ERROR \
-  --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -cp "$root/tools/target/lib/*" \
-  Load.java "$seconds" "${nodes[@]}" <<COMMANDS
+cluster start --nodes dc1:3 --first-address "$first_address"
+find_java_client "$(cluster_pids | sed -n 1p)"
+nodes=("$(address 0)" "$(address 1)" "$(address 2)")
+# The commands find the cluster's directory under HOME.
+HOME=$work "${java_client[@]}" test/cluster/Load.java "$seconds" "${nodes[@]}" <<COMMANDS
 $helenus cluster kill ${nodes[1]}
 $helenus cluster restart ${nodes[1]}
 $helenus cluster pause ${nodes[2]}

@@ -7,25 +7,14 @@
 # Needs what test/drivers/*/run.sh install. nine-nodes.sh [DC:COUNT,...]
 set -euo pipefail
 cd "${BASH_SOURCE[0]%/*}"
-root=$(cd ../.. && pwd -P)
+# shellcheck source=test/cluster/harness.sh
+. ./harness.sh
+workspace
 nodes=${1:-a:3,b:3,c:3}
-work=$(mktemp -d)
 
-# The commands remember a directory in the user's; this one is nobody's.
-cluster() {
-  HOME=$work "$root/tools/bin/helenus" cluster "$@" --data "$work/cluster"
-}
-
-cleanup() {
-  cluster stop >/dev/null 2>&1 || true
-  rm -rf "$work"
-}
-trap cleanup EXIT
-
-"$root/tools/bin/helenus" version # builds what is missing
 cluster start --nodes "$nodes"
 cluster status
-mapfile -t pids < <(sed -n 's|.*"pid": \([0-9]*\).*|\1|p' "$work/cluster/cluster.json")
+mapfile -t pids < <(cluster_pids)
 for pid in "${pids[@]}"; do
   cat "/proc/$pid/status"
 done | awk '/^VmRSS/ { kib += $2 } END { printf "All nodes together have %d MiB resident\n", kib / 1024 }'
@@ -33,15 +22,8 @@ done | awk '/^VmRSS/ { kib += $2 } END { printf "All nodes together have %d MiB 
 /usr/bin/python3 expected.py "$nodes" >"$work/expected.json"
 /usr/bin/python3 hosts.py "$work/expected.json"
 NODE_PATH=$root/test/drivers/node/node_modules node hosts.js "$work/expected.json"
-java=$(readlink -f "/proc/${pids[0]}/exe")
-
-java_program() {
-  "$java" -Xmx256m -XX:TieredStopAtLevel=1 -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider \
-    -Dslf4j.internal.verbosity=ERROR --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-    -cp "$root/tools/target/lib/*" "$@"
-}
-
-java_program Hosts.java "$work/expected.json"
+find_java_client "${pids[0]}"
+"${java_client[@]}" Hosts.java "$work/expected.json"
 
 ./bulk-load.sh "$work/cluster"
 
@@ -68,7 +50,7 @@ echo "The shell reads and writes at 8 levels"
 kill_nodes 127.0.0.2
 levels
 NODE_PATH=$root/test/drivers/node/node_modules node levels.js "$work/theory.json"
-java_program Levels.java "$work/theory.json"
+"${java_client[@]}" Levels.java "$work/theory.json"
 
 # all of the second data centre
 mapfile -t second < <(/usr/bin/python3 - "$work/expected.json" <<'PYTHON'

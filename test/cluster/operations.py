@@ -9,22 +9,16 @@ The steps are replace, move, rebuild, members, remove and recover; all by defaul
 from __future__ import annotations
 
 import argparse
-import base64
 import collections
 import ipaddress
-import json
-import logging
 import os
 import pathlib
 import shutil
 import signal
 import subprocess
-import tempfile
 import threading
 import time
-import urllib.request
-import warnings
-from collections.abc import Callable
+from contextlib import ExitStack
 from typing import Any
 
 from cassandra import ConsistencyLevel
@@ -33,7 +27,8 @@ from cassandra.cluster import Cluster
 from cassandra.concurrent import execute_concurrent_with_args
 from cassandra.policies import ConstantReconnectionPolicy, WhiteListRoundRobinPolicy
 
-HELENUS = str(pathlib.Path(__file__).resolve().parents[2] / "tools/bin/helenus")
+from harness import HELENUS, Server, admin, say, wait_until, workspace
+
 ROWS = 3000
 USER, PASSWORD = "cassandra", os.urandom(12).hex()
 LOGIN = PlainTextAuthProvider(USER, PASSWORD)
@@ -42,60 +37,24 @@ SETTINGS = ("authenticator=PasswordAuthenticator", "authorizer=CassandraAuthoriz
 # An operation that is to be aborted, inspected or killed streams this slowly, so it cannot end first.
 SLOW_BYTES_PER_SECOND = 10_240
 SLOW = "stream_throughput_outbound=%dKiB/s" % (SLOW_BYTES_PER_SECOND // 1024)
-BEGUN = time.monotonic()
 Command = subprocess.Popen[str]
 
 
-def say(text: str) -> None:
-    print("%5.1f s  %s" % (time.monotonic() - BEGUN, text), flush=True)
-
-
-def until(what: str, condition: Callable[[], object], seconds: int = 90) -> None:
-    deadline = time.monotonic() + seconds
-    while not condition():
-        assert time.monotonic() < deadline, "not within %d s: %s" % (seconds, what)
-        time.sleep(0.1)
-
-
-class Node:
-    def __init__(self, work: pathlib.Path, address: str, seeds: str) -> None:
-        self.address, self.seeds = address, seeds
-        self.data, self.output = work / address, work / (address + ".out")
-        self.process: Any = None
+class Node(Server):
+    def __init__(self, cleanup: ExitStack, work: pathlib.Path, address: str, seeds: str) -> None:
+        super().__init__(cleanup, work, address)
+        self.seeds = seeds
         self.settings: tuple[str, ...] = ()
 
     def launch(self, *settings: str) -> Node:
         self.settings = settings or self.settings
-        command = [HELENUS, "server", "--data", str(self.data), "--address", self.address,
-                   "--seeds", self.seeds]
-        for setting in SETTINGS + self.settings:
-            command += ["--set", setting]
-        with open(self.output, "w") as output:
-            self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output)
-        return self
-
-    def ready(self) -> Node:
-        def is_ready() -> bool:
-            assert self.process.poll() is None, "%s exited: %s" % (self.address, self.output.read_text())
-            return "Helenus is ready" in self.output.read_text()
-
-        until(self.address + " is ready", is_ready)
-        return self
+        return self.spawn("--seeds", self.seeds, *(f"--set={each}" for each in SETTINGS + self.settings))
 
     def exits_with(self, text: str) -> None:
         assert self.process.wait(60) != 0
         lines = [line for line in self.output.read_text().splitlines() if text in line]
         assert lines, "%s did not print %r: %s" % (self.address, text, self.output.read_text())
         say("%s exits: %s" % (self.address, lines[-1]))
-
-    def is_running(self) -> bool:
-        return self.process is not None and self.process.poll() is None
-
-    def kill(self) -> Node:
-        if self.is_running():
-            self.process.kill()
-            self.process.wait()
-        return self
 
     def signal(self, number: int) -> None:
         self.process.send_signal(number)
@@ -106,18 +65,10 @@ class Node:
         return self
 
     def get(self, path: str) -> Any:
-        return self.call(path, None)
+        return admin(self.address, (USER, PASSWORD), path)
 
     def post(self, path: str, body: object) -> Any:
-        return self.call(path, json.dumps(body).encode())
-
-    def call(self, path: str, body: bytes | None) -> Any:
-        basic = "Basic " + base64.b64encode((USER + ":" + PASSWORD).encode()).decode()
-        url = "http://%s:7199/v1/%s" % (self.address, path)
-        headers = {"Authorization": basic, "Content-Type": "application/json"}
-        request = urllib.request.Request(url, body, headers)
-        with urllib.request.urlopen(request, timeout=20) as response:
-            return json.load(response)
+        return admin(self.address, (USER, PASSWORD), path, body)
 
     def view(self) -> dict[str, Any]:
         return {node["address"]: node for dc in self.get("status")["datacenters"] for node in dc["nodes"]}
@@ -211,9 +162,10 @@ class Run:
 
     load: Load
 
-    def __init__(self, work: pathlib.Path, first: str) -> None:
+    def __init__(self, cleanup: ExitStack, work: pathlib.Path, first: str) -> None:
         addresses = [str(ipaddress.ip_address(first) + i) for i in range(7)]
-        self.nodes = [Node(work, address, ",".join(addresses[:1] + addresses[3:4])) for address in addresses]
+        seeds = ",".join(addresses[:1] + addresses[3:4])
+        self.nodes = [Node(cleanup, work, address, seeds) for address in addresses]
         self.first, self.mover = self.nodes[0], self.nodes[3]
 
     def start(self) -> None:
@@ -241,17 +193,17 @@ class Run:
     def settle(self) -> None:
         expected = {node.address: ("UP", "NORMAL") for node in self.running()}
         for node in self.running():
-            until("%s sees %s" % (node.address, expected),
-                  lambda: expected == {address: (each["status"], each["state"])
-                                       for address, each in node.view().items()})
+            wait_until("%s sees %s" % (node.address, expected),
+                       lambda: expected == {address: (each["status"], each["state"])
+                                            for address, each in node.view().items()})
 
     def lose(self, node: Node) -> Any:
         host_id = self.first.view()[node.kill().address]["host_id"]
-        until(node.address + " is down", lambda: self.first.view()[node.address]["status"] == "DOWN")
+        wait_until(node.address + " is down", lambda: self.first.view()[node.address]["status"] == "DOWN")
         return host_id
 
     def await_operation(self, *kinds: str) -> None:
-        until("operations are %s" % (kinds,), lambda: self.first.operations() == list(kinds))
+        wait_until("operations are %s" % (kinds,), lambda: self.first.operations() == list(kinds))
 
     def replace(self) -> None:
         dead, new = self.victim(), self.spare()
@@ -316,19 +268,19 @@ class Run:
         node.tool("rebuild", "nowhere", code=1, prints="not a valid datacenter")
         source.signal(signal.SIGSTOP)  # a source that hangs keeps the rebuild running
         command = node.begin("rebuild", "-ks", "ks")
-        until("the rebuild has begun", (node.data / "metadata/rebuild").exists)
+        wait_until("the rebuild has begun", (node.data / "metadata/rebuild").exists)
         node.tool("netstats", prints="Rebuild")
         node.tool("abortrebuild")
         source.signal(signal.SIGCONT)
         finish(command, 1, "aborted")
         source.signal(signal.SIGSTOP)
         command = node.begin("rebuild", "datacenter1")
-        until("the rebuild has begun", (node.data / "metadata/rebuild").exists)
+        wait_until("the rebuild has begun", (node.data / "metadata/rebuild").exists)
         node.kill()
         source.signal(signal.SIGCONT)
         node.launch().ready()
         finish(command, 1)
-        until("the resumed rebuild has ended", lambda: not (node.data / "metadata/rebuild").exists())
+        wait_until("the resumed rebuild has ended", lambda: not (node.data / "metadata/rebuild").exists())
         self.settle()
         self.load.check(node)
 
@@ -339,10 +291,10 @@ class Run:
 
     def members_step(self) -> None:
         new = self.grow()
-        until("five members", lambda: len(self.members()) == 5)
+        wait_until("five members", lambda: len(self.members()) == 5)
         self.lose(new)
-        until("the dead member is replaced",
-              lambda: len(self.members()) == 3 and new.address not in self.members())
+        wait_until("the dead member is replaced",
+                   lambda: len(self.members()) == 3 and new.address not in self.members())
         new.launch().ready()
         self.settle()
         self.limit_streaming(SLOW_BYTES_PER_SECOND)
@@ -387,7 +339,7 @@ class Run:
         self.load.check(*self.running())
 
     def recover(self) -> None:
-        until("three members", lambda: len(self.members()) == 3)
+        wait_until("three members", lambda: len(self.members()) == 3)
         lost = [node for node in self.running()[1:] if node.address in self.members()][:2]
         self.first.tool("recovermetadata", code=1, prints="which is a majority")
         with self.load.lock:  # a write that only these two acknowledged is lost with them
@@ -407,7 +359,7 @@ class Run:
         for node in lost:
             node.ready()
         self.settle()
-        until("three members", lambda: len(self.members()) == 3)
+        wait_until("three members", lambda: len(self.members()) == 3)
         self.load.check(*self.running())
 
 
@@ -421,26 +373,15 @@ def main() -> None:
     arguments = parser.parse_args()
     if set(arguments.steps) - set(steps):
         parser.error("a step is one of " + ", ".join(steps))
-    logging.getLogger("cassandra").setLevel(logging.CRITICAL)
-    warnings.simplefilter("ignore", DeprecationWarning)
-    subprocess.run([HELENUS, "version"], check=True)  # builds what is missing
-    work = pathlib.Path(tempfile.mkdtemp(prefix="operations-"))
-    os.environ.update(HOME=str(work), HELENUS_JVM_OPTS="-Xms16m -Xmx256m -XX:TieredStopAtLevel=1",
-                      HELENUS_SUPERUSER_PASSWORD=PASSWORD, HELENUS_USERNAME=USER, HELENUS_PASSWORD=PASSWORD)
-    run = Run(work, arguments.first_address)
-    try:
+    os.environ.update(HELENUS_SUPERUSER_PASSWORD=PASSWORD, HELENUS_USERNAME=USER, HELENUS_PASSWORD=PASSWORD)
+    with workspace(keep_on_failure=True) as (work, cleanup):
+        os.environ["HELENUS_JVM_OPTS"] += " -Xms16m"
+        run = Run(cleanup, work, arguments.first_address)
         run.start()
         for name in arguments.steps or steps:
             say("---- " + name)
             steps[name](run)
             run.settle()
-    except BaseException:
-        say("the nodes' logs are in %s" % work)
-        raise
-    finally:
-        for node in run.nodes:
-            node.kill()
-    shutil.rmtree(work)
 
 
 if __name__ == "__main__":

@@ -7,54 +7,31 @@
 #
 # N is 200000 by default. Settings and HELENUS_JVM_OPTS apply to all nodes.
 set -euo pipefail
-rows=200000 first=127.0.0.1 settings=()
+rows=200000 first_address=127.0.0.1 settings=()
 while [ $# -gt 0 ]; do
   [ $# -ge 2 ] || { echo "Option $1 needs a value" >&2; exit 2; }
   case $1 in
     --rows) rows=$2 ;;
-    --first-address) first=$2 ;;
+    --first-address) first_address=$2 ;;
     --set) settings+=(--set "$2") ;;
     *) echo "Unknown option $1" >&2; exit 2 ;;
   esac
   shift 2
 done
 cd "${BASH_SOURCE[0]%/*}"
-root=$(cd ../.. && pwd -P)
-work=$(mktemp -d)
-export HOME=$work # the commands remember a directory in the user's
-helenus=$root/tools/bin/helenus
-pids=()
+# shellcheck source=test/cluster/harness.sh
+. ./harness.sh
+workspace
+export HOME=$work   # the commands remember a directory in the user's
+await_seconds=86400 # a bootstrap takes as long as --rows makes it
 
-address() {
-  echo "${first%.*}.$((${first##*.} + $1))"
-}
-
-cleanup() {
-  status=$?
-  [ $status = 0 ] || tail -n 20 "$work"/*/logs/helenus.log
-  kill -9 "${pids[@]}" 2>/dev/null || true
-  wait 2>/dev/null
-  rm -rf "$work"
-}
-trap cleanup EXIT
-
-# start NODE [OPTION...]: returns when the node serves clients
-start() {
-  local node=$1
-  shift
-  HELENUS_JVM_OPTS="-Xmx384m ${HELENUS_JVM_OPTS:-}" "$helenus" server --address "$(address "$node")" --seeds "$first" --dc dc1 \
-    --data "$work/$node" "${settings[@]}" "$@" >"$work/$node.log" 2>&1 &
-  pids[node]=$!
-  until grep -qs "Helenus is ready" "$work/$node.log"; do
-    kill -0 "${pids[node]}"
-    sleep 0.2
-  done
+start() { # node, further options
+  HELENUS_JVM_OPTS="-Xmx384m ${HELENUS_JVM_OPTS:-}" start_node "$1" --address "$(address "$1")" \
+    --seeds "$first_address" --dc dc1 "${settings[@]}" "${@:2}"
 }
 
 stop() {
-  kill -9 "${pids[$1]}"
-  wait "${pids[$1]}" 2>/dev/null || true
-  unset "pids[$1]"
+  kill_node "$1"
   rm -rf "${work:?}/$1"
 }
 
@@ -68,21 +45,15 @@ check() {
   return 1
 }
 
-"$helenus" version # builds what is missing
 for node in 0 1 2; do
   start $node
 done
-java=$(readlink -f "/proc/${pids[0]}/exe")
-coproc checker {
-  exec "$java" -Xmx256m -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=ERROR \
-    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-    -cp "$root/tools/target/*:$root/tools/target/lib/*" \
-    Resize.java "$first" "$rows"
-}
-pids[7]=$!
+find_java_client "${node_pids[0]}"
+coproc checker { exec "${java_client[@]}" Resize.java "$first_address" "$rows"; }
+node_pids["checker"]=$!
 
 check create "$work/rows.csv"
-"$helenus" bulk import --host "$first" --table resize.t --input "$work/rows.csv"
+"$helenus" bulk import --host "$first_address" --table resize.t --input "$work/rows.csv"
 rm "$work/rows.csv"
 check load
 

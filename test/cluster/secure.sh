@@ -4,22 +4,19 @@
 #
 #   test/cluster/secure.sh [--first-address IP]
 set -euo pipefail
-first=127.0.0.1
+first_address=127.0.0.1
 if [ $# -eq 2 ] && [ "$1" = --first-address ]; then
-  first=$2
+  first_address=$2
 elif [ $# -gt 0 ]; then
   echo "Usage: $0 [--first-address IP]" >&2
   exit 2
 fi
 cd "${BASH_SOURCE[0]%/*}"
-new=$(cd ../.. && pwd -P)
 # shellcheck source=test/cluster/rolling.sh
 . ./rolling.sh
 use_nodes 4 # the last one is never admitted
-# Twelve short-lived JVMs do not repay the optimizing compiler.
-HELENUS_JVM_OPTS+=' -XX:TieredStopAtLevel=1'
 cd "$work"
-PATH=$new/tools/bin:$PATH
+PATH=$root/tools/bin:$PATH
 
 # What the manual's commands use.
 export HOSTS=${nodes[0]},${nodes[1]},${nodes[2]} KEYSPACE=up APP_PASSWORD=app-$RANDOM$RANDOM
@@ -34,19 +31,16 @@ load=(-Drounds=10 -Dpause.millis=40
 rolling_restart() { # options
   local i
   for i in 0 1 2; do
-    restart "$i" 'has restarted' "$new" --config "security/${nodes[$i]}.yaml" "$@"
+    restart "$i" 'has restarted' "$root" --config "security/${nodes[$i]}.yaml" "$@"
   done
 }
 
 # The load creates its keyspace, so the first one's is dropped once it has been verified.
 restart_applications_with_tls() { # the authority's certificate
-  local java
   step 'end all writes of the plain application were found'
-  kill "$load_pid"
-  wait "$load_pid" || true
+  kill_node load
   cqlsh --cqlshrc security/cqlshrc -e "DROP KEYSPACE $KEYSPACE"
-  java=$(readlink -f "/proc/${pids[0]}/exe")
-  "${java%/*}/keytool" -importcert -noprompt -file "$1" -keystore trust.p12 -storepass public 2>/dev/null
+  "${java_client[0]%/*}/keytool" -importcert -noprompt -file "$1" -keystore trust.p12 -storepass public 2>/dev/null
   start_load "${load[@]}" "$driver.ssl-engine-factory.class=DefaultSslEngineFactory" \
     "$driver.ssl-engine-factory.truststore-path=trust.p12" "$driver.ssl-engine-factory.truststore-password=public"
   step 'up the application uses TLS'
@@ -61,20 +55,20 @@ refused() { # what is tried, text of the refusal, command
 }
 
 for i in 0 1 2; do
-  launch "$i" "$new"
+  launch "$i" "$root"
 done
 for i in 0 1 2; do
-  await_output "$i" 'Helenus is ready'
+  await_ready "$i"
 done
 start_load "${load[@]}"
 step 'up the cluster is open'
 
-sed -n '/^<!-- ci:secure -->$/,/^<!-- ci:end -->$/p' "$new/tools/SECURITY.md" | grep -v '^<!--\|^```' >manual.sh
+sed -n '/^<!-- ci:secure -->$/,/^<!-- ci:end -->$/p' "$root/tools/SECURITY.md" | grep -v '^<!--\|^```' >manual.sh
 # shellcheck source=/dev/null
 . ./manual.sh
 step 'end all writes of the secure application were found'
 
-launch 3 "$new"
+launch 3 "$root"
 refused 'A plain client' 'Connection error' env -u HELENUS_PASSWORD cqlsh "${nodes[0]}" -e 'DESCRIBE KEYSPACES'
 await_output 0 'but this port requires TLS' "$work/0/logs/helenus.log"
 refused 'A wrong password' 'incorrect' cqlsh --cqlshrc security/cqlshrc -u app -p wrong -e 'DESCRIBE KEYSPACES'

@@ -1,9 +1,15 @@
-"""The checks of secure-clients.sh: secure_clients.py ROOT WORK_DIR FIRST_ADDRESS
+#!/usr/bin/python3
+"""Tries the Java, Python, Node.js and Go drivers, the shell, the bulk tool and nodetool with right and wrong
+passwords and certificates, against a secure cluster of three and four single nodes. Needs openssl and the
+drivers' packages.
+
+    test/cluster/secure_clients.py [--first-address IP]      (the first of seven; default: 127.0.0.1)
 
 Every client makes every attempt. A driver's program reads one attempt per line (host, user, password,
 authority, certificate and key, separated by tabs; no authority means no TLS), selects a row, and prints
 "ok" or its error."""
 
+import argparse
 import ipaddress
 import os
 import re
@@ -12,9 +18,9 @@ import ssl
 import struct
 import subprocess
 import sys
-import time
 import warnings
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -22,18 +28,22 @@ with warnings.catch_warnings(action="ignore"):
     from cassandra.auth import PlainTextAuthProvider
     from cassandra.cluster import Cluster
 
-warnings.filterwarnings("ignore")
+from harness import HELENUS, ROOT, USER_HOME, Server, workspace
 
-root, work = Path(sys.argv[1]), Path(sys.argv[2])
-hosts = [str(ipaddress.ip_address(sys.argv[3]) + i) for i in range(7)]
+parser = argparse.ArgumentParser()
+parser.add_argument("--first-address", type=ipaddress.ip_address, default="127.0.0.1")
+first_address = parser.parse_args().first_address
+hosts = [str(first_address + i) for i in range(7)]
 ring = hosts[:3]
 expired_node, misnamed_node, plain_node, mutual_node = hosts[3:]
-helenus = str(root / "tools/bin/helenus")
+scope = ExitStack()
+work, cleanup = scope.enter_context(workspace())
+os.environ.update(USER_HOME)
+nodes = {host: Server(cleanup, work, host) for host in hosts}
 security = work / "security"
 authority = str(security / "ca.pem")
 PASSWORD = "right-secret"
 ROWS = 300
-nodes: dict[str, subprocess.Popen[bytes]] = {}
 failures: list[str] = []
 
 
@@ -151,32 +161,19 @@ def expire(certificate: Path) -> None:
 
 
 def client_files(directory: Path, name: str) -> tuple[str, str]:
-    must(helenus, "security", "client", "--dir", directory, "--name", name)
+    must(HELENUS, "security", "client", "--dir", directory, "--name", name)
     return str(directory / f"clients/{name}.pem"), str(directory / f"clients/{name}.key")
 
 
 def start(host: str, *options: str) -> None:
-    with open(work / f"{host}.out", "wb") as out:
-        nodes[host] = subprocess.Popen(
-            [helenus, "server", "--data", work / host, "--address", host, *options],
-            stdout=out, stderr=subprocess.STDOUT,
-            env={**os.environ, "HELENUS_SUPERUSER_PASSWORD": PASSWORD,
-                 "HELENUS_SUPERUSER_IDENTITY": "spiffe://helenus/cassandra",
-                 "HELENUS_JVM_OPTS": "-Xmx192m -XX:TieredStopAtLevel=1"},
-        )
+    nodes[host].spawn(*options, HELENUS_SUPERUSER_PASSWORD=PASSWORD,
+                      HELENUS_SUPERUSER_IDENTITY="spiffe://helenus/cassandra",
+                      HELENUS_JVM_OPTS="-Xmx192m -XX:TieredStopAtLevel=1")
 
 
 def start_secure(host: str, seeds: str, *settings: str) -> None:
     options = [part for setting in settings for part in ("--set", setting)]
     start(host, "--config", str(security / f"{host}.yaml"), "--seeds", seeds, *options)
-
-
-def await_ready(host: str) -> None:
-    deadline = time.monotonic() + 120
-    while "Helenus is ready" not in (work / f"{host}.out").read_text():
-        if nodes[host].poll() is not None or time.monotonic() > deadline:
-            sys.exit(f"{host} did not start:\n{(work / f'{host}.out').read_text()}")
-        time.sleep(0.1)
 
 
 def fill(host: str, replicas: int, context: ssl.SSLContext, *statements: str) -> Any:
@@ -196,8 +193,8 @@ def fill(host: str, replicas: int, context: ssl.SSLContext, *statements: str) ->
 
 def set_up() -> list[Attempt]:
     other = work / "other"
-    must(helenus, "security", "init", "--dir", security, "--hosts", ",".join(hosts))
-    must(helenus, "security", "init", "--dir", other, "--hosts", ring[0])
+    must(HELENUS, "security", "init", "--dir", security, "--hosts", ",".join(hosts))
+    must(HELENUS, "security", "init", "--dir", other, "--hosts", ring[0])
     expire(security / f"{expired_node}.pem")
     for suffix in ("pem", "key"):
         (security / f"{misnamed_node}.{suffix}").write_bytes((security / f"{ring[0]}.{suffix}").read_bytes())
@@ -212,7 +209,7 @@ def set_up() -> list[Attempt]:
     foreign = client_files(other, "cassandra")
     expire(Path(late[0]))
     for host in hosts:
-        await_ready(host)
+        nodes[host].ready()
 
     context = ssl.create_default_context(cafile=authority)
     fill(
@@ -248,15 +245,9 @@ def try_driver(driver: str, attempts: list[Attempt]) -> None:
     file = work / f"{driver}.tsv"
     file.write_text("".join("\t".join(attempt[2:]) + "\n" for attempt in attempts))
     if driver == "java":
-        output = must(
-            Path(f"/proc/{nodes[ring[0]].pid}/exe").resolve(), "-Xmx256m", "-XX:TieredStopAtLevel=1",
-            "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
-            "-Dslf4j.internal.verbosity=ERROR",
-            "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
-            "-cp", f"{root}/tools/target/lib/*", root / "test/cluster/Logins.java", file,
-        )
+        output = must(*nodes[ring[0]].java_client("Logins.java"), file)
     else:
-        output = must(root / f"test/drivers/{driver}/run.sh", "--logins", file)
+        output = must(ROOT / f"test/drivers/{driver}/run.sh", "--logins", file)
     for attempt, line in zip(attempts, output.splitlines()[-len(attempts):], strict=True):
         pattern = "^ok$" if attempt.expected == "ok" else ERRORS[driver][attempt.expected]
         check(f"{driver}, {attempt.name}", re.search(pattern, line) is not None, line)
@@ -287,7 +278,7 @@ def try_tools(attempt: Attempt) -> None:
     if attempt.expected in ("ok", "password", "expired"):  # it shares the shell's connection code
         commands["bulk export"] = ["bulk", "export", *table, "--output", f"{cqlshrc}.csv"]
     for tool, command in commands.items():
-        code, output = run(helenus, *command, "--cqlshrc", cqlshrc)
+        code, output = run(HELENUS, *command, "--cqlshrc", cqlshrc)
         if attempt.expected == "ok":
             check(f"{tool}, {attempt.name}", code == 0, output.splitlines()[-1] if code == 0 else output)
             continue
@@ -338,21 +329,20 @@ def check_operations() -> None:
     """Takes its credentials from the environment and from options, where the attempts used a cqlshrc."""
     app = {"SSL_CERTFILE": authority, "HELENUS_USERNAME": "app", "HELENUS_PASSWORD": PASSWORD}
     files = [file for host in ring for file in (work / host).glob("**/shop/items-*/*.sst")]
-    loaded = must(helenus, "sstable", "dump", "--json", *files).count('"row"')
+    loaded = must(HELENUS, "sstable", "dump", "--json", *files).count('"row"')
     check("the import reached both replicas of each row", loaded == 2 * ROWS, loaded)
-    output = must(helenus, "shell", ring[2], "--ssl", "-e",
+    output = must(HELENUS, "shell", ring[2], "--ssl", "-e",
                   "COPY shop.items TO 'copy.csv'; COPY shop.items FROM 'copy.csv';"
                   f"LOGIN nobody '{PASSWORD}';", **app)
     check("COPY and LOGIN", f"{ROWS + 1} rows imported" in output, output.splitlines()[-1])
 
     for host in ring[:2]:
         nodes[host].kill()
-        nodes[host].wait()
     (work / "passwords").write_text(f"app other\ncassandra {PASSWORD}\n")
-    code, output = run(helenus, "node", "-h", ring[2], "--ssl", "-u", "cassandra", "-pwf", "passwords",
+    code, output = run(HELENUS, "node", "-h", ring[2], "--ssl", "-u", "cassandra", "-pwf", "passwords",
                        "flush", SSL_CERTFILE=authority)
     check("nodetool without a metadata majority", code == 0, output)
-    code, output = run(helenus, "node", "-h", ring[2], "flush", **app)
+    code, output = run(HELENUS, "node", "-h", ring[2], "flush", **app)
     check("nodetool flush without EXECUTE", code == 1 and "no EXECUTE permission" in output, output)
     logs = [*work.glob("*.out"), *work.glob("*/logs/*")]
     check("no password in a log", not [log for log in logs if "-secret" in log.read_text()], len(logs))
@@ -373,9 +363,5 @@ def main() -> None:
     print("All passed")
 
 
-try:
+with scope:
     main()
-finally:
-    for node in nodes.values():
-        node.kill()
-        node.wait()

@@ -7,19 +7,18 @@
 #
 # The default is the last release. DIRECTORY is a built checkout of it; without one, release.sh builds it.
 set -euo pipefail
-released=780edd56 old='' first=127.0.0.1
+released=780edd56 old='' first_address=127.0.0.1
 while [ $# -gt 0 ]; do
   [ $# -ge 2 ] || { echo "Option $1 needs a value" >&2; exit 2; }
   case $1 in
     --release) released=$2 ;;
     --old) old=$(cd "$2" && pwd -P) ;;
-    --first-address) first=$2 ;;
+    --first-address) first_address=$2 ;;
     *) echo "Unknown option $1" >&2; exit 2 ;;
   esac
   shift 2
 done
 cd "${BASH_SOURCE[0]%/*}"
-new=$(cd ../.. && pwd -P)
 # shellcheck source=test/cluster/rolling.sh
 . ./rolling.sh
 
@@ -37,14 +36,14 @@ restart_as() { # node number, checkout, its name
 }
 
 describe() {
-  "$new/tools/bin/nodetool" -h "${nodes[$1]}" describecluster
+  "$root/tools/bin/nodetool" -h "${nodes[$1]}" describecluster
 }
 
 for i in 0 1 2; do
   launch "$i" "$old" "${settings[@]}"
 done
 for i in 0 1 2; do
-  await_output "$i" 'Helenus is ready'
+  await_ready "$i"
 done
 
 start_load "-Dlevel=$level"
@@ -53,14 +52,14 @@ for i in 0 1 2; do
 done
 step 'up all nodes run the old release'
 
-restart_as 0 "$new" new
+restart_as 0 "$root" new
 restart_as 0 "$old" old
-restart_as 0 "$new" new
-restart_as 1 "$new" new
+restart_as 0 "$root" new
+restart_as 1 "$root" new
 shown=$(describe 0)
 grep -qx "Feature level: $level" <<<"$shown" || fail "The feature level rose before the last upgrade: $shown"
 
-restart_as 2 "$new" new
+restart_as 2 "$root" new
 for i in 0 1 2; do
   await_output "$i" "feature level rose from $level" "$work/$i/logs/helenus.log"
 done
@@ -76,7 +75,7 @@ step 'end all acknowledged writes were found'
 # The old release can neither join nor open an upgraded directory.
 launch 3 "$old"
 await_output 3 'is too old for this cluster' "$work/3/logs/helenus.log"
-stop 2
+stop_node 2
 launch 2 "$old"
 await_output 2 'is of a newer version'
 echo 'The old release is refused'

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Checks a running server with Debian's Python driver: run.sh HOST PORT
 # Installs what is missing. Prints "N passed, N failed" and exits with 1 if any check failed.
-# With --logins FILE it tries the logins of test/cluster/secure-clients.sh instead,
+# With --logins FILE it tries the logins of test/cluster/secure_clients.py instead,
 # and with --follow HOST it is a consumer of test/cluster/changes.py.
 set -euo pipefail
 if (($# != 2)); then
