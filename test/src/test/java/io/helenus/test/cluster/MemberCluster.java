@@ -52,6 +52,10 @@ final class MemberCluster implements AutoCloseable {
         return InetAddress.ofLiteral(nodes.member(node).host());
     }
 
+    Node node(int number) {
+        return nodes.node(number);
+    }
+
     void stop(int node) {
         nodes.stop(node);
     }
