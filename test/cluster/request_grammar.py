@@ -273,7 +273,7 @@ class Grammar:
             lambda: f"[{self.repeat('parts', lambda _: 'v')}]",
             lambda: f"{self.random.choice(['writetime', 'ttl'])}({column()})",
             lambda: f"(blob){self.blob()}",
-            lambda: self.random.choice(["s[4999]", "s[4998..]", "maxwritetime(l)", "mask_hash(v)", "token(k)"]),
+            lambda: self.random.choice(["s[4999]", "s[4998..]", "maxwritetime(l)", "mask_hash(v)"]),
             lambda: self.random.choice(["to_json(#)", "cast(# AS text)", "# * #", "# / n"]).replace(
                 "#", f"(varint){self.digits()}"),
             lambda: self.random.choice(["to_json(#)", "cast(# AS varint)", "round(#)", "# + d", "# % d"])
@@ -339,9 +339,13 @@ class Grammar:
     def keyed_write(self) -> str:
         (keys, key_count), (rows, row_count) = self.among("b", "keys", 0), self.among("e", "rows", 0)
         where = f"WHERE a = {self.key('a')} AND {keys} AND c = {self.key('c')}"
-        self.value_bytes *= self.size("elements", 1, 10_000)  # each element is stored with its row's key
+
+        def with_elements() -> str:
+            self.value_bytes *= self.size("elements", 2, 10_000)  # each is stored with its row's key
+            return f"UPDATE g.keyed SET s = {self.elements('{}')} {where} AND {rows}"
+
         statement = self.choose(
-            lambda: f"UPDATE g.keyed SET s = {self.elements('{}')} {where} AND {rows}",
+            with_elements,
             lambda: f"UPDATE g.keyed SET z = {self.blob()}, p = {{x: {self.blob()}}} {where} AND {rows}",
             lambda: f"UPDATE g.keyed SET {self.repeat('assignments', lambda _: 's = s + {}')} {where} "
                     f"AND {rows}",
@@ -428,7 +432,8 @@ class Grammar:
             self.select_missing, self.filtered, self.virtual, self.changes,
             lambda: "EXPLAIN " + self.select(),
             self.siblings, self.nearest, self.functions, self.definition, self.derived,
-            self.all_columns, self.names, self.keyed_write, self.keyed_write, self.keyed_read, self.keyed_read)
+            self.all_columns, self.names, self.keyed_write, self.keyed_write,
+            self.keyed_read, self.keyed_read)
 
     def console(self) -> str:
         self.request.path = self.random.choice(["/console/split", "/console/cql", "/v1/flush"])

@@ -5,6 +5,7 @@ import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.manifest.ManifestFile;
 import io.helenus.engine.storage.snapshot.SnapshotFiles;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadMode;
@@ -238,7 +239,12 @@ public final class TableImport {
 
     /// @return the checksum of the whole file
     private int check(Path source) throws IOException {
-        try (SSTableReader reader = table.engine().resources().open(source)) {
+        try (SSTableReader reader =
+                SSTableReader.open(
+                        files,
+                        source,
+                        table.engine().blockCache(),
+                        Charge.peakOf("a block of an SSTable"))) {
             headerCheck.accept(reader.schemaHeader());
             if (verify) {
                 List<SSTableVerifier.Damage> damage = new SSTableVerifier(reader).verify().damage();

@@ -10,6 +10,7 @@ import io.helenus.engine.compaction.Compactions.Outcome;
 import io.helenus.engine.compaction.Compactions.Task;
 import io.helenus.engine.compaction.StrategyOptions;
 import io.helenus.engine.compaction.TableCompaction;
+import io.helenus.sstable.model.RowReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

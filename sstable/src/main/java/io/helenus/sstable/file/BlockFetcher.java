@@ -227,6 +227,7 @@ final class BlockFetcher {
                     "%d bytes before compression, %d after, codec %d"
                             .formatted(rawLength, payload, codec));
         }
+        reader.blockListener.accept(rawLength);
         byte[] target = target(rawLength, fresh);
         switch (codec) {
             case SSTableFormat.CODEC_NONE -> {
@@ -310,6 +311,7 @@ final class BlockFetcher {
             windowEnd = offset + window.position();
             raw = window.array();
         } else {
+            reader.blockListener.accept(fileLength);
             read(reader, offset, single.room(fileLength), fileLength);
             windowReader = null; // its bytes are no longer the current ones
             raw = single.array();

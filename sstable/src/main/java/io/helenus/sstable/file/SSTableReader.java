@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// An open SSTable. Any thread may read it, with its own [SSTableCursor] or [SSTablePoint].
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// through the cache. The reader is reference-counted: a user that pins the file (a View) retains and releases it, and
 /// the last release closes it. Closing does not delete the file.
 public final class SSTableReader implements AutoCloseable {
+    private static final LongConsumer UNLIMITED = _ -> {};
+
+    final LongConsumer blockListener;
     private final BlockFile file;
     private final BlockCache cache;
     private final long id;
@@ -36,8 +40,17 @@ public final class SSTableReader implements AutoCloseable {
     /// @throws SSTableVersionException if a later version wrote the file
     public static SSTableReader open(SSTableFiles files, Path path, BlockCache cache)
             throws IOException {
+        return open(files, path, cache, UNLIMITED);
+    }
+
+    /// For a file from outside, in which a few bytes can decompress to more than the heap.
+    ///
+    /// @param blockListener gets the size of each block before memory is allocated for it; may throw
+    public static SSTableReader open(
+            SSTableFiles files, Path path, BlockCache cache, LongConsumer blockListener)
+            throws IOException {
         try {
-            return open(files.open(path), cache);
+            return open(files.open(path), cache, blockListener);
         } catch (CorruptFileException e) {
             throw e.inSSTable();
         }
@@ -45,8 +58,13 @@ public final class SSTableReader implements AutoCloseable {
 
     /// The same for an open file, which it takes over.
     public static SSTableReader open(BlockFile file, BlockCache cache) throws IOException {
+        return open(file, cache, UNLIMITED);
+    }
+
+    private static SSTableReader open(BlockFile file, BlockCache cache, LongConsumer blockListener)
+            throws IOException {
         try {
-            return read(file, cache);
+            return read(file, cache, blockListener);
         } catch (IOException | RuntimeException e) {
             try {
                 file.close();
@@ -57,15 +75,18 @@ public final class SSTableReader implements AutoCloseable {
         }
     }
 
-    private static SSTableReader read(BlockFile file, BlockCache cache) throws IOException {
+    private static SSTableReader read(BlockFile file, BlockCache cache, LongConsumer blockListener)
+            throws IOException {
         try {
-            return new SSTableReader(file, cache);
+            return new SSTableReader(file, cache, blockListener);
         } catch (CorruptFileException e) {
             throw e.inSSTable();
         }
     }
 
-    private SSTableReader(BlockFile file, BlockCache cache) throws IOException {
+    private SSTableReader(BlockFile file, BlockCache cache, LongConsumer blockListener)
+            throws IOException {
+        this.blockListener = blockListener;
         this.file = file;
         this.cache = cache;
         id = cache.nextReaderId();

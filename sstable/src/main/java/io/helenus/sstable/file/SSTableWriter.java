@@ -21,6 +21,10 @@ public final class SSTableWriter implements AutoCloseable {
     /// After so many small blocks, one of full size shows whether the data has changed.
     private static final int SMALL_BLOCKS_PER_PROBE = 256;
 
+    private static final int LONG_SEPARATOR_BYTES = 1 << 10;
+    private static final int FAN_OUT_MIN = 16;
+    private static final int ENLARGED_BYTES_MAX = 1 << 20;
+
     private final BlockFile file;
     private final SSTableOptions options;
     private byte[] schemaHeader;
@@ -238,7 +242,7 @@ public final class SSTableWriter implements AutoCloseable {
         if (!block.isEmpty()) {
             throw new IllegalStateException(file.path() + ": a block cannot follow single items");
         }
-        flushPageIfFull();
+        flushPageIfFull(lastLength);
         for (boolean isFirst = true; items.next(); isFirst = false) {
             importItem(items, isFirst);
         }
@@ -418,9 +422,10 @@ public final class SSTableWriter implements AutoCloseable {
         int bytes = keyLength - shared + valueLength + 4;
         if (block.isEmpty()) {
             beginBlock(key, keyOffset, 0);
-        } else if (block.size() + bytes > blockBytesMax()) {
+        } else if (block.size() + bytes > blockBytesMax()
+                && block.size() >= bytesMinBefore(shared)) {
             flushBlock();
-            flushPageIfFull();
+            flushPageIfFull(shared);
             beginBlock(key, keyOffset, shared + 1);
         }
         if (beginsPartition || hashCount == 0) {
@@ -515,9 +520,19 @@ public final class SSTableWriter implements AutoCloseable {
         page.add(code, separator, indexValue);
     }
 
-    private void flushPageIfFull() throws IOException {
+    /// The least size of a block or an index page that ends before a separator of about this length. Otherwise keys as
+    /// long as a block would make the index, and its root in memory, as large as the data.
+    private static int bytesMinBefore(int separatorBytes) {
+        return separatorBytes < LONG_SEPARATOR_BYTES
+                ? 0
+                : Math.min(FAN_OUT_MIN * separatorBytes, ENLARGED_BYTES_MAX);
+    }
+
+    private void flushPageIfFull(int separatorBytes) throws IOException {
         if (!page.isEmpty()
-                && (page.size() >= options.indexPageBytes()
+                && (page.size()
+                                >= Math.max(
+                                        options.indexPageBytes(), bytesMinBefore(separatorBytes))
                         || hashCount >= SSTableFormat.FILTER_PAGE_PARTITIONS_MAX)) {
             flushPage();
         }

@@ -370,4 +370,18 @@ class SSTableWriterTest {
         assertThatThrownBy(() -> options.withRestartInterval(0))
                 .hasMessageContaining("restartInterval is 0");
     }
+
+    @Test
+    void keysLongerThanABlockDoNotMakeTheIndexAsLargeAsTheData() throws IOException {
+        byte[] partition = Items.partition(1, "p".repeat(20_000));
+        List<Item> rows = new ArrayList<>();
+        for (int i = 0; i < 600; i++) {
+            rows.add(Items.row(partition, "40%04x38".formatted(i), 1, "a"));
+        }
+        try (SSTableReader reader = Items.writeAndOpen(rows, SSTableOptions.defaults())) {
+            assertThat(Items.readAll(reader, false, ReadMode.FILL)).isEqualTo(rows);
+            assertThat(Items.readAll(reader, true, ReadMode.FILL)).isEqualTo(rows.reversed());
+            assertThat(reader.pinnedBytes()).isLessThan(100_000);
+        }
+    }
 }

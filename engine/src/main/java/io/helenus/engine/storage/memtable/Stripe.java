@@ -32,6 +32,12 @@ final class Stripe {
     }
 
     private static final int SUPERSEDED_BYTES_MAX = 32 << 10;
+
+    private static final int KEPT_BYTES_MAX = 64 << 10;
+
+    /// Writers reuse buffers up to this size, so a reference to one costs nothing.
+    private static final int SHARED_BUFFER_BYTES_MAX = 1 << 20;
+
     private static final int[] NONE = {};
     private static final int REPORTED_STEP_BYTES = 4 << 10;
 
@@ -69,9 +75,9 @@ final class Stripe {
     private volatile @Nullable Queued queue;
 
     // The holder's.
-    private final MutationReader reader = new MutationReader();
-    private final RowReconciler reconciler = new RowReconciler();
-    private final ByteWriter merged = new ByteWriter();
+    private MutationReader reader = new MutationReader();
+    private RowReconciler reconciler = new RowReconciler();
+    private ByteWriter merged = new ByteWriter();
     private int deletionsCount;
     private long[] supersededAt = new long[8]; // sequences
     private int[] superseding = new int[8]; // versions of entries
@@ -255,6 +261,10 @@ final class Stripe {
             throw e;
         }
         PUBLISHED.setRelease(this, sequence);
+        if (Math.max(length, merged.length()) > KEPT_BYTES_MAX
+                || mutation.length > SHARED_BUFFER_BYTES_MAX) {
+            dropScratch();
+        }
         if (supersedingCount + supersedingDeletions.size() >= trimAt
                 || supersededBytes >= SUPERSEDED_BYTES_MAX) {
             trim();
@@ -302,6 +312,16 @@ final class Stripe {
 
     private int newVersion(byte[] mutation, long sequence) {
         return memory.newVersion(sequence, 0, mutation, reader.valueOffset(), reader.valueLength());
+    }
+
+    /// The scratch objects refer to the last mutation, which no budget counts, and there are many stripes.
+    private void dropScratch() {
+        reader = new MutationReader();
+        reconciler = new RowReconciler();
+        merged = new ByteWriter();
+        if (postings != null) {
+            postings.dropScratch();
+        }
     }
 
     private void update(int entry, int head, byte[] mutation, long sequence) {

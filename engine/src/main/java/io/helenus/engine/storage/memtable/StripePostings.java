@@ -14,7 +14,7 @@ final class StripePostings extends PostingCollector {
     private final Memtable memtable;
     private final List<IndexedTerms> indexes;
     private final List<PostingRuns> postings = new ArrayList<>(); // of each index
-    private final IndexedEntry entry = new IndexedEntry();
+    private IndexedEntry entry = new IndexedEntry();
     private int index;
     private int number; // of the stripe
     private long bytes;
@@ -25,6 +25,10 @@ final class StripePostings extends PostingCollector {
         for (IndexedTerms _ : indexes) {
             postings.add(new PostingRuns(memory));
         }
+    }
+
+    void dropScratch() {
+        entry = new IndexedEntry();
     }
 
     PostingRuns of(int ofIndex) {

@@ -509,4 +509,23 @@ class BulkToolTest extends BulkToolFixture {
         assertThat(load("--retries", "0")).isEqualTo(1);
         assertThat(err).contains("Connection refused");
     }
+
+    @Test
+    void aBlockThatDecompressesBeyondTheRequestLimitIsRefused() throws IOException {
+        String table = "CREATE TABLE ks.cities (k int PRIMARY KEY, v text)";
+        var _ = start(Map.of("max_request_memory", "2MiB"), KEYSPACE, table);
+        assertThat(
+                        write(
+                                file("schema.cql", KEYSPACE + ";" + table + ";"),
+                                file("in.csv", "k,v\n1," + "x".repeat(3 << 20) + "\n")))
+                .as(() -> err)
+                .isZero();
+
+        assertThat(run("load", "--host", host(), "--table", "ks.cities", "--source", path("out")))
+                .as(() -> err)
+                .isOne();
+
+        assertThat(err).contains("a block of an SSTable", "max_request_memory");
+        assertThat(rows("SELECT k FROM ks.cities")).isEmpty();
+    }
 }
