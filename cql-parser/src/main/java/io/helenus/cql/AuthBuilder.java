@@ -5,7 +5,6 @@ import io.helenus.cql.ast.AuthStatement.Permission;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.Property;
 import io.helenus.cql.grammar.CqlGrammar;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -76,14 +75,10 @@ final class AuthBuilder {
     }
 
     private static AuthStatement.Access access(CqlGrammar.@Nullable NameSetContext context) {
-        if (context == null) {
-            return AuthStatement.Access.ALL;
-        }
-        List<String> names = new ArrayList<>();
-        for (TerminalNode name : context.STRING_VALUE()) {
-            names.add(string(name));
-        }
-        return new AuthStatement.Access(false, names);
+        return context == null
+                ? AuthStatement.Access.ALL
+                : new AuthStatement.Access(
+                        false, Syntax.each(context.STRING_VALUE(), AuthBuilder::string));
     }
 
     private static String string(TerminalNode node) {
@@ -111,11 +106,7 @@ final class AuthBuilder {
 
     AuthStatement listRoles(CqlGrammar.ListRolesContext context) {
         return new AuthStatement.ListRoles(
-                optionalRole(context.roleName()), context.NORECURSIVE() == null);
-    }
-
-    private @Nullable Identifier optionalRole(CqlGrammar.@Nullable RoleNameContext context) {
-        return context == null ? null : terms.roleName(context);
+                terms.optionalRole(context.roleName()), context.NORECURSIVE() == null);
     }
 
     // Users
@@ -178,7 +169,7 @@ final class AuthBuilder {
         return new AuthStatement.ListPermissions(
                 permissions(context.permissions()),
                 context.resource() == null ? null : resource(context.resource()),
-                optionalRole(context.roleName()),
+                terms.optionalRole(context.roleName()),
                 context.NORECURSIVE() == null);
     }
 

@@ -50,7 +50,6 @@ final class ContextTokens extends QuickTokens {
         this.onToken = onToken;
         this.tokensMax = tokensMax;
         this.nestingMax = nestingMax;
-        removeErrorListeners();
     }
 
     @Override

@@ -35,7 +35,6 @@ public final class CqlHighlighter {
     /// All spans in order; only white space lies between them.
     public static List<Span> highlight(String text) {
         CqlTokens lexer = new QuickTokens(new TextCharStream(text));
-        lexer.removeErrorListeners();
         List<Span> spans = new ArrayList<>();
         boolean afterDot = false;
         Token token = lexer.nextToken();
@@ -54,7 +53,6 @@ public final class CqlHighlighter {
     /// The first span of a text that is not blank.
     static Span firstSpan(String text) {
         CqlTokens lexer = new QuickTokens(new TextCharStream(text));
-        lexer.removeErrorListeners();
         Token token = lexer.nextToken();
         return new Span(token.getStartIndex(), token.getStopIndex() + 1, kind(token.getType()));
     }

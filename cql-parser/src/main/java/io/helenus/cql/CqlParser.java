@@ -53,7 +53,7 @@ public final class CqlParser {
         }
         try {
             CqlGrammar.SingleContext single = parsed(tokens(cql, onToken));
-            TermBuilder terms = new TermBuilder(NESTING_MAX);
+            TermBuilder terms = new TermBuilder();
             CqlStatement statement = new StatementBuilder(terms).build(single.statement());
             return new Parsed(statement, terms.bindMarkers());
         } catch (CqlSyntaxException e) {

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A CQL syntax error. The message begins with `line L:C`, as in Cassandra, and states what was found and what was
@@ -82,9 +81,7 @@ public final class CqlSyntaxException extends RuntimeException {
             default ->
                     begin
                             + ", expected "
-                            + expected.stream()
-                                    .limit(expected.size() - 1L)
-                                    .collect(Collectors.joining(", "))
+                            + String.join(", ", expected.subList(0, expected.size() - 1))
                             + " or "
                             + expected.getLast();
         };

@@ -52,12 +52,8 @@ final class DataBuilder {
                 where = where(relations);
             }
         }
-        List<Term> groupBy = new ArrayList<>();
-        if (context.groupBy() != null) {
-            for (TermContext group : context.groupBy().term()) {
-                groupBy.add(terms.term(group, true));
-            }
-        }
+        List<Term> groupBy =
+                context.groupBy() == null ? List.of() : terms.terms(context.groupBy().term(), true);
         List<Select.Ordering> orderBy = new ArrayList<>();
         for (CqlGrammar.OrderingContext ordering : context.ordering()) {
             orderBy.add(ordering(ordering));
@@ -97,9 +93,7 @@ final class DataBuilder {
         List<Select.Selector> selectors = new ArrayList<>();
         for (CqlGrammar.SelectorContext selector : context.selector()) {
             Term term = terms.term(selector.term(), true);
-            CqlGrammar.IdentifierContext alias = selector.identifier();
-            selectors.add(
-                    new Select.Selector(term, alias == null ? null : terms.identifier(alias)));
+            selectors.add(new Select.Selector(term, terms.optionalName(selector.identifier())));
         }
         return new Select.Selectors(selectors);
     }
@@ -344,10 +338,7 @@ final class DataBuilder {
     }
 
     private Modification.Delete delete(CqlGrammar.DeleteContext context) {
-        List<Modification.Deletion> deletions = new ArrayList<>();
-        for (CqlGrammar.DeletionContext deletion : context.deletion()) {
-            deletions.add(deletion(deletion));
-        }
+        List<Modification.Deletion> deletions = Syntax.each(context.deletion(), this::deletion);
         QualifiedName table = terms.tableName(context.tableName());
         Using using = using(context.using());
         if (using.ttl() != null) {
@@ -374,13 +365,7 @@ final class DataBuilder {
     }
 
     private List<Condition> conditions(CqlGrammar.@Nullable OnlyIfContext context) {
-        List<Condition> conditions = new ArrayList<>();
-        if (context != null) {
-            for (CqlGrammar.ConditionContext condition : context.condition()) {
-                conditions.add(condition(condition));
-            }
-        }
-        return conditions;
+        return context == null ? List.of() : Syntax.each(context.condition(), this::condition);
     }
 
     private Condition condition(CqlGrammar.ConditionContext context) {
@@ -417,11 +402,7 @@ final class DataBuilder {
             kind = Batch.Kind.COUNTER;
         }
         Using using = using(context.using());
-        List<Modification> statements = new ArrayList<>();
-        for (CqlGrammar.ModificationContext modification : context.modification()) {
-            statements.add(modification(modification));
-        }
-        return new Batch(kind, using, statements);
+        return new Batch(kind, using, Syntax.each(context.modification(), this::modification));
     }
 
     // Descriptions
@@ -437,10 +418,7 @@ final class DataBuilder {
                     new Describe.Schema(schema.FULL() != null);
             case CqlGrammar.DescribeKeyspaceContext keyspace ->
                     new Describe.Keyspace(
-                            keyspace.identifier() == null
-                                    ? null
-                                    : terms.identifier(keyspace.identifier()),
-                            keyspace.ONLY() != null);
+                            terms.optionalName(keyspace.identifier()), keyspace.ONLY() != null);
             case CqlGrammar.DescribeTableContext table -> {
                 Describe.Kind kind = Describe.Kind.MATERIALIZED_VIEW;
                 if (table.TABLE() != null) {

@@ -17,6 +17,7 @@ class QuickTokens extends CqlTokens {
     QuickTokens(CharStream text) {
         super(text);
         setInterpreter(new Plain(this, _ATN, _decisionToDFA, _sharedContextCache));
+        removeErrorListeners();
     }
 
     private static final class Plain extends LexerATNSimulator {
@@ -46,11 +47,7 @@ class QuickTokens extends CqlTokens {
         }
 
         private static void put(String word, int type) {
-            int hash = 0;
-            for (int i = 0; i < word.length(); i++) {
-                hash = 31 * hash + word.charAt(i);
-            }
-            int slot = slot(hash);
+            int slot = slot(word.hashCode());
             while (WORDS[slot] != null) {
                 slot = (slot + 1) % SLOTS;
             }
@@ -78,7 +75,7 @@ class QuickTokens extends CqlTokens {
                     consume(input);
                 }
             }
-            return type == UNCLEAR ? super.match(new PlainCharStream(input), mode) : type;
+            return type == UNCLEAR ? super.match(input, mode) : type;
         }
 
         private int spaces(CharStream input) {

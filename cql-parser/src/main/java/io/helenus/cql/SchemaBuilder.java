@@ -107,11 +107,8 @@ final class SchemaBuilder {
                 partition.identifiers() == null
                         ? List.of(terms.identifier(partition.identifier()))
                         : terms.identifiers(partition.identifiers());
-        List<Identifier> clustering = new ArrayList<>();
-        for (CqlGrammar.IdentifierContext column : context.identifier()) {
-            clustering.add(terms.identifier(column));
-        }
-        return new PrimaryKey(partitionColumns, clustering);
+        return new PrimaryKey(
+                partitionColumns, Syntax.each(context.identifier(), terms::identifier));
     }
 
     private record TableOptions(
@@ -156,13 +153,10 @@ final class SchemaBuilder {
                             alter.ifExists() != null,
                             terms.identifier(alter.identifier()),
                             alter.columnMask() == null ? null : columnMask(alter.columnMask()));
-            case CqlGrammar.AddColumnsContext add -> {
-                List<ColumnDefinition> columns = new ArrayList<>();
-                for (CqlGrammar.ColumnDefinitionContext column : add.columnDefinition()) {
-                    columns.add(columnDefinition(column));
-                }
-                yield new SchemaStatement.AddColumns(add.ifNotExists() != null, columns);
-            }
+            case CqlGrammar.AddColumnsContext add ->
+                    new SchemaStatement.AddColumns(
+                            add.ifNotExists() != null,
+                            Syntax.each(add.columnDefinition(), this::columnDefinition));
             case CqlGrammar.DropColumnsContext drop ->
                     new SchemaStatement.DropColumns(
                             drop.ifExists() != null,
@@ -173,7 +167,8 @@ final class SchemaBuilder {
             case CqlGrammar.DropCompactStorageContext _ -> new SchemaStatement.DropCompactStorage();
             case CqlGrammar.RenameColumnsContext rename ->
                     new SchemaStatement.RenameColumns(
-                            rename.ifExists() != null, renames(rename.renames()));
+                            rename.ifExists() != null,
+                            Syntax.each(rename.renames().rename(), this::rename));
             case CqlGrammar.AlterPropertiesContext alter ->
                     new SchemaStatement.AlterProperties(properties(alter.properties()));
             default -> throw new AssertionError(context.getClass());
@@ -194,15 +189,9 @@ final class SchemaBuilder {
         }
     }
 
-    private List<Rename> renames(CqlGrammar.RenamesContext context) {
-        List<Rename> renames = new ArrayList<>();
-        for (CqlGrammar.RenameContext rename : context.rename()) {
-            renames.add(
-                    new Rename(
-                            terms.identifier(rename.identifier(0)),
-                            terms.identifier(rename.identifier(1))));
-        }
-        return renames;
+    private Rename rename(CqlGrammar.RenameContext context) {
+        return new Rename(
+                terms.identifier(context.identifier(0)), terms.identifier(context.identifier(1)));
     }
 
     SchemaStatement dropTable(CqlGrammar.DropTableContext context) {
@@ -223,12 +212,11 @@ final class SchemaBuilder {
             targets.add(
                     new SchemaStatement.IndexTarget(kind, terms.identifier(target.identifier())));
         }
-        CqlGrammar.IdentifierContext name = context.identifier();
         TerminalNode indexClass = context.STRING_VALUE();
         return new SchemaStatement.CreateIndex(
                 context.CUSTOM() != null,
                 context.ifNotExists() != null,
-                name == null ? null : terms.identifier(name),
+                terms.optionalName(context.identifier()),
                 terms.tableName(context.tableName()),
                 targets,
                 indexClass == null ? null : Syntax.string(indexClass.getSymbol()),
@@ -246,21 +234,12 @@ final class SchemaBuilder {
         return new SchemaStatement.CreateType(
                 terms.typeName(context.typeName()),
                 context.ifNotExists() != null,
-                fieldDefinitions(context.fieldDefinition()));
+                Syntax.each(context.fieldDefinition(), this::fieldDefinition));
     }
 
     private FieldDefinition fieldDefinition(CqlGrammar.FieldDefinitionContext context) {
         return new FieldDefinition(
                 terms.identifier(context.identifier()), terms.type(context.type()));
-    }
-
-    private List<FieldDefinition> fieldDefinitions(
-            List<CqlGrammar.FieldDefinitionContext> contexts) {
-        List<FieldDefinition> fields = new ArrayList<>();
-        for (CqlGrammar.FieldDefinitionContext context : contexts) {
-            fields.add(fieldDefinition(context));
-        }
-        return fields;
     }
 
     SchemaStatement alterType(CqlGrammar.AlterTypeContext context) {
@@ -275,7 +254,8 @@ final class SchemaBuilder {
                                     fieldDefinition(add.fieldDefinition()));
                     case CqlGrammar.RenameFieldsContext rename ->
                             new SchemaStatement.RenameFields(
-                                    rename.ifExists() != null, renames(rename.renames()));
+                                    rename.ifExists() != null,
+                                    Syntax.each(rename.renames().rename(), this::rename));
                     default -> throw new AssertionError(context.typeChange().getClass());
                 };
         return new SchemaStatement.AlterType(
@@ -294,7 +274,7 @@ final class SchemaBuilder {
                 terms.functionName(context.functionName()),
                 context.REPLACE() != null,
                 context.ifNotExists() != null,
-                fieldDefinitions(context.fieldDefinition()),
+                Syntax.each(context.fieldDefinition(), this::fieldDefinition),
                 context.CALLED() != null,
                 terms.type(context.type()),
                 context.IDENTIFIER().getText().toLowerCase(Locale.ROOT),
@@ -321,7 +301,7 @@ final class SchemaBuilder {
                 argumentTypes(context.argumentTypes()),
                 terms.identifier(context.stateFunction),
                 terms.type(context.type()),
-                context.finalFunction == null ? null : terms.identifier(context.finalFunction),
+                terms.optionalName(context.finalFunction),
                 initialCondition == null ? null : terms.value(initialCondition));
     }
 

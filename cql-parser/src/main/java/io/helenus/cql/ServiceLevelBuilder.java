@@ -6,7 +6,6 @@ import io.helenus.cql.ast.ServiceLevelStatement.Option;
 import io.helenus.cql.grammar.CqlGrammar;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Builds the syntax trees of service level statements from their parse contexts.
 final class ServiceLevelBuilder {
@@ -35,17 +34,13 @@ final class ServiceLevelBuilder {
             case CqlGrammar.DetachLevelContext detach ->
                     new ServiceLevelStatement.Detach(terms.roleName(detach.roleName()));
             case CqlGrammar.ListLevelsContext list ->
-                    new ServiceLevelStatement.ListLevels(optional(list.roleName()));
+                    new ServiceLevelStatement.ListLevels(terms.optionalRole(list.roleName()));
             case CqlGrammar.ListAttachedLevelsContext list ->
-                    new ServiceLevelStatement.ListAttached(optional(list.roleName()));
+                    new ServiceLevelStatement.ListAttached(terms.optionalRole(list.roleName()));
             case CqlGrammar.ListEffectiveLevelContext list ->
                     new ServiceLevelStatement.ListEffective(terms.roleName(list.roleName()));
             default -> throw new AssertionError(context.getClass());
         };
-    }
-
-    private @Nullable Identifier optional(CqlGrammar.@Nullable RoleNameContext name) {
-        return name == null ? null : terms.roleName(name);
     }
 
     private List<Option> options(List<CqlGrammar.LevelOptionContext> contexts) {

@@ -54,7 +54,6 @@ public final class StatementSplitter {
 
     public static Split split(String text) {
         CqlTokens lexer = new QuickTokens(new TextCharStream(text));
-        lexer.removeErrorListeners();
         List<Statement> statements = new ArrayList<>();
         Words words = new Words();
         int start = -1; // of the current statement, -1 before its first word

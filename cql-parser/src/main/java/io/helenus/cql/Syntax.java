@@ -2,7 +2,9 @@ package io.helenus.cql;
 
 import io.helenus.cql.ast.Position;
 import io.helenus.cql.grammar.CqlTokens;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.misc.Interval;
@@ -77,5 +79,14 @@ final class Syntax {
                                         token.getStartIndex() + Math.min(length, SHOWN_MAX) - 1));
         String line = text.replaceAll("\\s+", " ");
         return length > SHOWN_MAX ? line + "…" : line;
+    }
+
+    /// Builds a node from each context, in source order.
+    static <C, T> List<T> each(List<C> contexts, Function<C, T> builder) {
+        List<T> nodes = new ArrayList<>(contexts.size());
+        for (C context : contexts) {
+            nodes.add(builder.apply(context));
+        }
+        return nodes;
     }
 }

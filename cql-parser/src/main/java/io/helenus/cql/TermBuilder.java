@@ -2,6 +2,7 @@ package io.helenus.cql;
 
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.NativeType;
+import io.helenus.cql.ast.Position;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Term;
 import io.helenus.cql.ast.Term.ArithmeticOperator;
@@ -29,13 +30,8 @@ final class TermBuilder {
             Set.of("byte", "complex", "enum", "date", "interval", "macaddr", "bitstring");
 
     private final List<Term.BindMarker> bindMarkers = new ArrayList<>();
-    private final int nestingMax;
     private int nesting;
     private boolean allowsReferences;
-
-    TermBuilder(int nestingMax) {
-        this.nestingMax = nestingMax;
-    }
 
     List<Term.BindMarker> bindMarkers() {
         return bindMarkers;
@@ -59,6 +55,10 @@ final class TermBuilder {
 
     Identifier identifier(ParserRuleContext context) {
         return identifier(context.getStart());
+    }
+
+    @Nullable Identifier optionalName(@Nullable ParserRuleContext context) {
+        return context == null ? null : identifier(context);
     }
 
     private static Identifier identifier(Token token) {
@@ -86,16 +86,13 @@ final class TermBuilder {
     }
 
     QualifiedName functionName(CqlGrammar.FunctionNameContext context) {
-        CqlGrammar.IdentifierContext keyspace = context.identifier();
         return new QualifiedName(
-                keyspace == null ? null : identifier(keyspace),
-                identifier(context.localFunctionName()));
+                optionalName(context.identifier()), identifier(context.localFunctionName()));
     }
 
     QualifiedName typeName(CqlGrammar.TypeNameContext context) {
-        CqlGrammar.IdentifierContext keyspace = context.identifier();
         return new QualifiedName(
-                keyspace == null ? null : identifier(keyspace),
+                optionalName(context.identifier()),
                 localTypeName(context.localTypeName().getStart()));
     }
 
@@ -117,6 +114,10 @@ final class TermBuilder {
                 ? identifier(context.identifier())
                 : new Identifier(
                         Syntax.string(string.getSymbol()), Syntax.position(string.getSymbol()));
+    }
+
+    @Nullable Identifier optionalRole(CqlGrammar.@Nullable RoleNameContext context) {
+        return context == null ? null : roleName(context);
     }
 
     // Types
@@ -292,8 +293,8 @@ final class TermBuilder {
     /// Counts levels of the tree that is being built.
     void descend(int levels, ParserRuleContext context) {
         nesting += levels;
-        if (nesting > nestingMax) {
-            throw Syntax.nestedTooDeeply(context.getStart(), nestingMax);
+        if (nesting > CqlParser.NESTING_MAX) {
+            throw Syntax.nestedTooDeeply(context.getStart(), CqlParser.NESTING_MAX);
         }
     }
 
@@ -462,10 +463,7 @@ final class TermBuilder {
 
     Term.BindMarker bindMarker(Token start, CqlGrammar.@Nullable IdentifierContext name) {
         Term.BindMarker marker =
-                new Term.BindMarker(
-                        bindMarkers.size(),
-                        name == null ? null : identifier(name),
-                        Syntax.position(start));
+                new Term.BindMarker(bindMarkers.size(), optionalName(name), Syntax.position(start));
         bindMarkers.add(marker);
         return marker;
     }
@@ -489,64 +487,31 @@ final class TermBuilder {
     static Term.Literal literal(CqlGrammar.SignedConstantContext context) {
         TerminalNode sign = context.MINUS();
         Token constant = context.constant().getStart();
-        if (sign != null) {
-            refuseSign(constant);
-        }
-        return literal(constant, sign == null ? null : sign.getSymbol());
-    }
-
-    private static void refuseSign(Token constant) {
-        if (!takesSign(constant)) {
+        if (sign != null && !takesSign(constant)) {
             throw Syntax.error(
                     constant, Syntax.notViable(constant) + ", expected a number after '-'");
         }
+        return literal(constant, sign == null ? null : sign.getSymbol());
     }
 
     static Term.Literal literal(Token token, @Nullable Token sign) {
         String text = token.getText();
         String signed = sign == null ? text : "-" + text;
-        Token first = sign == null ? token : sign;
-        Term.Kind kind;
-        String value;
-        switch (token.getType()) {
-            case CqlGrammar.STRING_VALUE -> {
-                kind = Term.Kind.STRING;
-                value = Syntax.string(token);
-            }
-            case CqlGrammar.INTEGER_VALUE -> {
-                kind = Term.Kind.INTEGER;
-                value = signed;
-            }
-            case CqlGrammar.FLOAT_VALUE -> {
-                kind = Term.Kind.FLOAT;
-                value = signed;
-            }
-            case CqlGrammar.NAN -> {
-                kind = Term.Kind.FLOAT;
-                value = "NaN";
-            }
-            case CqlGrammar.INFINITY -> {
-                kind = Term.Kind.FLOAT;
-                value = sign == null ? "Infinity" : "-Infinity";
-            }
-            case CqlGrammar.BOOLEAN_VALUE -> {
-                kind = Term.Kind.BOOLEAN;
-                value = text.toLowerCase(Locale.ROOT);
-            }
-            case CqlGrammar.DURATION_VALUE -> {
-                kind = Term.Kind.DURATION;
-                value = signed;
-            }
-            case CqlGrammar.UUID_VALUE -> {
-                kind = Term.Kind.UUID;
-                value = text;
-            }
-            case CqlGrammar.HEX_VALUE -> {
-                kind = Term.Kind.HEX;
-                value = text;
-            }
+        Position at = Syntax.position(sign == null ? token : sign);
+        return switch (token.getType()) {
+            case CqlGrammar.STRING_VALUE ->
+                    new Term.Literal(Term.Kind.STRING, Syntax.string(token), at);
+            case CqlGrammar.INTEGER_VALUE -> new Term.Literal(Term.Kind.INTEGER, signed, at);
+            case CqlGrammar.FLOAT_VALUE -> new Term.Literal(Term.Kind.FLOAT, signed, at);
+            case CqlGrammar.NAN -> new Term.Literal(Term.Kind.FLOAT, "NaN", at);
+            case CqlGrammar.INFINITY ->
+                    new Term.Literal(Term.Kind.FLOAT, sign == null ? "Infinity" : "-Infinity", at);
+            case CqlGrammar.BOOLEAN_VALUE ->
+                    new Term.Literal(Term.Kind.BOOLEAN, text.toLowerCase(Locale.ROOT), at);
+            case CqlGrammar.DURATION_VALUE -> new Term.Literal(Term.Kind.DURATION, signed, at);
+            case CqlGrammar.UUID_VALUE -> new Term.Literal(Term.Kind.UUID, text, at);
+            case CqlGrammar.HEX_VALUE -> new Term.Literal(Term.Kind.HEX, text, at);
             default -> throw new AssertionError(token);
-        }
-        return new Term.Literal(kind, value, Syntax.position(first));
+        };
     }
 }

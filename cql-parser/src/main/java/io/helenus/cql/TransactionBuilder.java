@@ -42,14 +42,8 @@ final class TransactionBuilder {
         }
         Transaction.Returning returning =
                 context.returning() == null ? null : returning(context.returning());
-        List<Transaction.Predicate> conditions = new ArrayList<>();
-        for (CqlGrammar.PredicateContext predicate : context.predicate()) {
-            conditions.add(predicate(predicate));
-        }
-        List<Modification> writes = new ArrayList<>();
-        for (CqlGrammar.ModificationContext write : context.modification()) {
-            writes.add(data.modification(write));
-        }
+        List<Transaction.Predicate> conditions = Syntax.each(context.predicate(), this::predicate);
+        List<Modification> writes = Syntax.each(context.modification(), data::modification);
         return new Transaction(requestToken, timeout, lets, returning, conditions, writes);
     }
 
@@ -66,11 +60,8 @@ final class TransactionBuilder {
         }
         List<Select.Selector> selectors = new ArrayList<>();
         for (CqlGrammar.SelectorContext selector : projection.selection().selector()) {
-            CqlGrammar.IdentifierContext alias = selector.identifier();
-            selectors.add(
-                    new Select.Selector(
-                            rowOrValue(selector.term()),
-                            alias == null ? null : terms.identifier(alias)));
+            Term term = rowOrValue(selector.term());
+            selectors.add(new Select.Selector(term, terms.optionalName(selector.identifier())));
         }
         return new Transaction.References(selectors);
     }

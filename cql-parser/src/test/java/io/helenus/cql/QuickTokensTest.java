@@ -12,6 +12,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.antlr.v4.runtime.ANTLRInputStream;
 import org.antlr.v4.runtime.Token;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,7 +46,7 @@ class QuickTokensTest {
     private static void assertSame(String text) {
         assertThat(tokens(new QuickTokens(new TextCharStream(text))))
                 .as("tokens of %s", text)
-                .isEqualTo(tokens(new CqlTokens(new TextCharStream(text))));
+                .isEqualTo(tokens(generatedLexer(text)));
     }
 
     @Test
@@ -121,5 +122,10 @@ class QuickTokensTest {
                                 .ofMaxLength(6),
                         Arbitraries.strings().ofMaxLength(2));
         return pieces.list().ofMaxSize(12).map(list -> list.stream().collect(Collectors.joining()));
+    }
+
+    @SuppressWarnings("deprecation") // ANTLR's only stream of UTF-16 code units
+    private static CqlTokens generatedLexer(String text) {
+        return new CqlTokens(new ANTLRInputStream(text));
     }
 }
