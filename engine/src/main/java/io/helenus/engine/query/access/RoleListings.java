@@ -17,6 +17,7 @@ import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.ElementWriter;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.value.Wire;
 import io.helenus.sstable.model.ByteWriter;
@@ -172,10 +173,7 @@ final class RoleListings {
     }
 
     private @Nullable String existing(@Nullable Identifier role) {
-        if (role != null && catalog.role(role.text()) == null) {
-            throw CqlException.invalid(Resource.role(role.text()) + " doesn't exist");
-        }
-        return role == null ? null : role.text();
+        return role == null ? null : ServiceLevelPlanner.role(catalog, role);
     }
 
     /// A null value is written as NULL.
@@ -185,11 +183,7 @@ final class RoleListings {
         body.writeInt(rows.size());
         for (byte[][] row : rows) {
             for (byte[] value : row) {
-                if (value == null) {
-                    body.writeInt(-1);
-                } else {
-                    body.writeInt(value.length).writeBytes(value);
-                }
+                ElementWriter.write(body, value);
             }
         }
     }

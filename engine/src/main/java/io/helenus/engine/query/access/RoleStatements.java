@@ -244,7 +244,8 @@ public final class RoleStatements {
         return access != null && !access.all();
     }
 
-    private static CqlException clientError(Throwable failure) {
+    /// The error that a client gets for a failed change of the roles or the schema.
+    public static CqlException clientError(Throwable failure) {
         Throwable cause = Callbacks.cause(failure);
         return cause instanceof CqlException e
                 ? e

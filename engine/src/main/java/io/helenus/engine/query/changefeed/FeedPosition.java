@@ -3,9 +3,9 @@ package io.helenus.engine.query.changefeed;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.changefeed.ChangeId;
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 
 /// A point in a change feed, by the first row that a consumer has not seen (format: see the package).
 ///
@@ -48,9 +48,7 @@ record FeedPosition(ChangeId change, int row) {
         if (position.length != BYTES) {
             throw invalid("it has %d bytes, expected %d".formatted(position.length, BYTES));
         }
-        CRC32C checksum = new CRC32C();
-        checksum.update(position, 0, BODY_BYTES);
-        if ((int) checksum.getValue() != ByteWriter.getInt(position, BODY_BYTES)) {
+        if (Checksums.crc32c(position, 0, BODY_BYTES) != ByteWriter.getInt(position, BODY_BYTES)) {
             throw invalid("its checksum does not match");
         }
         return decodeBody(position, table, log);

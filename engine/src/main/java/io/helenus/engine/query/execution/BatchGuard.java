@@ -6,7 +6,6 @@ import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.modification.MutationCollector;
 import io.helenus.engine.query.modification.MutationSize;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.types.Names;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -54,7 +53,7 @@ public final class BatchGuard {
         Collection<String> unkept = new TreeSet<>();
         for (TableSchema table : tables) {
             if (table.options().gcGraceSeconds() == 0) {
-                unkept.add(name(table));
+                unkept.add(table.toString());
             }
         }
         if (!unkept.isEmpty()) {
@@ -109,12 +108,8 @@ public final class BatchGuard {
 
     private Collection<String> names() {
         Collection<String> names = new TreeSet<>();
-        tables.forEach(table -> names.add(name(table)));
+        tables.forEach(table -> names.add(table.toString()));
         return names;
-    }
-
-    private static String name(TableSchema table) {
-        return Names.maybeQuote(table.keyspace()) + "." + Names.maybeQuote(table.name());
     }
 
     private static String plural(Collection<String> names) {

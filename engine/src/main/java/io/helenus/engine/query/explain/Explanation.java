@@ -5,7 +5,6 @@ import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.schema.ColumnSchema;
-import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Names;
 import io.helenus.engine.types.NativeType;
@@ -132,10 +131,6 @@ public final class Explanation {
         body.writeInt(Long.BYTES).writeLong(cost.bytes());
         double millis = Math.round(cost.nanos() / 1e3) / 1e3;
         body.writeInt(Double.BYTES).writeLong(Double.doubleToLongBits(millis));
-    }
-
-    static String name(TableSchema table) {
-        return Names.maybeQuote(table.keyspace()) + "." + Names.maybeQuote(table.name());
     }
 
     static String names(List<ColumnSchema> columns) {

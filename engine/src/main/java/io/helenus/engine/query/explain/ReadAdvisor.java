@@ -1,6 +1,5 @@
 package io.helenus.engine.query.explain;
 
-import static io.helenus.engine.query.explain.Explanation.name;
 import static io.helenus.engine.query.explain.Explanation.names;
 
 import io.helenus.cql.CqlParser;
@@ -72,7 +71,7 @@ final class ReadAdvisor {
                             isEquated(Objects.requireNonNull(table.column(column.name()))))) {
                 hint(
                         "Materialized view %s has partition key %s"
-                                .formatted(name(view), names(view.partitionKey())));
+                                .formatted(view, names(view.partitionKey())));
             }
         }
     }
@@ -116,7 +115,7 @@ final class ReadAdvisor {
                     case LIKE -> List.of();
                 };
         targets.stream()
-                .map(target -> "CREATE INDEX ON %s (%s) USING 'sai'".formatted(name(table), target))
+                .map(target -> "CREATE INDEX ON %s (%s) USING 'sai'".formatted(table, target))
                 .filter(statement -> wouldAnswer(statement, filter.column(), question))
                 .findFirst()
                 .ifPresent(this::hint);

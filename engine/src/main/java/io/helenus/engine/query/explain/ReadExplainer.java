@@ -1,7 +1,6 @@
 package io.helenus.engine.query.explain;
 
 import static io.helenus.engine.query.explain.Explanation.count;
-import static io.helenus.engine.query.explain.Explanation.name;
 import static io.helenus.engine.query.explain.Explanation.names;
 
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
@@ -176,7 +175,7 @@ public final class ReadExplainer {
 
     private void describeResult() {
         String kind = plan.distinct() ? "SELECT DISTINCT from " : "SELECT from ";
-        out.add(Step.STATEMENT, kind + (table.isView() ? "materialized view " : "") + name(table));
+        out.add(Step.STATEMENT, kind + (table.isView() ? "materialized view " : "") + table);
         Grouping grouping = plan.grouping();
         if (grouping != null) {
             out.add(Step.AGGREGATE, groups(grouping) + ", on the coordinator");

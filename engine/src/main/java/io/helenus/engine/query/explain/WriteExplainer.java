@@ -1,7 +1,6 @@
 package io.helenus.engine.query.explain;
 
 import static io.helenus.engine.query.explain.Explanation.count;
-import static io.helenus.engine.query.explain.Explanation.name;
 import static io.helenus.engine.query.explain.Explanation.names;
 
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
@@ -54,7 +53,7 @@ public final class WriteExplainer {
         TableSchema table = plan.table();
         statements++;
         isTransactional |= stored.isTransactional() && !plan.isIdempotentWrite();
-        out.add(Step.STATEMENT, plan.summary() + " " + name(table));
+        out.add(Step.STATEMENT, plan.summary() + " " + table);
         Target target =
                 keyspaces.computeIfAbsent(
                         table.keyspace(),
@@ -68,20 +67,20 @@ public final class WriteExplainer {
             out.add(Step.CONDITION, describe(condition));
         }
         if (table.isCounter()) {
-            counterTables.add(name(table));
+            counterTables.add(table.toString());
         } else if (table.keepsSiblings() && !plan.deletesRows() && !plan.isIdempotentWrite()) {
             out.add(
                     Step.CONDITION,
                     "one replica reads the row's siblings and stores the write first");
         } else if (plan.readsFirst() || stored.changeFeed().hasImages()) {
-            out.add(Step.CONDITION, "reads the row of " + name(table) + " before it writes");
+            out.add(Step.CONDITION, "reads the row of " + table + " before it writes");
         }
         for (ColumnIndex index : ColumnIndex.of(table)) {
             out.add(Step.INDEX, Names.maybeQuote(index.name()) + ": kept up to date");
         }
         for (TableSchema view :
                 Objects.requireNonNull(schema.keyspace(table.keyspace())).viewsOf(table)) {
-            out.add(Step.VIEW, name(view) + ": updated by the base replicas after a local read");
+            out.add(Step.VIEW, view + ": updated by the base replicas after a local read");
         }
     }
 

@@ -26,20 +26,16 @@ final class BlobFunctions {
 
     private static void add(FunctionTable table, NativeType type, String name) {
         for (String toBlob : List.of(name + "_as_blob", name + "asblob")) {
-            table.add(new Conversion(toBlob, type, NativeType.BLOB));
+            table.add(new Conversion(toBlob, List.of(type), NativeType.BLOB));
         }
         for (String fromBlob : List.of("blob_as_" + name, "blobas" + name)) {
-            table.add(new Conversion(fromBlob, NativeType.BLOB, type));
+            table.add(new Conversion(fromBlob, List.of(NativeType.BLOB), type));
         }
     }
 
     /// Takes values without bytes as they are.
-    private record Conversion(String name, NativeType from, NativeType returnType)
+    private record Conversion(String name, List<CqlType> argumentTypes, NativeType returnType)
             implements ScalarFunction {
-        @Override
-        public List<CqlType> argumentTypes() {
-            return List.of(from);
-        }
 
         @Override
         public void execute(Evaluation evaluation, Slice[] arguments, Slice out) {

@@ -4,7 +4,6 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.json.JsonWriter;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
-import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -58,30 +57,7 @@ final class CastFunctions {
     }
 
     private static void add(FunctionTable table, NativeType from, NativeType to, Computation body) {
-        table.add(new Cast(name(to.cqlName()), from, to, body));
-    }
-
-    /// Its name in a result is what was written.
-    private record Cast(String name, NativeType from, NativeType to, Computation body)
-            implements ScalarFunction {
-        @Override
-        public List<CqlType> argumentTypes() {
-            return List.of(from);
-        }
-
-        @Override
-        public CqlType returnType() {
-            return to;
-        }
-
-        @Override
-        public void execute(Evaluation evaluation, Slice[] arguments, Slice out) {
-            if (SimpleFunction.isNull(arguments[0], from)) {
-                out.setNull();
-            } else {
-                body.execute(evaluation, arguments, out);
-            }
-        }
+        table.add(List.of(name(to.cqlName())), List.of(from), to, body);
     }
 
     private static byte[] text(NativeType from, Slice value) {

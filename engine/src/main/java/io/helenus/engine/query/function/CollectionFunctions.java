@@ -1,5 +1,6 @@
 package io.helenus.engine.query.function;
 
+import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ElementWriter;
@@ -11,6 +12,7 @@ import io.helenus.engine.types.SetType;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.List;
+import java.util.function.Function;
 
 /// The collection functions: keys and values of a map, and count, minimum, maximum, sum and average of the elements.
 final class CollectionFunctions {
@@ -22,17 +24,7 @@ final class CollectionFunctions {
                 "map_values", of(Parameter.MAP, type -> new ListType(map(type).value(), true), 1));
         table.add(
                 "collection_count",
-                of(
-                        Parameter.COLLECTION,
-                        _ -> NativeType.INT,
-                        _ ->
-                                (evaluation, a, out) ->
-                                        Numbers.write(
-                                                NativeType.INT,
-                                                Elements.count(
-                                                        a[0].array(), a[0].offset(), a[0].length()),
-                                                evaluation,
-                                                out)));
+                of(Parameter.COLLECTION, _ -> NativeType.INT, _ -> CollectionFunctions::count));
         table.add(
                 "collection_min",
                 of(Parameter.SET_OR_LIST, CollectionFunctions::element, extreme(-1)));
@@ -47,21 +39,23 @@ final class CollectionFunctions {
                 of(Parameter.SET_OR_LIST_OF_NUMBERS, CollectionFunctions::element, total(true)));
     }
 
-    /// Makes a function's body for the type of the collection.
-    @FunctionalInterface
-    private interface ForType<T> {
-        T of(CqlType type);
-    }
-
     private static GenericFunction of(
-            Parameter parameter, ForType<CqlType> result, ForType<Computation> body) {
+            Parameter parameter,
+            Function<CqlType, CqlType> result,
+            Function<CqlType, Computation> body) {
         return new GenericFunction(
                 List.of(parameter),
                 0,
                 (name, types, _) -> {
                     CqlType type = types.getFirst();
-                    return new SimpleFunction(name, types, result.of(type), true, body.of(type));
+                    return new SimpleFunction(
+                            name, types, result.apply(type), true, body.apply(type));
                 });
+    }
+
+    private static void count(Evaluation evaluation, Slice[] a, Slice out) {
+        int count = Elements.count(a[0].array(), a[0].offset(), a[0].length());
+        Numbers.write(NativeType.INT, count, evaluation, out);
     }
 
     private static MapType map(CqlType type) {
@@ -75,7 +69,8 @@ final class CollectionFunctions {
     /// Every second part of a map.
     ///
     /// @param first 0 for keys, 1 for values
-    private static GenericFunction of(Parameter parameter, ForType<CqlType> result, int first) {
+    private static GenericFunction of(
+            Parameter parameter, Function<CqlType, CqlType> result, int first) {
         return of(
                 parameter,
                 result,
@@ -105,7 +100,7 @@ final class CollectionFunctions {
     }
 
     /// @param sign 1 for the greatest, -1 for the least; null of none
-    private static ForType<Computation> extreme(int sign) {
+    private static Function<CqlType, Computation> extreme(int sign) {
         return type ->
                 (_, a, out) -> {
                     CqlType element = element(type);
@@ -139,7 +134,7 @@ final class CollectionFunctions {
                 };
     }
 
-    private static ForType<Computation> total(boolean average) {
+    private static Function<CqlType, Computation> total(boolean average) {
         return type ->
                 (evaluation, a, out) -> {
                     Total total = Total.of((NativeType) element(type), average);

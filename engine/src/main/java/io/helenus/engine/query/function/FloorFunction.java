@@ -14,19 +14,11 @@ import java.util.List;
 
 /// `floor(time, duration [, start])`: rounds the first argument down to the start plus a whole multiple of the
 /// duration. Days have 24 hours, and the default start is 1970-01-01. A `time` of day takes no start.
-final class FloorFunction implements ScalarFunction {
+record FloorFunction(NativeType returnType, List<NativeType> types) implements ScalarFunction {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long MILLIS_PER_DAY = 86_400_000L;
     private static final long NANOS_PER_DAY = MILLIS_PER_DAY * NANOS_PER_MILLI;
     private static final int MONTHS_PER_YEAR = 12;
-
-    private final List<NativeType> types;
-    private final NativeType returnType;
-
-    private FloorFunction(NativeType returnType, NativeType... types) {
-        this.returnType = returnType;
-        this.types = List.of(types);
-    }
 
     static void addTo(FunctionTable table) {
         table.add(overload(NativeType.DATE, NativeType.DATE, NativeType.DATE));
@@ -39,11 +31,11 @@ final class FloorFunction implements ScalarFunction {
     }
 
     private static FloorFunction overload(NativeType returned, NativeType time) {
-        return new FloorFunction(returned, time, NativeType.DURATION);
+        return new FloorFunction(returned, List.of(time, NativeType.DURATION));
     }
 
     private static FloorFunction overload(NativeType returned, NativeType time, NativeType start) {
-        return new FloorFunction(returned, time, NativeType.DURATION, start);
+        return new FloorFunction(returned, List.of(time, NativeType.DURATION, start));
     }
 
     @Override
@@ -54,11 +46,6 @@ final class FloorFunction implements ScalarFunction {
     @Override
     public List<CqlType> argumentTypes() {
         return List.copyOf(types);
-    }
-
-    @Override
-    public CqlType returnType() {
-        return returnType;
     }
 
     @Override

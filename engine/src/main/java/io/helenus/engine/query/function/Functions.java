@@ -205,25 +205,15 @@ public final class Functions {
     private List<ScalarFunction> candidates(
             Term call, List<Term> arguments, @Nullable CqlType expected, ArgumentTypes types) {
         List<ScalarFunction> all = new ArrayList<>(users(call));
-        all.addAll(builtIn(call, arguments, expected, types, !all.isEmpty()));
-        return all;
-    }
-
-    /// @param hasOthers whether other functions may be meant, if ours do not take the arguments
-    private List<ScalarFunction> builtIn(
-            Term call,
-            List<Term> arguments,
-            @Nullable CqlType expected,
-            ArgumentTypes types,
-            boolean hasOthers) {
         try {
-            return builtIn(call, arguments, expected, types);
+            all.addAll(builtIn(call, arguments, expected, types));
         } catch (CqlException e) {
-            if (hasOthers && e.code() == ErrorCode.INVALID) {
-                return List.of();
+            // A user-defined function may take arguments that the built-in one rejects.
+            if (all.isEmpty() || e.code() != ErrorCode.INVALID) {
+                throw e;
             }
-            throw e;
         }
+        return all;
     }
 
     private List<ScalarFunction> builtIn(
@@ -250,7 +240,8 @@ public final class Functions {
         };
     }
 
-    private static boolean isBuiltIn(QualifiedName name) {
+    /// Whether the name is unqualified or in the keyspace `system`.
+    public static boolean isBuiltIn(QualifiedName name) {
         return name.keyspace() == null || name.keyspace().text().equals("system");
     }
 
@@ -371,10 +362,6 @@ public final class Functions {
     }
 
     private static String signatures(List<ScalarFunction> functions) {
-        List<String> texts = new ArrayList<>();
-        for (ScalarFunction function : functions) {
-            texts.add(function.signature());
-        }
-        return String.join(", ", texts);
+        return String.join(", ", functions.stream().map(ScalarFunction::signature).toList());
     }
 }

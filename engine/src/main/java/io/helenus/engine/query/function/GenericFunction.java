@@ -33,11 +33,19 @@ record GenericFunction(List<Parameter> parameters, int optional, Maker maker) {
         }
         List<@Nullable CqlType> inferred = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            inferred.add(infer(i, arguments, expected, List.of(), types));
+            inferred.add(
+                    parameters
+                            .get(i)
+                            .inference()
+                            .infer(arguments.get(i), expected, List.of(), types));
         }
         List<CqlType> argumentTypes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            CqlType type = infer(i, arguments, expected, inferred, types);
+            CqlType type =
+                    parameters
+                            .get(i)
+                            .inference()
+                            .infer(arguments.get(i), expected, inferred, types);
             Term argument = arguments.get(i);
             if (type == null) {
                 throw CqlException.invalid(
@@ -57,18 +65,6 @@ record GenericFunction(List<Parameter> parameters, int optional, Maker maker) {
             inferred.set(i, type);
         }
         return maker.make(name, argumentTypes, expected);
-    }
-
-    private @Nullable CqlType infer(
-            int index,
-            List<Term> arguments,
-            @Nullable CqlType expected,
-            List<@Nullable CqlType> inferred,
-            ArgumentTypes types) {
-        return parameters
-                .get(index)
-                .inference()
-                .infer(arguments.get(index), expected, inferred, types);
     }
 
     private String signature(String name) {

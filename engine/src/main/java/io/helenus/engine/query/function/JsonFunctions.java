@@ -10,12 +10,10 @@ import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.util.json.Json;
 import io.helenus.sstable.model.ByteWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// `to_json` and `from_json`, for every type.
 final class JsonFunctions {
-    private static final long MICROS_PER_MILLI = 1_000;
 
     private JsonFunctions() {}
 
@@ -74,13 +72,9 @@ final class JsonFunctions {
                 out.setNull();
                 return;
             }
-            String text =
-                    new String(
-                            value.array(), value.offset(), value.length(), StandardCharsets.UTF_8);
+            String text = value.text();
             try {
-                JsonReader reader =
-                        new JsonReader(() ->
-                                Math.floorDiv(evaluation.timestampMicros(), MICROS_PER_MILLI));
+                JsonReader reader = new JsonReader(evaluation::timestampMillis);
                 out.set(reader.read(returnType, Json.parseFirst(text)));
             } catch (InvalidValueException e) {
                 throw failure(String.valueOf(e.getMessage()));

@@ -99,7 +99,7 @@ public final class MaskFunctions {
         }
         String algorithm =
                 arguments.length > 1 && arguments[1].hasBytes()
-                        ? text(arguments[1])
+                        ? arguments[1].text()
                         : DEFAULT_ALGORITHM;
         try {
             MessageDigest digest = MessageDigest.getInstance(algorithm);
@@ -110,32 +110,30 @@ public final class MaskFunctions {
         }
     }
 
-    private static String text(Slice value) {
-        return new String(value.array(), value.offset(), value.length(), StandardCharsets.UTF_8);
-    }
-
     /// @param inner whether the middle is hidden, not the ends
     private static GenericFunction partly(boolean inner) {
         return new GenericFunction(
                 List.of(TEXT, INT, INT, Parameter.of(NativeType.TEXT)),
                 1,
                 (name, types, _) -> {
-                    List<CqlType> all = new java.util.ArrayList<>(List.of(types.getFirst()));
-                    all.addAll(
-                            List.of(NativeType.INT, NativeType.INT, NativeType.TEXT)
-                                    .subList(0, types.size() - 1));
+                    List<CqlType> all =
+                            List.of(
+                                    types.getFirst(),
+                                    NativeType.INT,
+                                    NativeType.INT,
+                                    NativeType.TEXT);
                     Charset charset =
                             types.getFirst() == NativeType.ASCII
                                     ? StandardCharsets.US_ASCII
                                     : StandardCharsets.UTF_8;
                     return new Mask(
                             name,
-                            List.copyOf(all),
+                            all.subList(0, types.size()),
                             types.getFirst(),
                             (_, a, out) -> {
                                 char padding =
                                         a.length > 3 && a[3].hasBytes()
-                                                ? padding(name, text(a[3]))
+                                                ? padding(name, a[3].text())
                                                 : DEFAULT_PADDING;
                                 if (a[0].hasBytes()) {
                                     out.set(mask(inner, a, padding).getBytes(charset));
@@ -156,7 +154,7 @@ public final class MaskFunctions {
     }
 
     private static String mask(boolean inner, Slice[] arguments, char padding) {
-        char[] characters = text(arguments[0]).toCharArray();
+        char[] characters = arguments[0].text().toCharArray();
         int begin = length(arguments[1]);
         int last = characters.length - 1 - length(arguments[2]);
         for (int i = 0; i < characters.length; i++) {

@@ -1,6 +1,5 @@
 package io.helenus.engine.query.function;
 
-import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.schema.resolution.TypeLimits;
 import io.helenus.engine.types.CqlDuration;
 import io.helenus.engine.types.CqlType;
@@ -8,6 +7,7 @@ import io.helenus.engine.types.ElementWriter;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.VectorType;
 import io.helenus.engine.types.definition.TypeSize;
+import io.helenus.engine.types.value.TimeUuid;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
@@ -72,7 +72,7 @@ final class MaskedValue {
             case DECIMAL -> out.writeInt(0).writeByte(0);
             case DURATION -> new CqlDuration(0, 0, 0).write(out);
             case UUID -> out.writeLong(0).writeLong(0);
-            case TIMEUUID -> out.writeLong(TimeUuids.mostSignificant(0)).writeLong(LEAST_LOW);
+            case TIMEUUID -> out.writeLong(TimeUuid.mostSignificant(0)).writeLong(LEAST_LOW);
         }
     }
 }

@@ -2,14 +2,13 @@ package io.helenus.engine.query.function;
 
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
-import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.types.NativeType;
+import io.helenus.engine.types.value.TimeUuid;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 
 /// The functions that return the current time, and that convert between time types.
 final class TimeFunctions {
-    private static final long MICROS_PER_MILLI = 1_000L;
     private static final long NANOS_PER_MICRO = 1_000L;
     private static final long MICROS_PER_DAY = 86_400_000_000L;
     private static final long UUID_STEPS_PER_MILLI = 10_000L;
@@ -72,11 +71,7 @@ final class TimeFunctions {
                 type,
                 false,
                 (evaluation, _, out) ->
-                        Times.write(
-                                type,
-                                Math.floorDiv(evaluation.timestampMicros(), MICROS_PER_MILLI),
-                                evaluation,
-                                out));
+                        Times.write(type, evaluation.timestampMillis(), evaluation, out));
     }
 
     private static void addConversions(FunctionTable table) {
@@ -120,7 +115,7 @@ final class TimeFunctions {
                 (evaluation, a, out) ->
                         uuid(
                                 evaluation,
-                                TimeUuids.mostSignificant(
+                                TimeUuid.mostSignificant(
                                         Times.millis(NativeType.TIMESTAMP, a[0])
                                                         * UUID_STEPS_PER_MILLI
                                                 + steps),

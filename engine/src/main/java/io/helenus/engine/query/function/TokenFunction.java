@@ -10,21 +10,11 @@ import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 
 /// `token(partition key columns)` of one table.
-final class TokenFunction implements ScalarFunction {
-    private final List<CqlType> partitionKeyTypes;
-
-    TokenFunction(List<CqlType> partitionKeyTypes) {
-        this.partitionKeyTypes = List.copyOf(partitionKeyTypes);
-    }
+record TokenFunction(List<CqlType> argumentTypes) implements ScalarFunction {
 
     @Override
     public String name() {
         return "token";
-    }
-
-    @Override
-    public List<CqlType> argumentTypes() {
-        return partitionKeyTypes;
     }
 
     @Override
@@ -46,9 +36,7 @@ final class TokenFunction implements ScalarFunction {
             PartitionKeys.append(
                     key, argument.array(), argument.offset(), argument.length(), arguments.length);
         }
-        ByteWriter arena = evaluation.arena();
-        int at = arena.length();
-        arena.writeLong(Murmur3Token.of(key.array(), 0, key.length()));
-        out.set(arena.array(), at, Long.BYTES);
+        long token = Murmur3Token.of(key.array(), 0, key.length());
+        Numbers.write(NativeType.BIGINT, token, evaluation, out);
     }
 }

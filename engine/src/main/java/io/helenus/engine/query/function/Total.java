@@ -50,14 +50,7 @@ public abstract class Total {
 
     abstract void add(byte[] array, int offset, int length);
 
-    public final void result(Evaluation evaluation, Slice out) {
-        ByteWriter arena = evaluation.arena();
-        int at = arena.length();
-        write(arena);
-        out.set(arena.array(), at, arena.length() - at);
-    }
-
-    abstract void write(ByteWriter out);
+    public abstract void result(Evaluation evaluation, Slice out);
 
     /// Begins anew.
     public void reset() {
@@ -102,7 +95,7 @@ public abstract class Total {
         }
 
         @Override
-        void write(ByteWriter out) {
+        public void result(Evaluation evaluation, Slice out) {
             long result = sum;
             if (average && count > 0) {
                 result =
@@ -110,15 +103,7 @@ public abstract class Total {
                                 .divide(BigInteger.valueOf(count))
                                 .longValueExact();
             }
-            if (type == NativeType.TINYINT) {
-                out.writeByte((int) result);
-            } else if (type == NativeType.SMALLINT) {
-                out.writeShort((int) result);
-            } else if (type == NativeType.INT) {
-                out.writeInt((int) result);
-            } else {
-                out.writeLong(result);
-            }
+            Numbers.write(type, result, evaluation, out);
         }
     }
 
@@ -174,7 +159,7 @@ public abstract class Total {
         }
 
         @Override
-        void write(ByteWriter out) {
+        public void result(Evaluation evaluation, Slice out) {
             double result = sum + lost; // as Cassandra does it, to the last digit
             if (Double.isNaN(result) && Double.isInfinite(plain)) {
                 result = plain;
@@ -187,9 +172,9 @@ public abstract class Total {
                 result /= count;
             }
             if (type == NativeType.FLOAT) {
-                out.writeInt(Float.floatToRawIntBits((float) result));
+                Numbers.write((float) result, evaluation, out);
             } else {
-                out.writeLong(Double.doubleToRawLongBits(result));
+                Numbers.write(result, evaluation, out);
             }
         }
     }
@@ -213,9 +198,9 @@ public abstract class Total {
         }
 
         @Override
-        void write(ByteWriter out) {
+        public void result(Evaluation evaluation, Slice out) {
             BigInteger result = average && count > 0 ? sum.divide(BigInteger.valueOf(count)) : sum;
-            out.writeBytes(result.toByteArray());
+            Numbers.write(result, evaluation, out);
         }
     }
 
@@ -248,9 +233,8 @@ public abstract class Total {
         }
 
         @Override
-        void write(ByteWriter out) {
-            out.writeInt(total.scale());
-            out.writeBytes(total.unscaledValue().toByteArray());
+        public void result(Evaluation evaluation, Slice out) {
+            Numbers.write(total, evaluation, out);
         }
     }
 }

@@ -67,20 +67,17 @@ final class AddValue extends ColumnOperation.Simple {
     private byte[] sum(byte[] stored, byte[] change) {
         ByteWriter out = new ByteWriter();
         switch ((NativeType) column.type()) {
-            case FLOAT ->
-                    out.writeInt(
-                            Float.floatToRawIntBits(
-                                    Float.intBitsToFloat(ByteWriter.getInt(stored, 0))
-                                            + signed(
-                                                    Float.intBitsToFloat(
-                                                            ByteWriter.getInt(change, 0)))));
-            case DOUBLE ->
-                    out.writeLong(
-                            Double.doubleToRawLongBits(
-                                    Double.longBitsToDouble(ByteWriter.getLong(stored, 0))
-                                            + signed(
-                                                    Double.longBitsToDouble(
-                                                            ByteWriter.getLong(change, 0)))));
+            case FLOAT -> {
+                float before = Float.intBitsToFloat(ByteWriter.getInt(stored, 0));
+                float added = Float.intBitsToFloat(ByteWriter.getInt(change, 0));
+                out.writeInt(Float.floatToRawIntBits(before + (isSubtraction ? -added : added)));
+            }
+            case DOUBLE -> {
+                double before = Double.longBitsToDouble(ByteWriter.getLong(stored, 0));
+                double added = Double.longBitsToDouble(ByteWriter.getLong(change, 0));
+                out.writeLong(
+                        Double.doubleToRawLongBits(before + (isSubtraction ? -added : added)));
+            }
             case DECIMAL -> {
                 BigDecimal before = decimal(stored);
                 BigDecimal added = decimal(change);
@@ -101,14 +98,6 @@ final class AddValue extends ColumnOperation.Simple {
             }
         }
         return out.toArray();
-    }
-
-    private float signed(float number) {
-        return isSubtraction ? -number : number;
-    }
-
-    private double signed(double number) {
-        return isSubtraction ? -number : number;
     }
 
     private static BigDecimal decimal(byte[] bytes) {

@@ -47,18 +47,7 @@ public final class ColumnCondition {
     }
 
     /// What is compared.
-    static final class Target {
-        private final ColumnSchema column;
-        private final @Nullable ValueTerm key;
-        private final int field;
-        private final CqlType type;
-
-        private Target(ColumnSchema column, @Nullable ValueTerm key, int field, CqlType type) {
-            this.column = column;
-            this.key = key;
-            this.field = field;
-            this.type = type;
-        }
+    record Target(ColumnSchema column, @Nullable ValueTerm key, int field, CqlType type) {
 
         static Target column(ColumnSchema column) {
             return new Target(column, null, NO_FIELD, column.type());
@@ -70,10 +59,6 @@ public final class ColumnCondition {
 
         static Target field(ColumnSchema column, int field) {
             return new Target(column, null, field, column.type().subTypes().get(field));
-        }
-
-        CqlType type() {
-            return type;
         }
     }
 

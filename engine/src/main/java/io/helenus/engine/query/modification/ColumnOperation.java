@@ -214,7 +214,7 @@ abstract sealed class ColumnOperation {
         /// as signed bytes, so each byte has its sign bit flipped; the first one is then the UUID variant.
         final void orderedPath(Workspace workspace, long steps, long sequence) {
             long low = (sequence & -1L >>> Byte.SIZE) ^ 0x8080808080808080L;
-            listPath(workspace, TimeUuids.mostSignificant(steps), low);
+            listPath(workspace, TimeUuid.mostSignificant(steps), low);
         }
 
         final void fieldPath(Workspace workspace, int field) {
@@ -354,7 +354,7 @@ abstract sealed class ColumnOperation {
                     orderedPath(workspace, steps, i - last);
                 } else {
                     long steps = 2 * REFERENCE_STEPS - last + i;
-                    listPath(workspace, TimeUuids.mostSignificant(steps), uuids.leastSignificant());
+                    listPath(workspace, TimeUuid.mostSignificant(steps), uuids.leastSignificant());
                 }
                 element(
                         workspace,

@@ -20,7 +20,6 @@ import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.SetType;
 import io.helenus.engine.types.UserType;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +41,7 @@ final class IfAnalyzer {
         if (conditions.isEmpty()) {
             return null;
         }
-        List<ColumnCondition> bound = new ArrayList<>();
-        for (Condition condition : conditions) {
-            bound.add(bind(condition));
-        }
-        return IfClause.of(bound);
+        return IfClause.of(conditions.stream().map(this::bind).toList());
     }
 
     private ColumnCondition bind(Condition condition) {
@@ -159,18 +154,6 @@ final class IfAnalyzer {
     }
 
     private InTerm values(InValues values, String name, CqlType type) {
-        return switch (values) {
-            case InValues.Values(List<Term> terms) -> {
-                List<ValueTerm> each = new ArrayList<>(terms.size());
-                for (Term term : terms) {
-                    each.add(binder.bind(term, spec(name, type)));
-                }
-                yield new InTerm(type, List.copyOf(each), null);
-            }
-            case InValues.Marker(Term.BindMarker marker) -> {
-                ColumnSpec list = spec("in(" + name + ")", new ListType(type, false));
-                yield new InTerm(type, List.of(), binder.bind(marker, list));
-            }
-        };
+        return InTerm.bind(values, binder, spec(name, type), name);
     }
 }

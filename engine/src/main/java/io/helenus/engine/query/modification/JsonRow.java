@@ -10,7 +10,6 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.engine.util.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +18,6 @@ import java.util.SequencedMap;
 /// The row of an INSERT JSON statement. It arrives as one text, which is parsed once, and each of its columns is a
 /// separate term. Immutable.
 public final class JsonRow {
-    private static final long MICROS_PER_MILLI = 1_000;
 
     /// A column's term and operation, for which no token pays.
     private static final int COLUMN_BYTES = 64;
@@ -39,24 +37,23 @@ public final class JsonRow {
     /// What the row has for a column.
     public ValueTerm column(ColumnSchema column) {
         Charge.memory(COLUMN_BYTES, "the columns of a statement");
-        return new Column(this, column.name());
+        return new Column(column.name());
     }
 
-    private static final class Column extends ValueTerm.Computed {
-        private final JsonRow row;
+    private final class Column extends ValueTerm.Computed {
+
         private final String name;
 
-        Column(JsonRow row, String name) {
-            this.row = row;
+        Column(String name) {
             this.name = name;
         }
 
         @Override
         public void evaluate(Evaluation evaluation, Slice out) {
-            Optional<byte[]> value = evaluation.once(row, row::read).get(name);
+            Optional<byte[]> value = evaluation.once(JsonRow.this, JsonRow.this::read).get(name);
             if (value != null) {
                 out.set(value.orElse(null));
-            } else if (row.defaultUnset) {
+            } else if (defaultUnset) {
                 out.setUnset();
             } else {
                 out.setNull();
@@ -71,16 +68,8 @@ public final class JsonRow {
         if (!value.hasBytes()) {
             throw CqlException.invalid("Got null for INSERT JSON values");
         }
-        String json =
-                new String(value.array(), value.offset(), value.length(), StandardCharsets.UTF_8);
-        return read(
-                json,
-                new JsonReader(
-                        () -> Math.floorDiv(evaluation.timestampMicros(), MICROS_PER_MILLI)));
-    }
-
-    private Map<String, Optional<byte[]>> read(String json, JsonReader reader) {
-        SequencedMap<String, Json> members = members(json);
+        JsonReader reader = new JsonReader(evaluation::timestampMillis);
+        SequencedMap<String, Json> members = members(value.text());
         Map<String, Optional<byte[]>> values = new HashMap<>();
         for (ColumnSchema column : table.selectOrder()) {
             Json member = members.remove(column.name());

@@ -315,18 +315,13 @@ public final class ModificationAnalyzer {
             case MapType map ->
                     new ColumnOperation.SetMapEntry(
                             column,
-                            binder.bind(set.key(), spec("key(" + column.name() + ")", map.key())),
-                            binder.bind(
-                                    set.value(),
-                                    spec("value(" + column.name() + ")", map.value())));
+                            bindPart(set.key(), column, "key", map.key()),
+                            bindPart(set.value(), column, "value", map.value()));
             case ListType list ->
                     new ListOperation.SetElement(
                             column,
-                            binder.bind(
-                                    set.key(), spec("idx(" + column.name() + ")", NativeType.INT)),
-                            binder.bind(
-                                    set.value(),
-                                    spec("value(" + column.name() + ")", list.element())));
+                            bindPart(set.key(), column, "idx", NativeType.INT),
+                            bindPart(set.value(), column, "value", list.element()));
             default ->
                     throw CqlException.invalid(
                             "Invalid operation (%s[%s] = %s) for %s column %s"
@@ -339,6 +334,10 @@ public final class ModificationAnalyzer {
                                                     : "non collection",
                                             column.name()));
         };
+    }
+
+    private ValueTerm bindPart(Term term, ColumnSchema column, String kind, CqlType type) {
+        return binder.bind(term, spec(column).part(kind, type));
     }
 
     private static String text(Term term) {
@@ -568,15 +567,13 @@ public final class ModificationAnalyzer {
                                     + column.name());
                 }
                 if (column.type() instanceof ListType) {
-                    ColumnSpec index = spec("idx(" + column.name() + ")", NativeType.INT);
-                    yield new ListOperation.DeleteElement(
-                            column, binder.bind(element.key(), index));
+                    ValueTerm index = bindPart(element.key(), column, "idx", NativeType.INT);
+                    yield new ListOperation.DeleteElement(column, index);
                 }
                 CqlType keyType = column.type().subTypes().getFirst();
-                String part = column.type() instanceof SetType ? "value(" : "key(";
+                String part = column.type() instanceof SetType ? "value" : "key";
                 yield new ColumnOperation.DeleteElement(
-                        column,
-                        binder.bind(element.key(), spec(part + column.name() + ")", keyType)));
+                        column, bindPart(element.key(), column, part, keyType));
             }
             case Modification.DeleteField field -> {
                 if (column.type() instanceof UserType && !column.isMultiCell()) {

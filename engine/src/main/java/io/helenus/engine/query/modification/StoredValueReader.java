@@ -60,19 +60,13 @@ public final class StoredValueReader implements StoredValues {
                 position,
                 column,
                 () -> {
-                    byte[] array = reader.elements().array();
-                    int first = reader.elements().first(0);
-                    for (int i = first; i < first + reader.elements().count(0); i++) {
-                        elements.add(
-                                new Element(
-                                        copy(
-                                                array,
-                                                reader.elements().pathOffset(i),
-                                                reader.elements().pathLength(i)),
-                                        copy(
-                                                array,
-                                                reader.elements().valueOffset(i),
-                                                reader.elements().valueLength(i))));
+                    var stored = reader.elements();
+                    byte[] array = stored.array();
+                    int first = stored.first(0);
+                    for (int i = first; i < first + stored.count(0); i++) {
+                        byte[] path = copy(array, stored.pathOffset(i), stored.pathLength(i));
+                        byte[] value = copy(array, stored.valueOffset(i), stored.valueLength(i));
+                        elements.add(new Element(path, value));
                     }
                 });
         lastList = list;

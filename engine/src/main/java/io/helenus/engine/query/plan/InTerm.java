@@ -1,12 +1,17 @@
 package io.helenus.engine.query.plan;
 
+import io.helenus.cql.ast.InValues;
+import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.term.ColumnSpec;
+import io.helenus.engine.query.term.TermBinder;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Elements;
+import io.helenus.engine.types.ListType;
 import io.helenus.engine.util.budget.Charge;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +23,22 @@ import org.jspecify.annotations.Nullable;
 public record InTerm(CqlType type, List<ValueTerm> each, @Nullable ValueTerm list) {
     /// How much larger small elements are as arrays in a list than in the bound value.
     private static final int SPLIT_FACTOR = 4;
+
+    /// @param name a marker for the whole list is called `in(name)`
+    public static InTerm bind(
+            InValues values, TermBinder binder, ColumnSpec receiver, String name) {
+        CqlType type = receiver.type();
+        return switch (values) {
+            case InValues.Values(List<Term> terms) -> {
+                var each = terms.stream().map(term -> binder.bind(term, receiver)).toList();
+                yield new InTerm(type, each, null);
+            }
+            case InValues.Marker(Term.BindMarker marker) -> {
+                ColumnSpec list = receiver.withName(name).part("in", new ListType(type, false));
+                yield new InTerm(type, List.of(), binder.bind(marker, list));
+            }
+        };
+    }
 
     /// For conditions on rows: there null is no value of any, and no mistake.
     List<byte[]> evaluateKnown(Evaluation evaluation, Slice scratch, String column) {

@@ -88,21 +88,11 @@ public final class IndexChoice {
 
     /// Whether an index finds rows that a restriction means.
     static boolean isAnswered(List<ColumnIndex> indexes, Restriction restriction) {
-        for (ColumnIndex index : indexes) {
-            if (isAnswered(index, restriction)) {
-                return true;
-            }
-        }
-        return false;
+        return indexes.stream().anyMatch(index -> isAnswered(index, restriction));
     }
 
     private static boolean isAnswered(ColumnIndex index, Restriction restriction) {
-        for (RowFilter filter : filters(restriction)) {
-            if (isAnswered(index, filter)) {
-                return true;
-            }
-        }
-        return false;
+        return filters(restriction).stream().anyMatch(filter -> isAnswered(index, filter));
     }
 
     private static boolean isAnswered(ColumnIndex index, RowFilter filter) {

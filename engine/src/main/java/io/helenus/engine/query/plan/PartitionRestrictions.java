@@ -31,8 +31,9 @@ public final class PartitionRestrictions {
     private final TokenBounds.@Nullable Bound lower;
     private final TokenBounds.@Nullable Bound upper;
 
-    private PartitionRestrictions(
-            TableSchema table, List<Restriction> restrictions, TokenBounds tokens) {
+    /// @param restrictions for each partition key column the [Restriction.Equal] or [Restriction.In]; empty unless
+    ///     the whole key is given
+    PartitionRestrictions(TableSchema table, List<Restriction> restrictions, TokenBounds tokens) {
         this.columns = table.partitionKey();
         this.restrictions = List.copyOf(restrictions);
         this.lower = tokens.lower();
@@ -47,17 +48,6 @@ public final class PartitionRestrictions {
 
     private static ValueTerm valueOf(Restriction equal) {
         return ((Restriction.Equal) equal).values().value(0);
-    }
-
-    /// @param restrictions for each partition key column the [Restriction.Equal] or [Restriction.In]
-    static PartitionRestrictions keys(
-            TableSchema table, List<Restriction> restrictions, TokenBounds tokens) {
-        return new PartitionRestrictions(table, restrictions, tokens);
-    }
-
-    /// For partitions of which not the whole key is given.
-    static PartitionRestrictions tokens(TableSchema table, TokenBounds tokens) {
-        return new PartitionRestrictions(table, List.of(), tokens);
     }
 
     /// Whether exactly one partition is meant.

@@ -188,10 +188,7 @@ public final class RelationBinder {
                     "Cannot use CONTAINS KEY on non-map column " + column.name());
         }
         CqlType part = key ? type.subTypes().getFirst() : type.subTypes().getLast();
-        ColumnSpec receiver =
-                spec(column)
-                        .withName((key ? "key(" : "value(") + column.name() + ")")
-                        .withType(part);
+        ColumnSpec receiver = spec(column).part(key ? "key" : "value", part);
         return new Restriction.Containing(
                 column,
                 List.of(
@@ -227,33 +224,13 @@ public final class RelationBinder {
             throw CqlException.invalid("Only EQ relations are supported on map entries");
         }
         ColumnSpec spec = spec(column);
-        ValueTerm key =
-                bind(
-                        relation.key(),
-                        spec.withName("key(" + column.name() + ")").withType(map.key()));
-        ValueTerm value =
-                bind(
-                        relation.value(),
-                        spec.withName("value(" + column.name() + ")").withType(map.value()));
+        ValueTerm key = bind(relation.key(), spec.part("key", map.key()));
+        ValueTerm value = bind(relation.value(), spec.part("value", map.value()));
         return new Restriction.Containing(column, List.of(RowFilter.element(column, key, value)));
     }
 
-    private InTerm in(InValues values, ColumnSpec receiver, CqlType type) {
-        return switch (values) {
-            case InValues.Values(List<Term> terms) -> {
-                List<ValueTerm> each = new ArrayList<>(terms.size());
-                for (Term term : terms) {
-                    each.add(bind(term, receiver));
-                }
-                yield new InTerm(type, List.copyOf(each), null);
-            }
-            case InValues.Marker(Term.BindMarker marker) -> {
-                ColumnSpec list =
-                        receiver.withName("in(" + inner(receiver.name()) + ")")
-                                .withType(new ListType(type, false));
-                yield new InTerm(type, List.of(), bind(marker, list));
-            }
-        };
+    private InTerm in(InValues values, ColumnSpec receiver) {
+        return InTerm.bind(values, binder, receiver, inner(receiver.name()));
     }
 
     /// The name of a tuple of columns without its parentheses.
@@ -267,7 +244,7 @@ public final class RelationBinder {
         if (relation.values() instanceof InValues.Values(List<Term> terms) && terms.size() == 1) {
             return equal(column, bind(terms.getFirst(), spec(column)));
         }
-        InTerm values = in(relation.values(), spec(column), column.type());
+        InTerm values = in(relation.values(), spec(column));
         values.each().forEach(value -> noteKey(column, value));
         return new Restriction.In(column, values);
     }
@@ -352,8 +329,7 @@ public final class RelationBinder {
             }
             case InValues.Marker _ -> {
                 ColumnSpec spec = tupleSpec(columns);
-                yield new Restriction.InTuples(
-                        columns, List.of(), in(relation.values(), spec, spec.type()));
+                yield new Restriction.InTuples(columns, List.of(), in(relation.values(), spec));
             }
         };
     }

@@ -47,11 +47,6 @@ sealed interface Restriction {
                         .formatted(shared(known, other), what));
     }
 
-    private static RowFilter filter(
-            ColumnSchema column, RowFilter.Operator operator, TupleTerm values) {
-        return RowFilter.compare(column, operator, values.value(0));
-    }
-
     /// `column = value`, `(columns) = tuple`.
     record Equal(List<ColumnSchema> columns, TupleTerm values) implements Restriction {
         public Equal {
@@ -199,18 +194,12 @@ sealed interface Restriction {
             }
             List<RowFilter> filters = new ArrayList<>();
             if (lower != null) {
-                filters.add(
-                        filter(
-                                first(),
-                                lower.inclusive ? RowFilter.Operator.GE : RowFilter.Operator.GT,
-                                lower.values));
+                var operator = lower.inclusive ? RowFilter.Operator.GE : RowFilter.Operator.GT;
+                filters.add(RowFilter.compare(first(), operator, lower.values.value(0)));
             }
             if (upper != null) {
-                filters.add(
-                        filter(
-                                first(),
-                                upper.inclusive ? RowFilter.Operator.LE : RowFilter.Operator.LT,
-                                upper.values));
+                var operator = upper.inclusive ? RowFilter.Operator.LE : RowFilter.Operator.LT;
+                filters.add(RowFilter.compare(first(), operator, upper.values.value(0)));
             }
             return filters;
         }

@@ -25,6 +25,7 @@ import io.helenus.engine.schema.resolution.TypeNames;
 import io.helenus.engine.udf.FunctionRuntime;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -179,10 +180,6 @@ public final class ViewWhere implements ViewSupport {
     }
 
     private static List<ByteBuffer> buffers(byte[][] tuple) {
-        List<ByteBuffer> buffers = new ArrayList<>();
-        for (byte[] value : tuple) {
-            buffers.add(ByteBuffer.wrap(value));
-        }
-        return buffers;
+        return Arrays.stream(tuple).map(ByteBuffer::wrap).toList();
     }
 }

@@ -143,12 +143,12 @@ public final class WhereAnalyzer {
             Restriction restriction = restrictions.of(column);
             if (!(restriction instanceof Restriction.Equal
                     || restriction instanceof Restriction.In)) {
-                return PartitionRestrictions.tokens(table, tokens);
+                return new PartitionRestrictions(table, List.of(), tokens);
             }
             keys.add(restriction);
         }
         keys.forEach(restrictions::take);
-        return PartitionRestrictions.keys(table, keys, tokens);
+        return new PartitionRestrictions(table, keys, tokens);
     }
 
     /// Takes the restrictions of the leading clustering columns, to the first inequality.

@@ -7,10 +7,10 @@ import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.describe.DescribeResult;
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Writes one page of a DESCRIBE result. All pages must come from the same schema epoch.
@@ -54,7 +54,7 @@ final class DescribedPage {
     private static byte[] state(long epoch, int rows) {
         ByteWriter out = new ByteWriter(CHECKED_BYTES + Integer.BYTES);
         out.writeByte(VERSION).writeLong(epoch).writeInt(rows);
-        return out.writeInt(checksum(out.array())).toArray();
+        return out.writeInt(Checksums.crc32c(out.array(), 0, CHECKED_BYTES)).toArray();
     }
 
     private static int begin(byte @Nullable [] state, long epoch) {
@@ -63,7 +63,8 @@ final class DescribedPage {
         }
         if (state.length != CHECKED_BYTES + Integer.BYTES
                 || state[0] != VERSION
-                || checksum(state) != ByteWriter.getInt(state, CHECKED_BYTES)) {
+                || Checksums.crc32c(state, 0, CHECKED_BYTES)
+                        != ByteWriter.getInt(state, CHECKED_BYTES)) {
             throw CqlException.protocol(
                     "Invalid value for the paging state: it is damaged, or of another query");
         }
@@ -73,11 +74,5 @@ final class DescribedPage {
                             + " Please retry the DESCRIBE statement.");
         }
         return ByteWriter.getInt(state, 1 + Long.BYTES);
-    }
-
-    private static int checksum(byte[] state) {
-        CRC32C crc = new CRC32C();
-        crc.update(state, 0, CHECKED_BYTES);
-        return (int) crc.getValue();
     }
 }

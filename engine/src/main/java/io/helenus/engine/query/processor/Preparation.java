@@ -195,7 +195,7 @@ final class Preparation {
             String keyspace =
                     StatementBinder.namesKeyspaces(parsed.statement()) ? null : currentKeyspace;
             Statement.Bound bound =
-                    new StatementBinder(schemas.current(), tables, keyspace).bind(parsed, text);
+                    StatementBinder.bind(schemas.current(), tables, keyspace, parsed, text);
             PreparedId id = PreparedId.of(keyspace, text);
             byte[] known = preparedStore.knownMetadata(id.bytes());
             return new PreparedStatement(

@@ -1,9 +1,8 @@
 package io.helenus.engine.query.processor;
 
+import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /// MD5 of keyspace, if it matters, and text: the same on all nodes and after every restart, as in Cassandra.
@@ -12,13 +11,7 @@ public record PreparedId(long high, long low) {
 
     public static PreparedId of(@Nullable String keyspace, String text) {
         String named = keyspace == null ? text : keyspace + text;
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("MD5").digest(named.getBytes(StandardCharsets.UTF_8));
-            return of(digest, 0);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has MD5", e);
-        }
+        return of(ResultMetadata.md5(named.getBytes(StandardCharsets.UTF_8)), 0);
     }
 
     public static PreparedId of(byte[] array, int offset) {

@@ -226,7 +226,7 @@ final class PreparedStatement implements RequestHandler.Prepared {
     private Binding bindAnew(Binding last, Schema schema, Tables tables) {
         Statement.Bound fresh;
         try {
-            fresh = new StatementBinder(schema, tables, keyspace).bind(parsed, text);
+            fresh = StatementBinder.bind(schema, tables, keyspace, parsed, text);
         } catch (CqlException e) {
             throw new CqlException.Unprepared(idBytes);
         }

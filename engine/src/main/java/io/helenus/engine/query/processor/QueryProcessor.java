@@ -172,8 +172,8 @@ public final class QueryProcessor implements RequestHandler {
     }
 
     private Statement.Bound bind(String text, Schema schema, Request request) {
-        return new StatementBinder(schema, tables, request.effectiveKeyspace())
-                .bind(StatementBinder.parse(text), text);
+        return StatementBinder.bind(
+                schema, tables, request.effectiveKeyspace(), StatementBinder.parse(text), text);
     }
 
     @Override

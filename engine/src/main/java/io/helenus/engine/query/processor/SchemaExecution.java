@@ -7,11 +7,11 @@ import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.cluster.clock.WriteClock;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.engine.query.SchemaAuthority;
+import io.helenus.engine.query.access.RoleStatements;
 import io.helenus.engine.query.access.SchemaPermissions;
 import io.helenus.engine.query.guardrails.Feature;
 import io.helenus.engine.query.restore.RestoreStatement;
@@ -125,7 +125,7 @@ final class SchemaExecution {
                 change,
                 (applied, failure) -> {
                     if (failure != null) {
-                        later.failed(ofDefinition(failure));
+                        later.failed(RoleStatements.clientError(failure));
                         return;
                     }
                     warnings.addAll(applied.warnings());
@@ -169,13 +169,6 @@ final class SchemaExecution {
                     UserText.statement(
                             LogText.line(PasswordRedaction.redact(text), LOGGED_CHARS_MAX)));
         }
-    }
-
-    private static CqlException ofDefinition(Throwable failure) {
-        Throwable cause = Callbacks.cause(failure);
-        return cause instanceof CqlException e
-                ? e
-                : new CqlException(ErrorCode.SERVER_ERROR, String.valueOf(cause));
     }
 
     Outcome truncate(Statement.Truncate truncate, Request request, Completion later) {

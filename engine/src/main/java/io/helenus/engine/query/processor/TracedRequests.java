@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -145,10 +146,6 @@ public final class TracedRequests implements RequestHandler {
                 .run(end -> queries.batch(kind, entries, request, body, true, end), body);
     }
 
-    private interface Execution {
-        Outcome run(Completion later);
-    }
-
     /// One request. Ends once, when it is answered.
     private final class Session implements Completion {
         final Trace trace = new Trace(nanoTime);
@@ -216,9 +213,9 @@ public final class TracedRequests implements RequestHandler {
 
         /// @param body gets the answer of what need not wait
         /// @return always that it will be told later: when the trace can be read, too
-        Outcome run(Execution execution, ByteWriter body) {
+        Outcome run(Function<Completion, Outcome> execution, ByteWriter body) {
             try {
-                trace.run(() -> outcome = execution.run(this));
+                trace.run(() -> outcome = execution.apply(this));
             } catch (CqlException e) {
                 failed(e);
                 return Outcome.LATER;

@@ -5,7 +5,6 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.plan.WhereAnalyzer;
 import io.helenus.engine.query.plan.WhereClause;
 import io.helenus.engine.query.selector.FetchedColumns;
-import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.term.TermBinder;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.schema.ColumnSchema;
@@ -56,11 +55,7 @@ final class AnnAnalyzer {
             WhereClause where,
             boolean aggregates) {
         ColumnSchema column = WhereAnalyzer.column(table, ordering.column());
-        ValueTerm vector =
-                binder.bind(
-                        ordering.vector(),
-                        new ColumnSpec(
-                                table.keyspace(), table.name(), column.name(), column.type()));
+        ValueTerm vector = binder.bind(ordering.vector(), WhereAnalyzer.spec(table, column));
         ColumnIndex index = index(column);
         if (where.needsFiltering()) {
             boolean areIndexed =

@@ -1,10 +1,10 @@
 package io.helenus.engine.query.select;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// The position at which the next page of a result starts (format: see the package). Immutable.
@@ -36,7 +36,7 @@ final class PagingState {
         out.writeByte(VERSION).writeLong(fingerprint);
         out.writeInt(rowsLeft).writeInt(leftInPartition).writeInt(keyIndex);
         out.writeInt(keyLength).writeBytes(key, 0, keyLength);
-        out.writeInt(checksum(out.array(), out.length()));
+        out.writeInt(Checksums.crc32c(out.array(), 0, out.length()));
         return out.toArray();
     }
 
@@ -47,7 +47,7 @@ final class PagingState {
         }
         int bodyLength = state.length - Integer.BYTES;
         if (state.length < BYTES_MIN
-                || checksum(state, bodyLength) != ByteWriter.getInt(state, bodyLength)) {
+                || Checksums.crc32c(state, 0, bodyLength) != ByteWriter.getInt(state, bodyLength)) {
             throw CqlException.protocol("Invalid value for the paging state: it is damaged");
         }
         if (state[0] != VERSION) {
@@ -113,11 +113,5 @@ final class PagingState {
     boolean isPartitionDone(boolean reversed) {
         byte[] position = position(reversed);
         return position.length == 1 && position[0] == RowKeys.BOUND_AFTER;
-    }
-
-    private static int checksum(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 }

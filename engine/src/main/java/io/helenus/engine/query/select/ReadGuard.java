@@ -154,7 +154,7 @@ final class ReadGuard {
                     String.format(
                             Locale.ROOT,
                             "Read on table %s has exceeded the size warning threshold of %,d bytes",
-                            name(plan.table()),
+                            plan.table(),
                             limits.coordinatorBytesWarn());
             warnings.add(new UserText(text, text));
         }
@@ -196,7 +196,7 @@ final class ReadGuard {
                 String.format(
                         Locale.ROOT,
                         "Read on table %s has exceeded the size failure threshold of %,d bytes",
-                        name(plan.table()),
+                        plan.table(),
                         limits.coordinatorBytesFail());
         LOG.error("{} with query {}", text, statement);
         return requestFailure(request, READ_SIZE, text);
@@ -227,14 +227,10 @@ final class ReadGuard {
                 text);
     }
 
-    private static String name(TableSchema table) {
-        return Names.maybeQuote(table.keyspace()) + "." + Names.maybeQuote(table.name());
-    }
-
     /// The read as a statement: of one partition if it was given by its key.
     private static String statement(SelectPlan plan, Request request, ByteWriter partition) {
         StringBuilder text = new StringBuilder("SELECT ");
-        text.append(columns(plan)).append(" FROM ").append(name(plan.table()));
+        text.append(columns(plan)).append(" FROM ").append(plan.table());
         if (plan.where().partitions().isKeys() && partition.length() > 0) {
             String separator = " WHERE ";
             byte[] array = partition.array();

@@ -41,11 +41,7 @@ public final class SelectAnalyzer {
     private final RowFunctions rowFunctions;
 
     /// @param hidden what the table's rows have beside its columns
-    public SelectAnalyzer(TableSchema table, HiddenCells hidden, TermBinder binder, Masks masks) {
-        this(table, hidden, binder, masks, RowFunctions.NONE);
-    }
-
-    /// For rows that have further functions.
+    /// @param rowFunctions further functions that the rows have
     public SelectAnalyzer(
             TableSchema table,
             HiddenCells hidden,
@@ -193,7 +189,7 @@ public final class SelectAnalyzer {
             case Select.All _ -> {
                 for (ColumnSchema column : table.selectOrder()) {
                     selectors.add(selectorBinder.column(column));
-                    specs.add(spec(column));
+                    specs.add(WhereAnalyzer.spec(table, column));
                 }
             }
             case Select.Selectors(List<Select.Selector> items) -> {
@@ -209,10 +205,6 @@ public final class SelectAnalyzer {
                 }
             }
         }
-    }
-
-    private ColumnSpec spec(ColumnSchema column) {
-        return new ColumnSpec(table.keyspace(), table.name(), column.name(), column.type());
     }
 
     private static boolean isOfPartition(ColumnSchema column) {

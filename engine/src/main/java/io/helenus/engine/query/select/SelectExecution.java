@@ -6,7 +6,6 @@ import io.helenus.engine.query.guardrails.Feature;
 import io.helenus.engine.query.guardrails.GuardrailCheck;
 import io.helenus.engine.query.guardrails.Threshold;
 import io.helenus.engine.query.plan.PartitionRestrictions;
-import io.helenus.engine.query.plan.RowFilter;
 import io.helenus.engine.query.plan.WhereClause;
 import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.term.ValueTerm;
@@ -334,11 +333,7 @@ public final class SelectExecution {
     }
 
     private static boolean filtersPartitions(WhereClause where) {
-        for (RowFilter filter : where.filters()) {
-            if (filter.column().kind() == ColumnKind.PARTITION_KEY) {
-                return true;
-            }
-        }
-        return false;
+        return where.filters().stream()
+                .anyMatch(filter -> filter.column().kind() == ColumnKind.PARTITION_KEY);
     }
 }

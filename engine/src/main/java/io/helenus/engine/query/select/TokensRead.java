@@ -129,14 +129,8 @@ final class TokensRead {
     }
 
     private boolean isInPartition() {
-        ByteWriter partition = rows.partition();
         return RowKeys.startsWith(
-                reader.keyArray(),
-                reader.keyOffset(),
-                reader.keyLength(),
-                partition.array(),
-                0,
-                partition.length());
+                reader.keyArray(), reader.keyOffset(), reader.keyLength(), rows.partition());
     }
 
     private void offerStaticOnly(SelectPlan plan) {

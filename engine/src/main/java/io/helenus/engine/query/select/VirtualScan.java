@@ -139,13 +139,7 @@ final class VirtualScan {
         if (plan.where().clustering().isEmpty()) {
             return true;
         }
-        for (var range : ranges) {
-            if (Arrays.compareUnsigned(position, range.start()) >= 0
-                    && Arrays.compareUnsigned(position, range.end()) < 0) {
-                return true;
-            }
-        }
-        return false;
+        return PositionRange.search(ranges, position, 0, position.length) >= 0;
     }
 
     private final class Row extends ComputedRow {

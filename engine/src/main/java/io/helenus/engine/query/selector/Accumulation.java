@@ -3,6 +3,7 @@ package io.helenus.engine.query.selector;
 import io.helenus.engine.query.function.UserAggregate;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import java.util.Arrays;
 import java.util.List;
 
 /// A call of a user-defined aggregate, which carries its state from row to row.
@@ -26,9 +27,7 @@ final class Accumulation extends Aggregate {
         private final UserAggregate.Group group = function.newGroup();
 
         Accumulated() {
-            for (int i = 0; i < values.length; i++) {
-                values[i] = new Slice();
-            }
+            Arrays.setAll(values, _ -> new Slice());
         }
 
         @Override

@@ -26,9 +26,7 @@ public final class AggregateBinder {
     }
 
     public static boolean isAggregate(Term.FunctionCall call) {
-        var keyspace = call.name().keyspace();
-        return NAMES.contains(call.name().name().text())
-                && (keyspace == null || keyspace.text().equals("system"));
+        return NAMES.contains(call.name().name().text()) && Functions.isBuiltIn(call.name());
     }
 
     /// `count(1)` says the same as `count(*)`.

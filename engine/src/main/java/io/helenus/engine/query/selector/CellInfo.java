@@ -78,9 +78,4 @@ final class CellInfo extends Selector {
     void addColumns(List<ColumnSchema> columns) {
         of.addColumns(columns);
     }
-
-    @Override
-    public Selector ofGroup(List<Aggregate> aggregates) {
-        return first(this, aggregates);
-    }
 }

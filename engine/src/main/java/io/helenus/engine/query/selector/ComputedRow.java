@@ -2,6 +2,7 @@ package io.helenus.engine.query.selector;
 
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.types.ElementWriter;
 import io.helenus.sstable.model.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -17,15 +18,6 @@ public abstract class ComputedRow implements RowValues {
     /// @param index of the fetched column
     public abstract byte @Nullable [] value(int index);
 
-    /// Writes a value as the protocol's `[bytes]`.
-    static void write(byte @Nullable [] value, ByteWriter out) {
-        if (value == null) {
-            out.writeInt(-1);
-        } else {
-            out.writeInt(value.length).writeBytes(value);
-        }
-    }
-
     @Override
     public final void get(int index, Slice out) {
         out.set(value(index));
@@ -33,7 +25,7 @@ public abstract class ComputedRow implements RowValues {
 
     @Override
     public final void write(int index, ByteWriter out) {
-        write(value(index), out);
+        ElementWriter.write(out, value(index));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.helenus.engine.query.selector;
 
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -32,10 +33,9 @@ final class ContextSelector extends Selector {
     }
 
     static boolean isCall(Term.FunctionCall call) {
-        var keyspace = call.name().keyspace();
         return call.name().name().text().equals("context")
                 && call.arguments().isEmpty()
-                && (keyspace == null || keyspace.text().equals("system"));
+                && Functions.isBuiltIn(call.name());
     }
 
     @Override
@@ -46,10 +46,5 @@ final class ContextSelector extends Selector {
     @Override
     void addColumns(List<ColumnSchema> columns) {
         table.partitionKey().stream().filter(key -> !columns.contains(key)).forEach(columns::add);
-    }
-
-    @Override
-    public Selector ofGroup(List<Aggregate> aggregates) {
-        return first(this, aggregates);
     }
 }

@@ -150,11 +150,6 @@ public final class Masks {
         CellTimes cellTimes(RowValues row) {
             return stored.cellTimes(row);
         }
-
-        @Override
-        public Selector ofGroup(List<Aggregate> aggregates) {
-            return first(this, aggregates);
-        }
     }
 
     /// The types of a stored mask's arguments. Each argument is a column whose name is its position.

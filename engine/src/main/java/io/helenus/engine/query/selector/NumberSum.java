@@ -5,9 +5,9 @@ import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// `SUM(x)` and `AVG(x)`.
 final class NumberSum extends Aggregate {
@@ -23,13 +23,7 @@ final class NumberSum extends Aggregate {
 
     /// The types whose values can be added.
     static List<CqlType> types() {
-        List<CqlType> all = new ArrayList<>();
-        for (NativeType type : NativeType.values()) {
-            if (Total.isPossible(type)) {
-                all.add(type);
-            }
-        }
-        return all;
+        return Stream.<CqlType>of(NativeType.values()).filter(Total::isPossible).toList();
     }
 
     /// The function for some types, as messages show it.

@@ -62,11 +62,9 @@ public abstract class Selector {
     /// The item as a group of rows has it: aggregates are of all its rows, columns of the first.
     ///
     /// @param aggregates of the statement, to which those are added that it takes
-    public abstract Selector ofGroup(List<Aggregate> aggregates);
-
-    static Selector first(Selector column, List<Aggregate> aggregates) {
-        aggregates.add(new Aggregate.First(column));
-        return new Aggregated(column.type(), aggregates.size() - 1);
+    public Selector ofGroup(List<Aggregate> aggregates) {
+        aggregates.add(new Aggregate.First(this));
+        return new Aggregated(type, aggregates.size() - 1);
     }
 
     /// A value that the source of the rows supplies; see [RowFunctions].
@@ -75,11 +73,6 @@ public abstract class Selector {
             @Override
             public void evaluate(RowValues row, Slice out) {
                 value.accept(row, out);
-            }
-
-            @Override
-            public Selector ofGroup(List<Aggregate> aggregates) {
-                return first(this, aggregates);
             }
         };
     }
@@ -140,11 +133,6 @@ public abstract class Selector {
         @Override
         CellTimes cellTimes(RowValues row) {
             return row.cellTimes(index);
-        }
-
-        @Override
-        public Selector ofGroup(List<Aggregate> aggregates) {
-            return first(this, aggregates);
         }
     }
 

@@ -305,10 +305,7 @@ public final class SelectorBinder {
                                     to == null ? "" : keyName(to));
             case Term.FunctionCall call when isContext(call) -> "context";
             case Term.FunctionCall call when userFunction(call) != null ->
-                    userFunction(call)
-                            + call.arguments().stream()
-                                    .map(this::name)
-                                    .collect(Collectors.joining(", ", "(", ")"));
+                    userFunction(call) + names(call.arguments(), this::name, "(", ")");
             case Term.FunctionCall call when AggregateBinder.isCountOfRows(call) -> "count";
             case Term.FunctionCall(var function, var arguments) -> {
                 List<String> names = new ArrayList<>();

@@ -7,7 +7,6 @@ import io.helenus.cql.ast.Batch;
 import io.helenus.cql.ast.CqlStatement;
 import io.helenus.cql.ast.Describe;
 import io.helenus.cql.ast.Explain;
-import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.Modification;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.RestoreTable;
@@ -38,6 +37,7 @@ import io.helenus.engine.query.select.AppliedColumn;
 import io.helenus.engine.query.select.SelectAnalyzer;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.selector.Masks;
+import io.helenus.engine.query.selector.RowFunctions;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.term.Markers;
 import io.helenus.engine.query.term.TermBinder;
@@ -89,6 +89,8 @@ public final class StatementBinder {
     private final Schema schema;
     private final Tables tables;
     private final @Nullable String currentKeyspace;
+    private final CqlParser.Parsed parsed;
+    private final String text;
 
     /// Whether the statement is bound for clients without UNMASK.
     private final boolean appliesMasks;
@@ -96,12 +98,15 @@ public final class StatementBinder {
     private boolean masksCallUsers;
     private UsingTimeout timeout = UsingTimeout.NONE;
 
-    public StatementBinder(Schema schema, Tables tables, @Nullable String currentKeyspace) {
-        this(schema, tables, currentKeyspace, false);
-    }
-
     private StatementBinder(
-            Schema schema, Tables tables, @Nullable String currentKeyspace, boolean appliesMasks) {
+            Schema schema,
+            Tables tables,
+            @Nullable String currentKeyspace,
+            CqlParser.Parsed parsed,
+            String text,
+            boolean appliesMasks) {
+        this.parsed = parsed;
+        this.text = text;
         this.appliesMasks = appliesMasks;
         this.schema = schema;
         this.tables = tables;
@@ -127,23 +132,29 @@ public final class StatementBinder {
         }
     }
 
+    public static Statement.Bound bind(
+            Schema schema,
+            Tables tables,
+            @Nullable String keyspace,
+            CqlParser.Parsed parsed,
+            String text) {
+        return new StatementBinder(schema, tables, keyspace, parsed, text, false)
+                .bind(parsed.statement());
+    }
+
     private HiddenCells hidden(TableSchema table) {
         KeyspaceSchema keyspace = table.isView() ? schema.keyspace(table.keyspace()) : null;
         return keyspace == null ? HiddenCells.NOTHING : HiddenCells.of(keyspace, table);
     }
 
-    public Statement.Bound bind(CqlParser.Parsed parsed, String text) {
-        return bind(parsed.statement(), parsed, text);
-    }
-
     /// @param statement the parsed one, or the one that it explains
-    private Statement.Bound bind(CqlStatement statement, CqlParser.Parsed parsed, String text) {
+    private Statement.Bound bind(CqlStatement statement) {
         return switch (statement) {
-            case Select select when select.changes() != null -> changes(select, parsed, text);
-            case Select select -> select(select, parsed, text);
+            case Select select when select.changes() != null -> changes(select);
+            case Select select -> select(select);
             case Modification modification -> {
                 TableSchema table = table(modification.table());
-                TermBinder binder = binder(table, parsed);
+                TermBinder binder = binder(table);
                 Statement.Write write = write(modification, table, binder);
                 timeout =
                         UsingTimeout.bind(
@@ -153,60 +164,43 @@ public final class StatementBinder {
                                 table.name());
                 yield bound(
                         write,
-                        text,
                         binder.markers(),
                         binder.functions().callsUsers(),
-                        access(
-                                requirement(write, binder),
-                                returnedTable(List.of(write)),
-                                parsed,
-                                text));
+                        access(requirement(write, binder), returnedTable(List.of(write))));
             }
-            case Batch batch -> batch(batch, parsed, text);
-            case Transaction transaction -> transaction(transaction, parsed, text);
-            case Explain explain -> explain(explain, parsed, text);
+            case Batch batch -> batch(batch);
+            case Transaction transaction -> transaction(transaction);
+            case Explain explain -> explain(explain);
             case AuthStatement roles -> {
                 Grants.check(roles);
                 // It is authorized when it is planned, against the catalog that it changes.
                 yield withoutMarkers(
-                        new Statement.RoleManagement(roles, currentKeyspace),
-                        Requirement.NONE,
-                        parsed,
-                        text);
+                        new Statement.RoleManagement(roles, currentKeyspace), Requirement.NONE);
             }
             case Truncate(var name) -> {
                 TableSchema table = table(name);
-                yield withoutMarkers(
-                        truncate(table), DataPermissions.truncate(table), parsed, text);
+                yield withoutMarkers(truncate(table), DataPermissions.truncate(table));
             }
             case RestoreTable restore -> {
                 RestoreStatement bound = RestoreStatement.bind(restore, currentKeyspace);
-                yield withoutMarkers(
-                        new Statement.Restore(bound), bound.requirement(), parsed, text);
+                yield withoutMarkers(new Statement.Restore(bound), bound.requirement());
             }
             case SchemaStatement definition -> {
                 DdlAnalyzer.requireKeyspace(definition, currentKeyspace);
                 yield withoutMarkers(
                         new Statement.Definition(definition, currentKeyspace),
-                        SchemaPermissions.of(definition, schema, currentKeyspace),
-                        parsed,
-                        text);
+                        SchemaPermissions.of(definition, schema, currentKeyspace));
             }
             case Use(var keyspace) ->
-                    withoutMarkers(
-                            new Statement.UseKeyspace(keyspace.text()),
-                            Requirement.NONE,
-                            parsed,
-                            text);
+                    withoutMarkers(new Statement.UseKeyspace(keyspace.text()), Requirement.NONE);
             // It shows nothing that `system_schema` does not, which every client may read.
             case Describe describe ->
-                    withoutMarkers(
-                            new Statement.Description(describe), Requirement.NONE, parsed, text);
+                    withoutMarkers(new Statement.Description(describe), Requirement.NONE);
         };
     }
 
     /// It has the markers and needs the permissions of the statement that it explains.
-    private Statement.Bound explain(Explain explain, CqlParser.Parsed parsed, String text) {
+    private Statement.Bound explain(Explain explain) {
         if (explain.analyze() && !(explain.statement() instanceof Select)) {
             throw CqlException.invalid(
                     "EXPLAIN ANALYZE executes its statement and only supports SELECT; use EXPLAIN for writes");
@@ -214,7 +208,7 @@ public final class StatementBinder {
         if (explain.statement() instanceof Select select && select.changes() != null) {
             throw CqlException.invalid("EXPLAIN is not supported on a change feed; use tracing");
         }
-        Statement.Bound explained = bind(explain.statement(), parsed, text);
+        Statement.Bound explained = bind(explain.statement());
         return new Statement.Bound(
                 new Statement.Explain(explain.analyze(), explained.statement()),
                 text,
@@ -226,11 +220,11 @@ public final class StatementBinder {
                 timeout);
     }
 
-    private Statement.Bound select(Select select, CqlParser.Parsed parsed, String text) {
+    private Statement.Bound select(Select select) {
         TableSchema table = table(select.table());
-        TermBinder binder = binder(table, parsed);
+        TermBinder binder = binder(table);
         SelectPlan plan =
-                new SelectAnalyzer(table, hidden(table), binder, masks(table))
+                new SelectAnalyzer(table, hidden(table), binder, masks(table), RowFunctions.NONE)
                         .analyze(select, text);
         timeout = UsingTimeout.bind(select.timeout(), binder, table.keyspace(), table.name());
         VirtualTable virtual = tables.virtual(table.id());
@@ -246,16 +240,12 @@ public final class StatementBinder {
         Requirement requirement =
                 DataPermissions.read(select, plan, schema, functions.calledUserFunctions());
         return bound(
-                statement,
-                text,
-                binder.markers(),
-                functions.callsUsers(),
-                access(requirement, table, parsed, text));
+                statement, binder.markers(), functions.callsUsers(), access(requirement, table));
     }
 
-    private Statement.Bound changes(Select select, CqlParser.Parsed parsed, String text) {
+    private Statement.Bound changes(Select select) {
         TableSchema table = table(select.table());
-        TermBinder binder = binder(table, parsed);
+        TermBinder binder = binder(table);
         ChangesPlan plan =
                 new ChangesPlan(
                         select, text, table, schema.epoch(), binder, masks(table), this::served);
@@ -266,15 +256,13 @@ public final class StatementBinder {
                         select, plan.select(), schema, functions.calledUserFunctions());
         return bound(
                 new Statement.ReadChanges(plan),
-                text,
                 binder.markers(),
                 functions.callsUsers(),
-                access(requirement, table, parsed, text));
+                access(requirement, table));
     }
 
     /// It masks its results by itself, because each of its tables has its own UNMASK permission.
-    private Statement.Bound transaction(
-            Transaction transaction, CqlParser.Parsed parsed, String text) {
+    private Statement.Bound transaction(Transaction transaction) {
         TransactionAnalyzer.Scope scope =
                 new TransactionAnalyzer.Scope(
                         this::table, this::served, this::binder, this::allMasks);
@@ -283,7 +271,6 @@ public final class StatementBinder {
         timeout = analysis.timeout();
         return bound(
                 new Statement.Transaction(analysis.plan()),
-                text,
                 analysis.markers(),
                 analysis.callsUsers(),
                 new StatementAccess(analysis.requirement()));
@@ -305,11 +292,7 @@ public final class StatementBinder {
     }
 
     /// @param returned the table whose values the statement may return
-    private StatementAccess access(
-            Requirement requirement,
-            @Nullable TableSchema returned,
-            CqlParser.Parsed parsed,
-            String text) {
+    private StatementAccess access(Requirement requirement, @Nullable TableSchema returned) {
         if (returned == null || !DataPermissions.hasMasks(returned)) {
             return new StatementAccess(requirement);
         }
@@ -317,8 +300,8 @@ public final class StatementBinder {
                 requirement,
                 DataPermissions.resource(returned),
                 () ->
-                        new StatementBinder(schema, tables, currentKeyspace, true)
-                                .bind(parsed, text));
+                        new StatementBinder(schema, tables, currentKeyspace, parsed, text, true)
+                                .bind(parsed.statement()));
     }
 
     private Masks masks(TableSchema table) {
@@ -332,8 +315,7 @@ public final class StatementBinder {
         return masks;
     }
 
-    private Statement.Bound withoutMarkers(
-            Statement statement, Requirement requirement, CqlParser.Parsed parsed, String text) {
+    private Statement.Bound withoutMarkers(Statement statement, Requirement requirement) {
         if (!parsed.bindMarkers().isEmpty()) {
             if (statement instanceof Statement.Definition(SchemaStatement.CreateView _, _)) {
                 throw CqlException.invalid(
@@ -403,11 +385,7 @@ public final class StatementBinder {
     }
 
     private Statement.Bound bound(
-            Statement statement,
-            String text,
-            Markers markers,
-            boolean callsUsers,
-            StatementAccess access) {
+            Statement statement, Markers markers, boolean callsUsers, StatementAccess access) {
         List<Integer> keyMarkers = Arrays.stream(markers.partitionKeyMarkers()).boxed().toList();
         return new Statement.Bound(
                 statement,
@@ -420,7 +398,7 @@ public final class StatementBinder {
                 timeout);
     }
 
-    private Statement.Bound batch(Batch batch, CqlParser.Parsed parsed, String text) {
+    private Statement.Bound batch(Batch batch) {
         // All statements share the markers; with several tables there is no one partition key.
         Markers markers = new Markers(parsed.bindMarkers(), partitionKeyColumns(batch));
         List<Statement.Write> writes = new ArrayList<>();
@@ -467,10 +445,9 @@ public final class StatementBinder {
         BatchKinds.check(kind(batch), writes.size(), onCounters);
         return bound(
                 new Statement.Batch(kind(batch), writes, timestamp),
-                text,
                 markers,
                 callsUsers,
-                access(Requirement.all(requirements), returnedTable(writes), parsed, text));
+                access(Requirement.all(requirements), returnedTable(writes)));
     }
 
     private static void checkUsing(Batch batch) {
@@ -518,7 +495,7 @@ public final class StatementBinder {
         return tables.size() > 1 ? most + 1 : most;
     }
 
-    private TermBinder binder(TableSchema table, CqlParser.Parsed parsed) {
+    private TermBinder binder(TableSchema table) {
         return binder(table, new Markers(parsed.bindMarkers(), table.partitionKey().size()));
     }
 
@@ -540,12 +517,7 @@ public final class StatementBinder {
     }
 
     private TableSchema table(QualifiedName name) {
-        Identifier said = name.keyspace();
-        String keyspaceName = said == null ? currentKeyspace : said.text();
-        if (keyspaceName == null) {
-            throw CqlException.invalid(
-                    "No keyspace has been specified. USE a keyspace, or explicitly specify keyspace.tablename");
-        }
+        String keyspaceName = Grants.keyspace(name, currentKeyspace);
         KeyspaceSchema keyspace = schema.keyspace(keyspaceName);
         if (keyspace == null) {
             throw CqlException.invalid("keyspace %s does not exist".formatted(keyspaceName));

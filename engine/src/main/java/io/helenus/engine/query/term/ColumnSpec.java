@@ -11,4 +11,9 @@ public record ColumnSpec(String keyspace, String table, String name, CqlType typ
     public ColumnSpec withType(CqlType otherType) {
         return new ColumnSpec(keyspace, table, name, otherType);
     }
+
+    /// For a part of the value, such as `key(m)`.
+    public ColumnSpec part(String kind, CqlType partType) {
+        return new ColumnSpec(keyspace, table, kind + "(" + name + ")", partType);
+    }
 }

@@ -105,7 +105,7 @@ public final class TermBinder {
             case Term.ListLiteral list -> list(list, receiver);
             case Term.SetLiteral set -> set(set, receiver);
             case Term.MapLiteral map -> map(map, receiver);
-            case Term.UdtLiteral udt -> userType(udt, receiver);
+            case Term.UdtLiteral udt -> userType(udt.fields(), receiver);
             case Term.TupleLiteral tuple -> tuple(tuple, receiver);
             case Term.FunctionCall _, Term.Cast _, Term.Arithmetic _, Term.Negation _ ->
                     call(term, receiver);
@@ -197,7 +197,7 @@ public final class TermBinder {
 
     private ValueTerm composite(
             CqlType type, List<Term> elements, CqlType element, String what, ColumnSpec receiver) {
-        ColumnSpec part = receiver.withName("value(" + receiver.name() + ")").withType(element);
+        ColumnSpec part = receiver.part("value", element);
         List<ValueTerm> parts = new ArrayList<>(elements.size());
         for (Term term : elements) {
             requireFit(term, element, what, "value", receiver);
@@ -208,14 +208,13 @@ public final class TermBinder {
 
     private ValueTerm map(Term.MapLiteral map, ColumnSpec receiver) {
         if (!(receiver.type() instanceof MapType type)) {
-            if (receiver.type() instanceof UserType userType) {
-                return userType(fields(map, receiver), userType, receiver);
+            if (receiver.type() instanceof UserType) {
+                return userType(fields(map, receiver), receiver);
             }
             throw invalid("map", receiver);
         }
-        ColumnSpec key = receiver.withName("key(" + receiver.name() + ")").withType(type.key());
-        ColumnSpec value =
-                receiver.withName("value(" + receiver.name() + ")").withType(type.value());
+        ColumnSpec key = receiver.part("key", type.key());
+        ColumnSpec value = receiver.part("value", type.value());
         List<ValueTerm> parts = new ArrayList<>(2 * map.entries().size());
         for (Term.MapEntry entry : map.entries()) {
             requireFit(entry.key(), type.key(), "map", "key", receiver);
@@ -237,14 +236,10 @@ public final class TermBinder {
         return fields;
     }
 
-    private ValueTerm userType(Term.UdtLiteral literal, ColumnSpec receiver) {
+    private ValueTerm userType(List<Term.FieldValue> fields, ColumnSpec receiver) {
         if (!(receiver.type() instanceof UserType type)) {
             throw invalid("user type", receiver);
         }
-        return userType(literal.fields(), type, receiver);
-    }
-
-    private ValueTerm userType(List<Term.FieldValue> fields, UserType type, ColumnSpec receiver) {
         Map<String, Term> byName = new HashMap<>();
         for (Term.FieldValue field : fields) {
             if (!type.fieldNames().contains(field.field().text())) {

@@ -19,6 +19,7 @@ import io.helenus.engine.query.select.AppliedColumn;
 import io.helenus.engine.query.select.SelectAnalyzer;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.selector.Masks;
+import io.helenus.engine.query.selector.RowFunctions;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.term.Markers;
 import io.helenus.engine.query.term.TermBinder;
@@ -226,7 +227,7 @@ public final class TransactionAnalyzer {
     private static SelectPlan plan(
             Select select, TableSchema table, TermBinder binder, Masks masks) {
         // It has no paging state that the text would have to identify.
-        return new SelectAnalyzer(table, HiddenCells.NOTHING, binder, masks)
+        return new SelectAnalyzer(table, HiddenCells.NOTHING, binder, masks, RowFunctions.NONE)
                 .analyze(select, "")
                 .asPartitionRead();
     }

@@ -133,6 +133,10 @@ public final class Evaluation {
         return timestampMicros;
     }
 
+    public long timestampMillis() {
+        return Math.floorDiv(timestampMicros, 1_000);
+    }
+
     /// Decides expiry: seconds since 1970.
     public long nowSeconds() {
         return nowSeconds;

@@ -2,6 +2,7 @@ package io.helenus.engine.query.value;
 
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.util.budget.Charge;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -82,5 +83,10 @@ public final class Slice {
             Charge.memory(length, "the values of restrictions and conditions");
         }
         return copy();
+    }
+
+    /// The bytes as UTF-8.
+    public String text() {
+        return new String(array, offset, length, StandardCharsets.UTF_8);
     }
 }

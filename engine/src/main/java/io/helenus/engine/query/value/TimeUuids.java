@@ -44,7 +44,7 @@ public final class TimeUuids implements IssuedTimes {
 
     /// The most significant half of a new version 1 UUID; later calls give later times.
     public long nextMostSignificant() {
-        return mostSignificant(nextSteps(1));
+        return TimeUuid.mostSignificant(nextSteps(1));
     }
 
     /// Takes `count` steps of the clock for the caller alone.
@@ -63,11 +63,6 @@ public final class TimeUuids implements IssuedTimes {
 
     public long leastSignificant() {
         return clockSequenceAndNode;
-    }
-
-    /// The first half of a version 1 UUID at so many 100-nanosecond steps since 1970.
-    public static long mostSignificant(long stepsSince1970) {
-        return TimeUuid.mostSignificant(stepsSince1970);
     }
 
     /// Milliseconds since 1970 of a version 1 UUID's first half; before 1970 rounded up, as in Apache Cassandra.
