@@ -2,7 +2,6 @@ package io.helenus.engine.node.service;
 
 import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.node.threads.NodeLoops;
-import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.node.threads.RequestThreads;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.server.admin.service.ClientPort;
@@ -66,13 +65,8 @@ public final class ClientService implements ClientPort, AutoCloseable {
             return;
         }
         NativeServer started =
-                new NativeServer(
-                        transport,
-                        NodeThreads.factory("helenus-loop"),
-                        readers,
-                        requests,
-                        nanoTime,
-                        authenticator);
+                new NativeServer(transport, readers, requests, nanoTime, authenticator);
+
         started.secureWith(tls);
         started.chargeTo(readers.budget());
         started.scheduleWith(scheduler);

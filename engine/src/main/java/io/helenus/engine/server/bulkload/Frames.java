@@ -1,5 +1,6 @@
 package io.helenus.engine.server.bulkload;
 
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 
 /// Writes and reads frames (layout: see the package). Stateless.
 final class Frames {
@@ -34,13 +34,7 @@ final class Frames {
 
     static ByteWriter end(ByteWriter out) {
         out.setInt(0, out.length() - StreamFormat.HEAD_BYTES);
-        return out.writeInt(crc(out.array(), out.length()));
-    }
-
-    static int crc(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
+        return out.writeInt(Checksums.crc32c(out.array(), 0, out.length()));
     }
 
     static void writeString(ByteWriter out, String text) {
@@ -93,7 +87,7 @@ final class Frames {
     static Frame of(byte[] frame) throws IOException {
         int end = frame.length - StreamFormat.CHECKSUM_BYTES;
         int expected = ByteWriter.getInt(frame, end);
-        int found = crc(frame, end);
+        int found = Checksums.crc32c(frame, 0, end);
         if (found != expected) {
             throw new IOException(
                     "a message was corrupted in transit: checksum 0x%08x, expected 0x%08x"

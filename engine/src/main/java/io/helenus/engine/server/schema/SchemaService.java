@@ -393,8 +393,8 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
         for (SchemaChange change : changes) {
             events.publish(
                     new ServerEvent.SchemaChange(
-                            ServerEvent.Change.valueOf(change.kind().name()),
-                            ServerEvent.Target.valueOf(change.target().name()),
+                            change.kind(),
+                            change.target(),
                             change.keyspace(),
                             change.name(),
                             change.argumentTypes()));

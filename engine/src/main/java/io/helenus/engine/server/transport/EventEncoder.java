@@ -1,5 +1,7 @@
 package io.helenus.engine.server.transport;
 
+import io.helenus.engine.schema.SchemaChange.Kind;
+import io.helenus.engine.schema.SchemaChange.Target;
 import io.helenus.engine.server.transport.protocol.Notations;
 import io.helenus.engine.server.transport.protocol.Protocol;
 import io.helenus.sstable.model.ByteWriter;
@@ -25,19 +27,17 @@ final class EventEncoder {
 
     private static void writeSchemaChange(
             ByteWriter out, int version, ServerEvent.SchemaChange event) {
-        boolean callable =
-                event.target() == ServerEvent.Target.FUNCTION
-                        || event.target() == ServerEvent.Target.AGGREGATE;
+        boolean callable = event.target() == Target.FUNCTION || event.target() == Target.AGGREGATE;
         if (callable && version < Protocol.V4) { // v3 knows no functions: its keyspace changed
-            Notations.writeString(out, ServerEvent.Change.UPDATED.name());
-            Notations.writeString(out, ServerEvent.Target.KEYSPACE.name());
+            Notations.writeString(out, Kind.UPDATED.name());
+            Notations.writeString(out, Target.KEYSPACE.name());
             Notations.writeString(out, event.keyspace());
             return;
         }
         Notations.writeString(out, event.change().name());
         Notations.writeString(out, event.target().name());
         Notations.writeString(out, event.keyspace());
-        if (event.target() != ServerEvent.Target.KEYSPACE) {
+        if (event.target() != Target.KEYSPACE) {
             Notations.writeString(out, event.name());
         }
         if (callable) {

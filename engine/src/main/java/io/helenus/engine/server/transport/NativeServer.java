@@ -12,7 +12,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
@@ -27,39 +26,34 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The native protocol server: binds one address, runs the event loops, and ends them. Started and
+/// The native protocol server: binds one address and serves it on shared event loops. Started and
 /// stopped once, by one thread; everything else may be called by any.
 public final class NativeServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NativeServer.class);
     private static final long CLOSE_DRAIN_MILLIS = 2_000;
-    private static final long LOOP_END_MILLIS = 5_000;
 
     private final ServerContext shared;
-    private final ThreadFactory threads;
     private volatile List<LoopState> loops = List.of();
     private volatile @Nullable Channel listener;
     private volatile IoTransport transport;
     private volatile @Nullable TlsServer tls;
-    private @Nullable MultiThreadIoEventLoopGroup group;
-    private @Nullable EventLoops lent; // null if the loops are its own
+    private @Nullable EventLoops eventLoops;
 
     /// `readers` runs requests that may wait; it may refuse a task when it is full.
     public NativeServer(
             TransportOptions options,
-            ThreadFactory threads,
             Executor readers,
             RequestHandler handler,
             LongSupplier nanoTime,
             Authenticator authenticator) {
         shared = new ServerContext(options, handler, readers, nanoTime, authenticator);
-        this.threads = threads;
         transport = options.transport();
     }
 
@@ -78,62 +72,17 @@ public final class NativeServer implements AutoCloseable {
         tls = policy;
     }
 
-    /// Listens at `address`; port 0 takes a free one. Returns where it listens.
-    public InetSocketAddress start(InetSocketAddress address) throws IOException {
-        if (group != null) {
-            throw new IllegalStateException("started already");
-        }
-        Throwable reason = null;
-        for (IoTransport candidate : shared.options.transport().candidates()) {
-            if (!candidate.isAvailable()) {
-                LOG.debug("{} is not available", candidate);
-                continue;
-            }
-            try {
-                return start(address, candidate);
-            } catch (BindException e) {
-                throw e; // another transport would not be let in either
-            } catch (IOException | RuntimeException | LinkageError e) {
-                LOG.warn("Cannot serve clients with {}", candidate, e);
-                reason = e;
-            }
-        }
-        throw new IOException(
-                "no event loops of kind " + shared.options.transport() + " on this machine",
-                reason);
-    }
-
-    /// Listens with event loops that others use, too, and that live on when this server ends.
+    /// Listens at `address`; port 0 takes a free one. Returns where it listens. The event loops outlive this server.
     public InetSocketAddress start(InetSocketAddress address, EventLoops sharedLoops)
             throws IOException {
-        if (group != null) {
+        if (eventLoops != null) {
             throw new IllegalStateException("started already");
         }
-        lent = sharedLoops;
-        return listen(address, sharedLoops.transport(), sharedLoops.group());
-    }
-
-    private InetSocketAddress start(InetSocketAddress address, IoTransport kind)
-            throws IOException {
-        MultiThreadIoEventLoopGroup made =
-                new MultiThreadIoEventLoopGroup(shared.options.loops(), threads, kind.handlers());
-        try {
-            return listen(address, kind, made);
-        } finally {
-            if (group == null) {
-                made.shutdownGracefully(0, LOOP_END_MILLIS, TimeUnit.MILLISECONDS)
-                        .awaitUninterruptibly();
-            }
-        }
-    }
-
-    private InetSocketAddress listen(
-            InetSocketAddress address, IoTransport kind, MultiThreadIoEventLoopGroup made)
-            throws IOException {
+        IoTransport kind = sharedLoops.transport();
         TransportOptions options = shared.options;
         Map<EventLoop, LoopState> states = new HashMap<>(); // looked up, never iterated
         List<LoopState> list = new ArrayList<>();
-        for (EventExecutor executor : made) {
+        for (EventExecutor executor : sharedLoops.group()) {
             EventLoop eventLoop = (EventLoop) executor;
             LoopState state = new LoopState(shared, eventLoop, list.size());
             states.put(eventLoop, state);
@@ -141,7 +90,7 @@ public final class NativeServer implements AutoCloseable {
         }
         ServerBootstrap bootstrap =
                 new ServerBootstrap()
-                        .group(made)
+                        .group(sharedLoops.group())
                         .channel(kind.serverChannel())
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .childOption(ChannelOption.TCP_NODELAY, options.nodelay())
@@ -184,7 +133,7 @@ public final class NativeServer implements AutoCloseable {
             }
             throw new IOException("cannot listen at " + address, cause);
         }
-        group = made;
+        eventLoops = sharedLoops;
         loops = List.copyOf(list);
         transport = kind;
         listener = bound.channel();
@@ -247,44 +196,33 @@ public final class NativeServer implements AutoCloseable {
     }
 
     public TransportMetrics metrics() {
-        long requests = 0;
-        long errors = 0;
-        long deferred = 0;
-        long pauses = 0;
-        long received = 0;
-        long sent = 0;
-        for (LoopState loop : loops) {
-            LoopCounters counters = loop.counters;
-            requests += counters.requests();
-            errors += counters.errors();
-            deferred += counters.deferredRequests();
-            pauses += counters.pauses();
-            received += counters.receivedBytes();
-            sent += counters.sentBytes();
-        }
         return new TransportMetrics(
                 shared.connectionCount.get(),
-                requests,
-                errors,
-                deferred,
+                sum(LoopCounters::requests),
+                sum(LoopCounters::errors),
+                sum(LoopCounters::deferredRequests),
                 shared.requests.held(),
-                pauses,
-                received,
-                sent,
+                sum(LoopCounters::pauses),
+                sum(LoopCounters::receivedBytes),
+                sum(LoopCounters::sentBytes),
                 shared.refusedConnections.get(),
                 shared.results.bytes());
     }
 
     /// The number of ERROR responses with this code.
     public long errors(ErrorCode code) {
-        return loops.stream().mapToLong(loop -> loop.counters.errors(code)).sum();
+        return sum(counters -> counters.errors(code));
+    }
+
+    private long sum(ToLongFunction<LoopCounters> counter) {
+        return loops.stream().map(loop -> loop.counters).mapToLong(counter).sum();
     }
 
     /// Accepts nobody any more, reads no more requests, answers those that run, and ends. Waits for
     /// them up to `drainMillis`, then closes what is left. Idempotent.
     public void stop(long drainMillis) throws InterruptedException {
         Channel listening = listener;
-        MultiThreadIoEventLoopGroup running = group;
+        EventLoops running = eventLoops;
         if (listening == null || running == null) {
             return;
         }
@@ -298,11 +236,7 @@ public final class NativeServer implements AutoCloseable {
                     shared.connectionCount.get());
         }
         shared.connections.forEach(Connection::close);
-        if (lent == null) {
-            running.shutdownGracefully(0, LOOP_END_MILLIS, TimeUnit.MILLISECONDS).await();
-        } else {
-            lent.await();
-        }
+        running.await();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.helenus.engine.server.transport;
 
+import io.helenus.engine.schema.SchemaChange.Kind;
+import io.helenus.engine.schema.SchemaChange.Target;
 import java.net.InetSocketAddress;
 import java.util.List;
 
@@ -25,20 +27,6 @@ public sealed interface ServerEvent {
         DOWN
     }
 
-    enum Change {
-        CREATED,
-        UPDATED,
-        DROPPED
-    }
-
-    enum Target {
-        KEYSPACE,
-        TABLE,
-        TYPE,
-        FUNCTION,
-        AGGREGATE
-    }
-
     /// `node` is the address and port at which clients reach it.
     record TopologyChange(Topology change, InetSocketAddress node) implements ServerEvent {
         @Override
@@ -57,7 +45,7 @@ public sealed interface ServerEvent {
 
     /// `name` is empty for a keyspace; `argumentTypes` is empty but for functions and aggregates.
     record SchemaChange(
-            Change change, Target target, String keyspace, String name, List<String> argumentTypes)
+            Kind change, Target target, String keyspace, String name, List<String> argumentTypes)
             implements ServerEvent {
         public SchemaChange {
             argumentTypes = List.copyOf(argumentTypes);

@@ -108,26 +108,6 @@ public record TransportOptions(
                 96L * MIB);
     }
 
-    public TransportOptions withTransport(IoTransport other) {
-        return new TransportOptions(
-                other,
-                loops,
-                frameBytesMax,
-                connectionsMax,
-                streamsPerConnectionMax,
-                inFlightBytesPerConnectionMax,
-                inFlightBytesMax,
-                outboundHighBytes,
-                outboundLowBytes,
-                outboundBytesMax,
-                stalledMillisMax,
-                idleMillisMax,
-                nodelay,
-                resultBytesMax,
-                budgetBytesMax,
-                requestBytesMax);
-    }
-
     public RequestBudget newBudget(LongSupplier nanoTime) {
         return new RequestBudget(budgetBytesMax, requestBytesMax, nanoTime);
     }

@@ -12,11 +12,11 @@ import com.datastax.oss.protocol.internal.response.event.StatusChangeEvent;
 import com.datastax.oss.protocol.internal.response.event.TopologyChangeEvent;
 import com.datastax.oss.protocol.internal.response.result.Void;
 import io.helenus.engine.query.RequestHandler.Outcome;
-import io.helenus.engine.server.transport.ServerEvent.Change;
+import io.helenus.engine.schema.SchemaChange.Kind;
+import io.helenus.engine.schema.SchemaChange.Target;
 import io.helenus.engine.server.transport.ServerEvent.SchemaChange;
 import io.helenus.engine.server.transport.ServerEvent.Status;
 import io.helenus.engine.server.transport.ServerEvent.StatusChange;
-import io.helenus.engine.server.transport.ServerEvent.Target;
 import io.helenus.engine.server.transport.ServerEvent.Topology;
 import io.helenus.engine.server.transport.ServerEvent.TopologyChange;
 import io.netty.buffer.Unpooled;
@@ -63,10 +63,10 @@ class EventTest {
     static Stream<Told> events() {
         ServerEvent up = new StatusChange(Status.UP, NODE);
         ServerEvent moved = new TopologyChange(Topology.MOVED_NODE, NODE);
-        ServerEvent keyspace = schema(Change.DROPPED, Target.KEYSPACE, "", List.of());
-        ServerEvent table = schema(Change.CREATED, Target.TABLE, "t", List.of());
-        ServerEvent function = schema(Change.CREATED, Target.FUNCTION, "f", List.of("int", "text"));
-        ServerEvent aggregate = schema(Change.DROPPED, Target.AGGREGATE, "a", List.of());
+        ServerEvent keyspace = schema(Kind.DROPPED, Target.KEYSPACE, "", List.of());
+        ServerEvent table = schema(Kind.CREATED, Target.TABLE, "t", List.of());
+        ServerEvent function = schema(Kind.CREATED, Target.FUNCTION, "f", List.of("int", "text"));
+        ServerEvent aggregate = schema(Kind.DROPPED, Target.AGGREGATE, "a", List.of());
         return Stream.of(3, 4, 5)
                 .flatMap(v ->
                         Stream.of(
@@ -89,7 +89,7 @@ class EventTest {
     }
 
     private static SchemaChange schema(
-            Change change, Target target, String name, List<String> arguments) {
+            Kind change, Target target, String name, List<String> arguments) {
         return new SchemaChange(change, target, "ks", name, arguments);
     }
 
@@ -126,7 +126,7 @@ class EventTest {
     void onlyWhoRegisteredForATypeHearsOfIt() throws IOException {
         try (TestClient status = registered(4, List.of("STATUS_CHANGE"));
                 TestClient none = server.client(4)) {
-            server.server.events().publish(schema(Change.CREATED, Target.TABLE, "t", List.of()));
+            server.server.events().publish(schema(Kind.CREATED, Target.TABLE, "t", List.of()));
             server.server.events().publish(new StatusChange(Status.DOWN, NODE));
             assertThat(status.receive().message).isInstanceOf(StatusChangeEvent.class);
             assertThat(none.ask(new Query("SELECT 1"))).isInstanceOf(Void.class);
@@ -143,7 +143,7 @@ class EventTest {
                     for (int i = 0; i < 3; i++) {
                         server.server
                                 .events()
-                                .publish(schema(Change.CREATED, Target.TABLE, "t" + i, List.of()));
+                                .publish(schema(Kind.CREATED, Target.TABLE, "t" + i, List.of()));
                     }
                     body.writeInt(1);
                     return Outcome.DONE;

@@ -4,6 +4,8 @@ package io.helenus.engine.server.transport;
 final class Limits {
     private static final TransportOptions USUAL = TransportOptions.defaults();
 
+    private IoTransport transport = USUAL.transport();
+    private int loops = 1;
     private int frameBytes = USUAL.frameBytesMax();
     private int connections;
     private int streams = USUAL.streamsPerConnectionMax();
@@ -17,8 +19,8 @@ final class Limits {
 
     private TransportOptions options() {
         return new TransportOptions(
-                USUAL.transport(),
-                1,
+                transport,
+                loops,
                 frameBytes,
                 connections,
                 streams,
@@ -74,6 +76,14 @@ final class Limits {
     static TransportOptions results(long bytes) {
         Limits limits = new Limits();
         limits.resultBytes = bytes;
+        return limits.options();
+    }
+
+    /// The defaults, with all their loops, on another transport.
+    static TransportOptions transport(IoTransport transport) {
+        Limits limits = new Limits();
+        limits.transport = transport;
+        limits.loops = USUAL.loops();
         return limits.options();
     }
 }

@@ -29,7 +29,7 @@ class NativeServerTest {
     @EnumSource(IoTransport.class)
     void everyTransportServes(IoTransport transport) throws IOException {
         assumeTrue(transport.isAvailable());
-        TransportOptions options = TransportOptions.defaults().withTransport(transport);
+        TransportOptions options = Limits.transport(transport);
         try (TestServer server = new TestServer(options)) {
             assertThat(server.address.getPort()).isPositive();
             assertThat(server.server.transport()).isNotEqualTo(IoTransport.AUTO);
@@ -56,12 +56,11 @@ class NativeServerTest {
             NativeServer second =
                     new NativeServer(
                             TransportOptions.defaults(),
-                            TestServer.named("second"),
                             Runnable::run,
                             server.handler,
                             System::nanoTime,
                             Authenticator.ALLOW_ALL);
-            assertThatThrownBy(() -> second.start(server.address))
+            assertThatThrownBy(() -> second.start(server.address, server.loops))
                     .isInstanceOf(BindException.class)
                     .hasMessageContaining(String.valueOf(server.address.getPort()));
         }

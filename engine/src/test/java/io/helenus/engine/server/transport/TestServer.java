@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class TestServer implements AutoCloseable {
     final FakeHandler handler = new FakeHandler();
     final ExecutorService readers;
+    final EventLoops loops;
     final NativeServer server;
     final InetSocketAddress address;
 
@@ -49,11 +50,10 @@ final class TestServer implements AutoCloseable {
             ServiceLevelScheduler scheduler)
             throws IOException {
         this.readers = readers;
-        server =
-                new NativeServer(
-                        options, named("loop"), readers, handler, System::nanoTime, authenticator);
+        server = new NativeServer(options, readers, handler, System::nanoTime, authenticator);
         server.scheduleWith(scheduler);
-        address = server.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        loops = EventLoops.start(options.transport(), options.loops(), named("loop"));
+        address = server.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), loops);
     }
 
     static ThreadFactory named(String name) {
@@ -72,6 +72,7 @@ final class TestServer implements AutoCloseable {
     @Override
     public void close() {
         server.close();
+        loops.close();
         readers.shutdownNow();
     }
 }
