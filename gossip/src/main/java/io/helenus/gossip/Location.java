@@ -2,6 +2,9 @@ package io.helenus.gossip;
 
 /// The data centre and the rack of a node. Two data centres may have racks of the same name.
 public record Location(String dataCenter, String rack) implements Comparable<Location> {
+    /// Where `SimpleSnitch` places every node.
+    public static final Location DEFAULT = new Location("datacenter1", "rack1");
+
     private static final int SAME_RACK = 0;
     private static final int SAME_DATA_CENTER = 1;
     private static final int ELSEWHERE = 2;

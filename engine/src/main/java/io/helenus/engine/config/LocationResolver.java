@@ -1,7 +1,7 @@
 package io.helenus.engine.config;
 
+import io.helenus.gossip.Location;
 import io.helenus.gossip.snitch.RackDcProperties;
-import io.helenus.gossip.snitch.SimpleSnitch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,8 +36,8 @@ final class LocationResolver {
     }
 
     private void requireSimple() {
-        requireSimple(Setting.DATA_CENTER, SimpleSnitch.EVERYWHERE.dataCenter());
-        requireSimple(Setting.RACK, SimpleSnitch.EVERYWHERE.rack());
+        requireSimple(Setting.DATA_CENTER, Location.DEFAULT.dataCenter());
+        requireSimple(Setting.RACK, Location.DEFAULT.rack());
     }
 
     private void requireSimple(Setting<String> setting, String only) {
@@ -45,7 +45,7 @@ final class LocationResolver {
         if (!value.equals(only)) {
             problems.add(
                     "%s is '%s', but endpoint_snitch is SimpleSnitch, for which all nodes are in %s"
-                            .formatted(setting.name(), value, SimpleSnitch.EVERYWHERE));
+                            .formatted(setting.name(), value, Location.DEFAULT));
         }
     }
 

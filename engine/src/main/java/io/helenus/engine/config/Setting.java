@@ -14,7 +14,6 @@ import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.server.transport.IoTransport;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.detector.DetectorSettings;
-import io.helenus.gossip.snitch.SimpleSnitch;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -55,7 +54,7 @@ public final class Setting<T> {
                     "endpoint_snitch",
                     ValueKind.snitches(),
                     values ->
-                            SimpleSnitch.EVERYWHERE.equals(
+                            Location.DEFAULT.equals(
                                             new Location(values.get(DATA_CENTER), values.get(RACK)))
                                     ? EndpointSnitch.SIMPLE
                                     : EndpointSnitch.GOSSIPING_PROPERTY_FILE);

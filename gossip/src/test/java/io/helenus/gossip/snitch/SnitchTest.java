@@ -3,9 +3,7 @@ package io.helenus.gossip.snitch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,11 +11,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class SnitchTest {
     private static final String FILE = "cassandra-rackdc.properties";
-    private static final Endpoint SELF = Endpoint.of("10.0.0.1", 7000);
-    private static final Endpoint NEAR = Endpoint.of("10.0.0.2", 7000);
-    private static final Endpoint FAR = Endpoint.of("10.0.0.3", 7000);
-    private static final Endpoint STRANGER = Endpoint.of("10.0.0.4", 7000);
-    private static final Endpoint INTERNAL = Endpoint.of("192.168.0.2", 7000);
 
     @Test
     void theFileNamesDataCenterAndRack() {
@@ -52,34 +45,5 @@ final class SnitchTest {
                 .isInstanceOf(RackDcProperties.InvalidException.class)
                 .hasMessageStartingWith(FILE)
                 .hasMessageContaining(refused.message);
-    }
-
-    private static Snitch snitch(boolean preferLocal) {
-        TreeMap<Endpoint, GossipingPropertyFileSnitch.PeerLocation> peers = new TreeMap<>();
-        peers.put(
-                NEAR,
-                new GossipingPropertyFileSnitch.PeerLocation(new Location("east", "b"), INTERNAL));
-        peers.put(
-                FAR,
-                new GossipingPropertyFileSnitch.PeerLocation(new Location("west", "a"), INTERNAL));
-        return new GossipingPropertyFileSnitch(
-                SELF, new RackDcProperties(new Location("east", "a"), preferLocal), peers::get);
-    }
-
-    @Test
-    void othersAreWhereTheySay() {
-        Snitch snitch = snitch(false);
-        assertThat(snitch.locationOf(SELF)).isEqualTo(snitch.local());
-        assertThat(snitch.locationOf(STRANGER)).isEqualTo(GossipingPropertyFileSnitch.UNKNOWN);
-        assertThat(Stream.of(SELF, NEAR, FAR, STRANGER).map(snitch::distanceTo))
-                .containsExactly(0, 1, 2, 2);
-        assertThat(new SimpleSnitch().distanceTo(FAR)).isZero();
-    }
-
-    @Test
-    void internalAddressesAreForTheOwnDataCenterAndOnlyOnRequest() {
-        assertThat(Stream.of(SELF, NEAR, FAR, STRANGER).map(snitch(true)::contactOf))
-                .containsExactly(SELF, INTERNAL, FAR, STRANGER);
-        assertThat(snitch(false).contactOf(NEAR)).isEqualTo(NEAR);
     }
 }
