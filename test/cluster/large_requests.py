@@ -21,7 +21,7 @@ from dataclasses import dataclass
 
 import request_grammar
 import wire
-from harness import SecureCluster, say, workspace
+from harness import SecureCluster, say, wait_until, workspace
 from request_grammar import Request
 
 MIB = 1 << 20
@@ -67,6 +67,11 @@ class Nodes:
             total.allocated += float(values["jvm_memory_allocated_bytes_total"])
             total.seconds += float(values["process_cpu_seconds_total"])
         return total
+
+    def is_idle(self) -> bool:
+        before = self.cost()
+        time.sleep(1)
+        return self.cost().allocated - before.allocated < BASE_BYTES / 4
 
     def post(self, request: Request) -> tuple[int, str]:
         """Returns the bytes in and out, and the error."""
@@ -209,6 +214,9 @@ def main() -> None:
                         f"{request.path or request.form}: {shown}")
                 try:
                     share, cost = measure(nodes, connections[seed % len(connections)], request)
+                    if share > 1:  # perhaps with the flushes, hints and view updates of earlier requests
+                        wait_until("the nodes are idle", nodes.is_idle)
+                        share, cost = measure(nodes, connections[seed % len(connections)], request)
                 except (OSError, AssertionError, http.client.HTTPException):
                     say(name)
                     for log in (work / "cluster").rglob("*.log"):

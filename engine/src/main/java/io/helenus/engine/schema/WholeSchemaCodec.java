@@ -1,6 +1,7 @@
 package io.helenus.engine.schema;
 
 import io.helenus.engine.error.NewerVersionException;
+import io.helenus.engine.util.binary.Binary;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,7 +50,7 @@ public final class WholeSchemaCodec {
     private void write(SchemaOutput out, KeyspaceSchema keyspace) {
         for (Unaltered ours : replicated) {
             if (ours.keyspace == keyspace) {
-                out.raw(ours.bytes.array());
+                out.raw(Binary.copy(ours.bytes));
                 return;
             }
         }

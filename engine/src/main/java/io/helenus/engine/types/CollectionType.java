@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// The base of list, set and map types. A non-frozen collection has one cell per element, identified by its path. A
 /// frozen collection is a single value, and everything nested in it is frozen too.
@@ -12,6 +13,10 @@ public abstract sealed class CollectionType implements CqlType permits ListType,
     private final String className;
     private final int wireId;
     private final boolean frozen;
+
+    /// Shared, because each level of a nested literal freezes all levels below it. Threads may race to set it.
+    private @Nullable CqlType frozenTwin;
+
     private final List<CqlType> parts;
 
     /// @param name as CQL has it
@@ -69,7 +74,12 @@ public abstract sealed class CollectionType implements CqlType permits ListType,
 
     @Override
     public final CqlType freeze() {
-        return frozen ? this : of(parts, true);
+        CqlType twin = frozen ? this : frozenTwin;
+        if (twin == null) {
+            twin = of(parts, true);
+            frozenTwin = twin;
+        }
+        return twin;
     }
 
     @Override

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// through the cache. The reader is reference-counted: a user that pins the file (a View) retains and releases it, and
 /// the last release closes it. Closing does not delete the file.
 public final class SSTableReader implements AutoCloseable {
-    private static final LongConsumer UNLIMITED = _ -> {};
 
     final LongConsumer blockListener;
     private final BlockFile file;
@@ -40,7 +39,7 @@ public final class SSTableReader implements AutoCloseable {
     /// @throws SSTableVersionException if a later version wrote the file
     public static SSTableReader open(SSTableFiles files, Path path, BlockCache cache)
             throws IOException {
-        return open(files, path, cache, UNLIMITED);
+        return open(files, path, cache, _ -> {});
     }
 
     /// For a file from outside, in which a few bytes can decompress to more than the heap.
@@ -58,7 +57,7 @@ public final class SSTableReader implements AutoCloseable {
 
     /// The same for an open file, which it takes over.
     public static SSTableReader open(BlockFile file, BlockCache cache) throws IOException {
-        return open(file, cache, UNLIMITED);
+        return open(file, cache, _ -> {});
     }
 
     private static SSTableReader open(BlockFile file, BlockCache cache, LongConsumer blockListener)

@@ -10,7 +10,6 @@ public final class RowView {
     private static final byte[] NOTHING = new byte[0];
 
     private byte[] array = NOTHING;
-    private int end;
     private int flags;
     private long timestamp;
     private int ttl;
@@ -27,7 +26,6 @@ public final class RowView {
     /// Reads the header; [#nextCell] then walks the cells.
     public RowView wrap(byte[] array, int offset, int length) {
         this.array = array;
-        end = offset + length;
         int next = offset;
         flags = array[next++];
         if (flags < 0) {

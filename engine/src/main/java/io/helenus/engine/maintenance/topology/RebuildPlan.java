@@ -22,9 +22,8 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /// The ranges that a rebuild streams to this node, and their sources, for one cluster state. Most messages begin
-/// as Cassandra's do.
-///
-/// @throws InvalidTransformationException if the request names something that does not exist or contradicts itself
+/// as Cassandra's do. Planning throws `InvalidTransformationException`
+/// if the request names something that does not exist or contradicts itself
 record RebuildPlan(ClusterState state, ClusterNode self, RebuildRequest request) {
 
     public RebuildPlan {

@@ -138,8 +138,8 @@ final class Dispatcher {
             LOG.error("{} of {} failed", Protocol.name(opcode), client, e);
             sendError(client, replyVersion, stream, serverError(e), List.of());
         } finally {
-            if (opcode == Protocol.BATCH) {
-                loop.releaseValues();
+            if (opcode == Protocol.BATCH || length > LoopState.KEPT_BYTES_MAX) {
+                loop.releaseMessage();
             }
             client.worked(loop.account.stop() + length);
         }

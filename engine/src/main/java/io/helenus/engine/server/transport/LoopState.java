@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// counters.
 final class LoopState {
     /// Scratch arrays that grew beyond this are not kept.
-    private static final int KEPT_BYTES_MAX = 1 << 20;
+    static final int KEPT_BYTES_MAX = 1 << 20;
 
     private static final int KEPT_VALUES_MAX = 256;
     private static final long RETRY_MILLIS = 1;
@@ -153,8 +153,10 @@ final class LoopState {
         return new byte[bytes <= KEPT_BYTES_MAX ? rounded : bytes];
     }
 
-    /// After a batch. Each of the reused entries could otherwise keep another large message in memory.
-    void releaseValues() {
+    /// Each of the reused objects could otherwise keep another large message in memory.
+    void releaseMessage() {
+        reader.wrap(NOTHING, 0, 0);
+        request.values.reset(NOTHING);
         for (int i = 0; i < batchValues.size() && batchValues.get(i).array().length > 0; i++) {
             batchValues.get(i).reset(NOTHING);
         }

@@ -32,7 +32,7 @@ final class GraphDraft implements AutoCloseable {
     private final int countPerGraph;
     private final ComponentDraft draft;
     private final IndexFile file;
-    private byte @Nullable [] from = LoadedVectors.FIRST; // what is not linked yet
+    private byte @Nullable [] from = LoadedVectors.first(); // what is not linked yet
     private int graphs;
     private @Nullable GraphBuild build;
 

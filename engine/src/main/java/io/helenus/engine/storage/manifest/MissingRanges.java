@@ -84,17 +84,17 @@ public record MissingRanges(Path directory, List<Entry> entries) {
             return null;
         }
         try (BlockFile file = files.open(path).salvaging()) {
-            return new MissingRanges(
-                    directory, decode(ByteBuffer.wrap(file.readUpTo(FILE_BYTES_MAX))));
+            return new MissingRanges(directory, decode(file.readUpTo(FILE_BYTES_MAX)));
         }
     }
 
-    private static List<Entry> decode(ByteBuffer in) {
+    private static List<Entry> decode(byte[] bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
         int end = in.limit() - Integer.BYTES;
         if (in.limit() < FIXED_BYTES
                 || (in.limit() - FIXED_BYTES) % ENTRY_BYTES != 0
                 || in.getLong() != HEADER
-                || in.getInt(end) != Checksums.crc32c(in.array(), 0, end)) {
+                || in.getInt(end) != Checksums.crc32c(bytes, 0, end)) {
             return List.of(new Entry(0, Long.MIN_VALUE, Long.MAX_VALUE));
         }
         List<Entry> entries = new ArrayList<>();

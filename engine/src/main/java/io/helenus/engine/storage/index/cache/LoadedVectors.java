@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// loads the cache. Thread-safe.
 public final class LoadedVectors {
     /// The first posting is not before it, but for the row that says nothing.
-    public static final byte[] FIRST = {0, 0};
+    private static final byte[] FIRST = {0, 0};
 
     private static final byte[] LAST = last();
 
@@ -38,6 +38,10 @@ public final class LoadedVectors {
     private volatile boolean loaded;
 
     /// After all tokens, and partitions.
+    public static byte[] first() {
+        return FIRST.clone();
+    }
+
     private static byte[] last() {
         byte[] last = new byte[RowKeys.PARTITION_KEY_OFFSET + 1];
         Arrays.fill(last, (byte) 0xff);
