@@ -183,16 +183,24 @@ def read_until(nodes: Nodes, stop: threading.Event) -> int:
     return reads
 
 
+def requests(seeds: str) -> Iterator[tuple[object, Request]]:
+    for part in seeds.split(","):
+        if part in request_grammar.KNOWN:
+            yield part, request_grammar.known(part)
+        else:
+            bounds = [int(bound) for bound in part.split("-")]
+            yield from ((seed, request_grammar.generate(seed)) for seed in range(bounds[0], bounds[-1] + 1))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--network", default="127.0.34.")
     parser.add_argument("--nodes", type=int, default=1)
-    parser.add_argument("--seeds", default="1-80,927", help="ranges and numbers, such as 1-100,417")
+    parser.add_argument("--seeds", default=",".join([*request_grammar.KNOWN, "2-60"]),
+                        help="ranges, numbers and names of known requests, such as 1-100,417,many_keys")
     parser.add_argument("--minutes", type=float, help="stop after this time")
     parser.add_argument("--verbose", action="store_true", help="print every request")
     arguments = parser.parse_args()
-    ranges = [[int(bound) for bound in part.split("-")] for part in arguments.seeds.split(",")]
-    seeds = itertools.chain.from_iterable(range(bounds[0], bounds[-1] + 1) for bounds in ranges)
     failures = sent = 0
     with workspace() as (work, cleanup), ThreadPoolExecutor(1) as background:
         addresses = [f"{arguments.network}{i + 1}" for i in range(arguments.nodes)]
@@ -205,18 +213,19 @@ def main() -> None:
         reader = background.submit(read_until, nodes, stop)
         end = time.monotonic() + 60 * (arguments.minutes or float("inf"))
         try:
-            for seed in itertools.takewhile(lambda _: time.monotonic() < end and not reader.done(), seeds):
-                request = request_grammar.generate(seed)
+            for seed, request in requests(arguments.seeds):
+                if time.monotonic() >= end or reader.done():
+                    break
                 if len(request.text) > (MIB if request.path else REQUEST_BYTES_MAX):
                     continue
                 shown = re.sub(r"(.{1,40}?)\1{5,}", r"\1…", request.text[:3000])[:200]
                 name = (f"seed {seed}, large {' and '.join(request.large)}, "
                         f"{request.path or request.form}: {shown}")
                 try:
-                    share, cost = measure(nodes, connections[seed % len(connections)], request)
+                    share, cost = measure(nodes, connections[sent % len(connections)], request)
                     if share > 1:  # perhaps with the flushes, hints and view updates of earlier requests
                         wait_until("the nodes are idle", nodes.is_idle)
-                        share, cost = measure(nodes, connections[seed % len(connections)], request)
+                        share, cost = measure(nodes, connections[sent % len(connections)], request)
                 except (OSError, AssertionError, http.client.HTTPException):
                     say(name)
                     for log in (work / "cluster").rglob("*.log"):

@@ -6,6 +6,7 @@ first with every place small, to learn which places it has, and then with one or
 
 import json
 import random
+import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 
@@ -460,3 +461,29 @@ def generate(seed: int) -> Request:
     chooser = random.Random(-seed)
     large = chooser.sample(places, min(len(places), chooser.choice([1, 2, 2, 2])))
     return Grammar(seed, tuple(large)).generate()
+
+
+# Requests that ended or stalled a node: their large places, and patterns for their form and text, small and
+# large. Their seeds are searched, because every change of the grammar changes what a seed generates.
+KNOWN = {
+    "many_keys": (("value", "keys"), r"execute UPDATE g\.plain SET v = :v WHERE k IN", ""),
+    "aggregates": (("selectors", "stored"), r"query SELECT m..\(v\) FROM g", rf"k = {LARGE_VALUES} "),
+    "console": (("statements", "copies"), r'query \{"text"', ""),
+    "nested_json": (("nesting", "copies"), r"query SELECT to_json\(key\)", r"SELECT (to_json\(){40}key"),
+    "long_literal": (("digits",), r"query UPDATE g\.plain SET d = 7", " 7{1000000}"),
+    "many_columns": (("value", "assignments"), r"execute UPDATE g\.wide SET w0 = :v WHERE k IN", ""),
+    "long_clustering": (("key c", "rows"), r"query UPDATE g\.keyed SET z", ""),
+    "prepared": (("markers", "copies"), r"prepare SELECT c AS x .*\)$", ""),
+    "named_values": (("markers", "copies"), r"execute SELECT c AS x .*\)$", ""),
+}
+
+
+def known(name: str) -> Request:
+    places, small_pattern, large_pattern = KNOWN[name]
+    for seed in range(100_000):
+        small = Grammar(seed, ()).generate()
+        if not small.entries and re.match(small_pattern, f"{small.form} {small.text}"):
+            large = Grammar(seed, places).generate()
+            if large.form == small.form and re.search(large_pattern, large.text):
+                return large
+    raise AssertionError(f"the grammar no longer generates the request '{name}'")
