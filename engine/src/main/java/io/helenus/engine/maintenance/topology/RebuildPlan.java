@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 record RebuildPlan(ClusterState state, ClusterNode self, RebuildRequest request) {
 
     public RebuildPlan {
-        requireDataCenter();
+        requireDataCenter(state, self, request);
         if (!request.keyspace().isEmpty() && state.schema().keyspace(request.keyspace()) == null) {
             throw new InvalidTransformationException(
                     "Keyspace %s does not exist".formatted(request.keyspace()));
@@ -41,7 +41,8 @@ record RebuildPlan(ClusterState state, ClusterNode self, RebuildRequest request)
         }
     }
 
-    private void requireDataCenter() {
+    private static void requireDataCenter(
+            ClusterState state, ClusterNode self, RebuildRequest request) {
         String name = request.sourceDataCenter();
         SortedSet<String> known = new TreeSet<>();
         state.nodes().values().forEach(node -> known.add(node.location().dataCenter()));
