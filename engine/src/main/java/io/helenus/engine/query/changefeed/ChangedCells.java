@@ -9,6 +9,7 @@ import io.helenus.engine.types.ElementWriter;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.SetType;
 import io.helenus.engine.types.UserType;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CellView;
 import io.helenus.sstable.model.ElementView;
@@ -53,6 +54,11 @@ final class ChangedCells {
         }
     }
 
+    private static final long ELEMENT_BYTES = 64;
+
+    /// A large change must not make the feed unreadable, so its charge fits any budget.
+    private static final int CHARGED_ELEMENTS_MAX = 1 << 16;
+
     private final List<ColumnSchema> byName;
 
     // By column id.
@@ -64,6 +70,7 @@ final class ChangedCells {
 
     private final List<Element> elements = new ArrayList<>();
     private final ByteWriter fieldNumber = new ByteWriter(Short.BYTES);
+    private int chargedElements;
     private boolean areSorted;
     private int allEffects;
     private byte[] array = {};
@@ -107,6 +114,10 @@ final class ChangedCells {
 
     void addElement(int columnId, int pathOffset, int pathLength, ElementView element) {
         CellView cell = element.cell();
+        if (elements.size() == chargedElements && chargedElements < CHARGED_ELEMENTS_MAX) {
+            Charge.memory(ELEMENT_BYTES, "the elements of a change");
+            chargedElements++;
+        }
         areSorted = false;
         elements.add(
                 new Element(
@@ -246,6 +257,7 @@ final class ChangedCells {
         if (elements.isEmpty()) {
             return List.of();
         }
+        Charge.work(ELEMENT_BYTES * elements.size());
         if (!areSorted) {
             elements.sort((a, b) -> {
                 int order = comparePaths(a, b);

@@ -1,6 +1,5 @@
 package io.helenus.engine.replication.changefeed.read;
 
-import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
@@ -212,7 +211,7 @@ public final class ChangeRead implements AutoCloseable {
         }
     }
 
-    private void request(ReplicaShare share, ChangeId from, ResponseHandler handler) {
+    private void request(ReplicaShare share, ChangeId from, RemoteChanges handler) {
         if (scanned > 0) {
             nextCheckpoint = scanned; // the replica may have scanned much more than it has sent
         }
@@ -223,7 +222,9 @@ public final class ChangeRead implements AutoCloseable {
         // changes.
         double expected = from.equals(openedAt) ? share.fraction * MARGIN : 1;
         int changes = (int) (Math.max(0, wanted) * expected + MARGIN_CHANGES);
-        int bytes = Math.max(RESPONSE_BYTES_MIN, (int) (RESPONSE_BYTES * share.fraction));
+        int bytes =
+                handler.reserve(
+                        Math.max(RESPONSE_BYTES_MIN, (int) (RESPONSE_BYTES * share.fraction)));
         calls.readChanges(
                 share.node,
                 new ChangesRequest(log.id(), query.from(from), changes, bytes, share.streams)

@@ -9,6 +9,7 @@ import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.request.ResponseWaiter;
 import io.helenus.engine.storage.changefeed.ChangeId;
 import io.helenus.engine.util.binary.Binary;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
@@ -16,23 +17,42 @@ import org.jspecify.annotations.Nullable;
 
 /// Another node's share of a read. It holds one response at a time, and requests the next when that is used up.
 final class RemoteChanges implements ChangeCursor, ResponseHandler {
+    private static final int FIRST_RESPONSE_BYTES = 256 << 10;
+
+    /// One change can exceed the requested size. It must not make the feed unreadable, so its charge fits any budget.
+    private static final int CHARGE_BYTES_MAX = 4 << 20;
+
     private final ReplicaNode node;
     private final ResponseWaiter waiter;
-    private final BiConsumer<ChangeId, ResponseHandler> request;
+    private final BiConsumer<ChangeId, RemoteChanges> request;
     private final LoggedChange change = new LoggedChange();
     private volatile boolean isAwaited;
     private byte @Nullable [] response; // published by `isAwaited`, as is the failure
     private @Nullable RuntimeException failure;
     private int at;
+    private int chargedBytes;
 
     /// @param request sends a request for the changes from an id on
     RemoteChanges(
-            ReplicaNode node,
-            ResponseWaiter waiter,
-            BiConsumer<ChangeId, ResponseHandler> request) {
+            ReplicaNode node, ResponseWaiter waiter, BiConsumer<ChangeId, RemoteChanges> request) {
         this.node = node;
         this.waiter = waiter;
         this.request = request;
+    }
+
+    /// Charges the next response, and returns its size. The first is small, because most polls find few changes.
+    int reserve(int bytesMax) {
+        int bytes = Math.min(bytesMax, Math.max(FIRST_RESPONSE_BYTES, 4 * chargedBytes));
+        charge(bytes);
+        return bytes;
+    }
+
+    private void charge(int bytes) {
+        int more = Math.min(bytes, CHARGE_BYTES_MAX) - chargedBytes;
+        if (more > 0) {
+            Charge.memory(more, "the responses of replicas");
+            chargedBytes += more;
+        }
     }
 
     /// Does not wait for the response.
@@ -88,6 +108,7 @@ final class RemoteChanges implements ChangeCursor, ResponseHandler {
         if (response == null) {
             throw new ReplicaLostException(node, failure);
         }
+        charge(response.length);
         return response;
     }
 
@@ -100,5 +121,8 @@ final class RemoteChanges implements ChangeCursor, ResponseHandler {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        Charge.refund(chargedBytes);
+        chargedBytes = 0;
+    }
 }
