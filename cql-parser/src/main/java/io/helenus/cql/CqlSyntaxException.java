@@ -22,8 +22,6 @@ public final class CqlSyntaxException extends RuntimeException {
     private static final Set<String> CLOSERS =
             Set.of("')'", "']'", "'}'", "APPLY", "BATCH", "WHERE", "SET");
 
-    private static final long serialVersionUID = 1L;
-
     private final transient Position position;
     private final @Nullable String found;
     private final transient List<String> expected;

@@ -9,6 +9,7 @@ import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.types.value.JavaValues;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -165,11 +166,7 @@ public final class EmbeddedSession {
             if (failure != null) {
                 throw failure;
             }
-            byte[] bytes = result;
-            if (bytes == null) {
-                throw new IllegalStateException("A request ended without a result");
-            }
-            return bytes;
+            return Preconditions.present(result, "A request ended without a result");
         }
     }
 }

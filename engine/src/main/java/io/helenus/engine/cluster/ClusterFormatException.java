@@ -2,8 +2,6 @@ package io.helenus.engine.cluster;
 
 /// Cluster metadata is malformed, or was written by a newer release. The message states the problem and its offset.
 public final class ClusterFormatException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     public ClusterFormatException(int offset, String what) {
         super("Not cluster metadata: at byte %d %s".formatted(offset, what));
     }

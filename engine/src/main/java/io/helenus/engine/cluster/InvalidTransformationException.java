@@ -3,8 +3,6 @@ package io.helenus.engine.cluster;
 /// A transformation cannot be applied to a cluster state. The check is deterministic: every node with that state throws
 /// the same exception.
 public final class InvalidTransformationException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     public InvalidTransformationException(String message) {
         super(message);
     }

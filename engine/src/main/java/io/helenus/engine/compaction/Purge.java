@@ -110,8 +110,6 @@ final class Purge implements PurgeRules {
 
     /// The compaction was stopped. Carries no stack.
     static final class StoppedException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
         StoppedException() {
             super("The compaction was stopped", null, false, false);
         }

@@ -4,8 +4,6 @@ import java.util.List;
 
 /// Settings that a node cannot start with. The message has one line for each thing that is wrong.
 public final class SettingsException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     private final transient List<String> problems;
 
     SettingsException(List<String> problems) {

@@ -2,6 +2,7 @@ package io.helenus.engine.error;
 
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -51,5 +52,14 @@ public final class Callbacks {
                                 e);
                     }
                 });
+    }
+
+    /// Runs a task that is not needed once the executor has shut down.
+    public static void executeUnlessClosed(Executor executor, Runnable task) {
+        try {
+            executor.execute(task);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("A task arrived during shutdown", e);
+        }
     }
 }

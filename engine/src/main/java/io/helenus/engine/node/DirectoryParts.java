@@ -45,8 +45,6 @@ final class DirectoryParts {
 
     /// Has a record been found?
     private static final class RecordFound extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
         RecordFound() {
             super("a record", null, false, false);
         }

@@ -34,6 +34,7 @@ import io.helenus.engine.server.admin.service.AdminService;
 import io.helenus.engine.server.monitoring.Readiness;
 import io.helenus.engine.server.monitoring.sources.NodeSources;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.metrics.registry.MetricRegistry;
 import java.io.IOException;
@@ -263,10 +264,9 @@ public final class Node implements AutoCloseable {
 
     /// Gossip with other nodes, which begins now if it has not; for tests and tools in this process.
     public CompletionStage<GossipService> gossip() {
-        NodeInternode internode = peers.internode();
-        if (internode == null) {
-            throw new IllegalStateException("Internode messaging is disabled (storage_port)");
-        }
+        NodeInternode internode =
+                Preconditions.present(
+                        peers.internode(), "Internode messaging is disabled (storage_port)");
         return internode.gossip();
     }
 

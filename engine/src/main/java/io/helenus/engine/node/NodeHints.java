@@ -92,11 +92,7 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
                                 environment.random()),
                         new Members(cluster));
         NodeHints made = new NodeHints(owner, hints, cluster, wallMicros);
-        ClusterState known = cluster.current();
-        if (known != null) {
-            made.changed(known);
-        }
-        cluster.addListener((_, after) -> made.changed(after));
+        cluster.follow(made::changed);
         return made;
     }
 

@@ -236,7 +236,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     }
 
     /// Passes on the present state, if there is one, and each later one.
-    private void follow(Consumer<ClusterState> follower) {
+    void follow(Consumer<ClusterState> follower) {
         service.addListener((_, after) -> follower.accept(after));
         ClusterState present = service.current();
         if (present != null) {

@@ -1,6 +1,5 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.connection.InternodeTls;
@@ -106,11 +105,7 @@ final class NodePeers implements NodeService {
 
     private ClusterEvents newClusterEvents(NodeContext node) {
         ClusterEvents events = new ClusterEvents(node.schemas().hostId(), ports::publish);
-        ClusterState known = node.cluster().current();
-        if (known != null) {
-            events.changed(known);
-        }
-        node.cluster().addListener((_, after) -> events.changed(after));
+        node.cluster().follow(events::changed);
         return events;
     }
 
@@ -169,11 +164,7 @@ final class NodePeers implements NodeService {
                         opened.tasks().withTimer(agreed.timer()),
                         moves,
                         this::isUp);
-        agreed.service().addListener((_, after) -> relocations.changed(after));
-        ClusterState latest = agreed.service().current();
-        if (latest != null) {
-            relocations.changed(latest);
-        }
+        agreed.follow(relocations::changed);
     }
 
     /// Whether the node had no others to look for when it was wired.

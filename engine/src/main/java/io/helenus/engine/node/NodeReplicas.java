@@ -42,11 +42,7 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
 
     static NodeReplicas follow(NodeMetadata agreed, NodeOptions options, RequestThreads threads) {
         NodeReplicas made = new NodeReplicas(agreed, options, threads);
-        ClusterState known = made.cluster.current();
-        if (known != null) {
-            made.changed(known);
-        }
-        made.cluster.addListener((_, after) -> made.changed(after));
+        made.cluster.follow(made::changed);
         return made;
     }
 

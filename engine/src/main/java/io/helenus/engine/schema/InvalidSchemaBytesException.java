@@ -2,8 +2,6 @@ package io.helenus.engine.schema;
 
 /// An encoded schema or transformation is malformed, or was written by a newer release.
 public final class InvalidSchemaBytesException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     public InvalidSchemaBytesException(String message) {
         super(message);
     }

@@ -13,6 +13,7 @@ import io.helenus.engine.storage.read.RowResult;
 import io.helenus.engine.storage.read.RunCursor;
 import io.helenus.engine.storage.read.ScanMemory;
 import io.helenus.engine.storage.read.UndroppedCursor;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
@@ -108,11 +109,7 @@ public final class ReadView implements AutoCloseable {
 
     /// The pinned memtables and SSTables.
     public View view() {
-        View open = view;
-        if (open == null) {
-            throw new IllegalStateException("The view is closed");
-        }
-        return open;
+        return Preconditions.present(view, "The view is closed");
     }
 
     /// A walk over `[start, end)`, keys or bounds of any form, over everything that the table has

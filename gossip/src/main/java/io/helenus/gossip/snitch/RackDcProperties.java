@@ -28,8 +28,6 @@ public record RackDcProperties(Location location, boolean preferLocal) {
 
     /// The file makes no sense; the message names it and the line.
     public static final class InvalidException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
         InvalidException(String file, int line, String what) {
             super("%s, line %d: %s".formatted(file, line, what));
         }

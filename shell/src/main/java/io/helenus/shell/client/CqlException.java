@@ -4,8 +4,6 @@ package io.helenus.shell.client;
 ///
 /// [#getMessage] is the text that the shell prints; `serverMessage` is only the server's part of it.
 public final class CqlException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     private final String serverMessage;
 
     public CqlException(String message, String serverMessage, Throwable cause) {

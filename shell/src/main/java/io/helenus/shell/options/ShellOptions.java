@@ -54,8 +54,6 @@ public record ShellOptions(
 
     /// Thrown for options that contradict each other or are out of range; the text names them.
     public static final class InvalidOptionException extends IllegalArgumentException {
-        private static final long serialVersionUID = 1;
-
         public InvalidOptionException(String message) {
             super(message);
         }

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /// The input has bytes that are invalid in its encoding. The message begins with the line and column.
 public final class UndecodableTextException extends IOException {
-    private static final long serialVersionUID = 1;
-
     UndecodableTextException(String message) {
         super(message);
     }

@@ -30,8 +30,6 @@ final class ServerValidation extends X509ExtendedTrustManager {
 
     /// A rejected server certificate. The message is one line for the user.
     static final class Rejection extends CertificateException {
-        private static final long serialVersionUID = 1;
-
         Rejection(String problem, CertificateException cause) {
             super("the server's certificate " + problem, cause);
         }

@@ -31,8 +31,6 @@ public final class Snappy {
 
     /// These bytes are no Snappy block.
     public static final class DamagedException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         DamagedException(String message) {
             super(message);
         }

@@ -7,8 +7,6 @@ import java.nio.file.Path;
 /// A part of an SSTable is in an object store and cannot be fetched now. This says nothing about the node's disks or
 /// the SSTable's integrity, so it must not be treated as corruption.
 public final class ColdReadException extends UncheckedIOException {
-    private static final long serialVersionUID = 1;
-
     private final boolean isObjectLost;
 
     public ColdReadException(Path file, IOException cause, boolean isObjectLost) {

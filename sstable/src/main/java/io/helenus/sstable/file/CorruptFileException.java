@@ -6,8 +6,6 @@ import java.nio.file.Path;
 /// A [BlockFile] that authenticates its content has found a damaged range, and returns none of its bytes. The
 /// rest of the file can still be read.
 public final class CorruptFileException extends IOException {
-    private static final long serialVersionUID = 1;
-
     private final transient Path file;
     private final long offset;
     private final long end;

@@ -4,8 +4,6 @@ import java.nio.file.Path;
 
 /// An SSTable is corrupt. Only reads that need the corrupt bytes fail.
 public final class CorruptSSTableException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     /// Other nodes, of any release, recognise the error by this text.
     static final String MARKER = ": corrupt at offset ";
 

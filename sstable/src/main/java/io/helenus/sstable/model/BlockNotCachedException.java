@@ -4,8 +4,6 @@ package io.helenus.sstable.model;
 /// request is restarted on a thread that may block. This is expected control flow, so there is a single instance
 /// without a stack trace.
 public final class BlockNotCachedException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     // Shared on purpose: it has neither stack trace nor suppressed exceptions.
     @SuppressWarnings("StaticAssignmentOfThrowable")
     public static final BlockNotCachedException INSTANCE = new BlockNotCachedException();

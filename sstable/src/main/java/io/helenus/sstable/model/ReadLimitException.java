@@ -3,8 +3,6 @@ package io.helenus.sstable.model;
 /// A read has exceeded one of its limits; [ReadTally] records which. There is a single instance without a stack trace,
 /// because the cause is the request and not the code.
 public final class ReadLimitException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     // Shared on purpose: it has neither stack trace nor suppressed exceptions.
     @SuppressWarnings("StaticAssignmentOfThrowable")
     public static final ReadLimitException INSTANCE = new ReadLimitException();

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A request to other nodes failed or timed out, and may succeed later.
 final class TransientException extends IOException {
-    private static final long serialVersionUID = 1;
-
     TransientException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

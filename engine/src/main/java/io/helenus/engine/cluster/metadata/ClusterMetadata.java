@@ -5,9 +5,11 @@ import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.auth.RoleCatalog;
+import io.helenus.engine.util.Preconditions;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +26,7 @@ public interface ClusterMetadata {
     /// @throws IllegalStateException while the node is in no cluster
     default ClusterState state() {
         ClusterState present = current();
-        if (present == null) {
-            throw new IllegalStateException("The node has not joined a cluster yet");
-        }
-        return present;
+        return Preconditions.present(present, "The node has not joined a cluster yet");
     }
 
     /// The roles of the latest state; none while the node is in no cluster.
@@ -46,6 +45,15 @@ public interface ClusterMetadata {
     void addListener(ClusterListener listener);
 
     void removeListener(ClusterListener listener);
+
+    /// Passes the current state, if there is one, to `follower`, and then registers it for later states.
+    default void follow(Consumer<ClusterState> follower) {
+        ClusterState known = current();
+        if (known != null) {
+            follower.accept(known);
+        }
+        addListener((_, after) -> follower.accept(after));
+    }
 
     /// Wants a change. The stage never ends later than the time of a proposal, and fails only if the
     /// node is in no cluster or ends.

@@ -427,17 +427,15 @@ public final class MetadataService implements ClusterMetadata {
     }
 
     private static void execute(Executor executor, Runnable task) {
-        try {
-            executor.execute(() -> {
-                try {
-                    task.run();
-                } catch (RuntimeException | Error e) {
-                    LOG.error("A task of the metadata service failed", e);
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            LOG.debug("The node is shutting down", e);
-        }
+        Callbacks.executeUnlessClosed(
+                executor,
+                () -> {
+                    try {
+                        task.run();
+                    } catch (RuntimeException | Error e) {
+                        LOG.error("A task of the metadata service failed", e);
+                    }
+                });
     }
 
     private void onMessage(Endpoint from, Message message) {

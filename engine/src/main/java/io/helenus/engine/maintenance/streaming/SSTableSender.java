@@ -44,8 +44,6 @@ final class SSTableSender {
 
     /// The request cannot be served at the moment.
     private static final class NotNowException extends Exception {
-        private static final long serialVersionUID = 1;
-
         NotNowException(String message) {
             super(message);
         }

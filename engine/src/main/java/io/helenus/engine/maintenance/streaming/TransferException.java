@@ -2,8 +2,6 @@ package io.helenus.engine.maintenance.streaming;
 
 /// Streaming has failed. The message says what failed, and what to do.
 public final class TransferException extends Exception {
-    private static final long serialVersionUID = 1;
-
     /// What a retry can be expected to achieve, from the least serious to the most.
     public enum Reason {
         /// A node is down or busy, or the table was truncated. A retry succeeds sooner or later.

@@ -10,6 +10,7 @@ import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
 import io.helenus.engine.replication.sync.ReplicaSync;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.throttle.Throttle;
 import io.helenus.gossip.Endpoint;
 import java.io.IOException;
@@ -118,11 +119,8 @@ public final class Transfers implements AutoCloseable {
 
     /// @throws IllegalStateException before [#connect]
     public Messenger messenger() {
-        Messenger present = messenger;
-        if (present == null) {
-            throw new IllegalStateException("Internode messaging has not started on this node yet");
-        }
-        return present;
+        return Preconditions.present(
+                messenger, "Internode messaging has not started on this node yet");
     }
 
     /// Whether another node can be reached.

@@ -4,6 +4,7 @@ import io.helenus.engine.config.CommitFailurePolicy;
 import io.helenus.engine.config.DiskFailurePolicy;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.Settings;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.storage.StorageEngine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -177,11 +177,7 @@ public final class FailureGuard {
     }
 
     private void act(Runnable action) {
-        try {
-            executor.execute(action);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("The node is already shutting down", e);
-        }
+        Callbacks.executeUnlessClosed(executor, action);
     }
 
     /// Refuses writes while there is too little room, and takes them again when there is a tenth more

@@ -12,6 +12,7 @@ import io.helenus.engine.types.Elements;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.value.Comparands;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
@@ -81,10 +82,7 @@ public final class ColumnCondition {
         if (values != null) {
             return new Check(evaluation, boundKey, list(evaluation, values, scratch));
         }
-        ValueTerm term = value;
-        if (term == null) {
-            throw new IllegalStateException("A comparison has no value");
-        }
+        ValueTerm term = Preconditions.present(value, "A comparison has no value");
         term.evaluate(evaluation, scratch);
         byte[] bound = known(scratch);
         if (bound == null

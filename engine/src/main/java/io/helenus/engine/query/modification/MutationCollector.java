@@ -5,6 +5,7 @@ import io.helenus.engine.replication.ratelimit.PartitionAdmission;
 import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
@@ -60,10 +61,7 @@ public final class MutationCollector implements MutationTarget, PartitionAdmissi
     @Override
     public MutationWriter partition(
             TableSchema table, long token, byte[] key, int offset, int length) {
-        ReplicatedTable current = into;
-        if (current == null) {
-            throw new IllegalStateException("No table was given");
-        }
+        ReplicatedTable current = Preconditions.present(into, "No table was given");
         List<Part> same = byToken.computeIfAbsent(token, _ -> new ArrayList<>(1));
         for (Part part : same) {
             if (part.table.isSame(current)

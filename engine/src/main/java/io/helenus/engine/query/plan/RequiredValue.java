@@ -2,6 +2,7 @@ package io.helenus.engine.query.plan;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.util.Preconditions;
 
 /// Checks that a value in a WHERE clause is neither null nor unset.
 final class RequiredValue {
@@ -11,10 +12,7 @@ final class RequiredValue {
     static byte[] required(Slice value, String column) {
         check(value, column);
         byte[] copy = value.retainedCopy();
-        if (copy == null) {
-            throw new IllegalStateException("A checked value is null");
-        }
-        return copy;
+        return Preconditions.present(copy, "A checked value is null");
     }
 
     static void check(Slice value, String column) {

@@ -13,6 +13,7 @@ import io.helenus.engine.types.Elements;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.Names;
 import io.helenus.engine.types.value.Comparands;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.Charge;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -139,10 +140,7 @@ public final class RowFilter {
             List<byte[]> all = values.evaluate(evaluation, scratch);
             return new Check(evaluation, column, operator, all, null, null, null);
         }
-        ValueTerm term = value;
-        if (term == null) {
-            throw new IllegalStateException("A comparison has no value");
-        }
+        ValueTerm term = Preconditions.present(value, "A comparison has no value");
         term.evaluate(evaluation, scratch);
         if (operator == Operator.LIKE) {
             return bindPattern(evaluation, scratch);

@@ -5,6 +5,7 @@ import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.types.Elements;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowWriter;
@@ -52,10 +53,7 @@ public final class Workspace {
     }
 
     public StoredValues stored() {
-        if (stored == null) {
-            throw new IllegalStateException("Nobody reads what is stored");
-        }
-        return stored;
+        return Preconditions.present(stored, "Nobody reads what is stored");
     }
 
     public Workspace(TimeUuids timeUuids) {

@@ -8,6 +8,7 @@ import io.helenus.engine.query.selector.Selector;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ReadLimitException;
@@ -115,10 +116,7 @@ final class PageWriter {
     }
 
     private SelectPlan plan() {
-        if (plan == null) {
-            throw new IllegalStateException("Not started");
-        }
-        return plan;
+        return Preconditions.present(plan, "Not started");
     }
 
     void startPartition(int limit) {

@@ -7,6 +7,7 @@ import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.replication.siblings.SiblingLimit;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
@@ -78,24 +79,15 @@ final class RowScanner {
     }
 
     SelectPlan plan() {
-        if (plan == null) {
-            throw new IllegalStateException("Nothing is being executed");
-        }
-        return plan;
+        return Preconditions.present(plan, "Nothing is being executed");
     }
 
     private Request request() {
-        if (request == null) {
-            throw new IllegalStateException("Nothing is being executed");
-        }
-        return request;
+        return Preconditions.present(request, "Nothing is being executed");
     }
 
     StoredRow row() {
-        if (row == null) {
-            throw new IllegalStateException("Nothing is being executed");
-        }
-        return row;
+        return Preconditions.present(row, "Nothing is being executed");
     }
 
     /// Token, length and key of the partition that was entered last; empty before the first.

@@ -16,6 +16,7 @@ import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -124,11 +125,7 @@ final class LwtConditions {
 
     /// Token, length and key of the partition that it is about.
     byte[] partition() {
-        byte[] prefix = partition;
-        if (prefix == null) {
-            throw new IllegalStateException("There is no statement");
-        }
-        return prefix;
+        return Preconditions.present(partition, "There is no statement");
     }
 
     private void add(Bound added) {

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /// A hint file has no valid header, so none of its records can be read.
 final class DamagedHintsException extends IOException {
-    private static final long serialVersionUID = 1;
-
     private final boolean isEmpty;
 
     /// @param isEmpty whether it is too short for any hint, as after a crash when it was made

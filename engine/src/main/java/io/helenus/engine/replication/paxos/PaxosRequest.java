@@ -20,6 +20,7 @@ import io.helenus.engine.replication.request.ClientErrors;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.replication.write.WriteRound;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.RowKeys;
@@ -120,10 +121,7 @@ public final class PaxosRequest {
     }
 
     private Change change() {
-        if (change == null) {
-            throw new IllegalStateException("A read changes nothing");
-        }
-        return change;
+        return Preconditions.present(change, "A read changes nothing");
     }
 
     private void take(Step step) {

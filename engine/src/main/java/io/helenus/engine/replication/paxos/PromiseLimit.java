@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.paxos;
 
 import io.helenus.engine.cluster.clock.ClockGuard;
+import io.helenus.engine.util.Preconditions;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -40,10 +41,7 @@ final class PromiseLimit {
 
     private Stored recovered() {
         Stored stored = recovered.get();
-        if (stored == null) {
-            throw new IllegalStateException("The promise limit has not been read");
-        }
-        return stored;
+        return Preconditions.present(stored, "The promise limit has not been read");
     }
 
     /// The latest ballot that the node may have promised, and forgotten, before it was restarted.

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.paxos;
 
+import io.helenus.engine.util.Preconditions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -80,11 +81,7 @@ public final class Proposer {
     }
 
     public Proposal proposal() {
-        Proposal present = proposal;
-        if (present == null) {
-            throw new IllegalStateException("Nothing is proposed");
-        }
-        return present;
+        return Preconditions.present(proposal, "Nothing is proposed");
     }
 
     /// At [Step#DECIDE], whether the rows that came with the promises are what a read of a quorum would find now.

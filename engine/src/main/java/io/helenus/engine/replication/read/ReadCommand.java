@@ -2,6 +2,7 @@ package io.helenus.engine.replication.read;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
@@ -193,10 +194,7 @@ public final class ReadCommand {
     }
 
     public ReplicatedTable table() {
-        if (table == null) {
-            throw new IllegalStateException("The read command has not been initialised");
-        }
-        return table;
+        return Preconditions.present(table, "The read command has not been initialised");
     }
 
     int @Nullable [] columns() {

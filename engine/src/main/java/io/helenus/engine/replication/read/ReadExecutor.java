@@ -16,6 +16,7 @@ import io.helenus.engine.storage.index.format.PositionList;
 import io.helenus.engine.storage.read.RowResult;
 import io.helenus.engine.storage.search.IndexReads;
 import io.helenus.engine.storage.search.NarrowedCursor;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
@@ -171,17 +172,11 @@ public final class ReadExecutor implements AutoCloseable {
         }
 
         private ReadView view() {
-            if (view == null) {
-                throw new IllegalStateException("Not open");
-            }
-            return view;
+            return Preconditions.present(view, "Not open");
         }
 
         private ReadCommand command() {
-            if (command == null) {
-                throw new IllegalStateException("Not open");
-            }
-            return command;
+            return Preconditions.present(command, "Not open");
         }
 
         @Override

@@ -8,6 +8,8 @@ import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.index.format.PositionIntersection;
 import io.helenus.engine.storage.index.format.PositionIterator;
 import io.helenus.engine.storage.index.format.PositionList;
+import io.helenus.engine.util.Preconditions;
+import io.helenus.sstable.model.ForwardingCursor;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// longer matches takes part too. A row may match one condition on one replica and another condition on another, so the
 /// matches of each condition are united before the conditions are intersected. Both steps read ahead over as many ring
 /// segments as the page is likely to need ([GroupedReads]). One thread, which blocks.
-final class ReplicaIndexScan implements RowCursor {
+final class ReplicaIndexScan extends ForwardingCursor {
     /// Sends requests to as many replicas as the consistency level needs. The suppliers wait for the responses.
     interface Rounds {
         /// @param searched for each segment, its range once for each search
@@ -80,7 +82,6 @@ final class ReplicaIndexScan implements RowCursor {
     private int sections;
     private byte @Nullable [] restAt; // behind which not all have answered
     private int restRowBytes; // see KeyRange.rowBytes
-    private RowCursor rows = new MergeCursor().open(NO_SOURCES, 0, false);
     private Kind kind = Kind.END;
     private boolean hasFarther;
 
@@ -95,6 +96,7 @@ final class ReplicaIndexScan implements RowCursor {
             List<ReplicaSet> sets,
             RangeReadAhead ahead,
             int firstAhead) {
+        delegate = new MergeCursor().open(NO_SOURCES, 0, false);
         this.ahead = ahead;
         this.firstAhead = firstAhead;
         this.rounds = rounds;
@@ -115,7 +117,7 @@ final class ReplicaIndexScan implements RowCursor {
     @Override
     public Kind next() {
         while (true) {
-            kind = rows.next();
+            kind = source().next();
             byte[] end = restAt;
             if (kind != Kind.END && (end == null || isBefore(end))) {
                 if (isBefore(skipped)) {
@@ -145,7 +147,12 @@ final class ReplicaIndexScan implements RowCursor {
 
     private boolean isBefore(byte[] end) {
         return RowKeys.compare(
-                        rows.keyArray(), rows.keyOffset(), rows.keyLength(), end, 0, end.length)
+                        source().keyArray(),
+                        source().keyOffset(),
+                        source().keyLength(),
+                        end,
+                        0,
+                        end.length)
                 < 0;
     }
 
@@ -168,10 +175,7 @@ final class ReplicaIndexScan implements RowCursor {
     }
 
     private void open(int which) {
-        ReadRound.Result answered = result;
-        if (answered == null) {
-            throw new IllegalStateException("No replica was queried");
-        }
+        ReadRound.Result answered = Preconditions.present(result, "No replica was queried");
         section = which;
         restAt = null;
         List<ReadResponse> answers = answered.answers();
@@ -181,7 +185,7 @@ final class ReplicaIndexScan implements RowCursor {
             restAt = earlier(restAt, answers.get(i).rest(firstSection + which));
         }
         restRowBytes = restAt == null ? 0 : answered.rowBytesAt(firstSection + which, restAt);
-        rows =
+        delegate =
                 sources.length == 1
                         ? sources[0]
                         : new MergeCursor().open(sources, sources.length, false);
@@ -424,7 +428,7 @@ final class ReplicaIndexScan implements RowCursor {
     public void skipTo(byte[] key, int offset, int length) {
         byte[] wanted = Arrays.copyOfRange(key, offset, offset + length);
         skipped = wanted;
-        rows.skipTo(key, offset, length);
+        source().skipTo(key, offset, length);
         byte[] begin = from;
         if (begin != null && Arrays.compareUnsigned(begin, wanted) < 0) {
             from = wanted;
@@ -434,60 +438,5 @@ final class ReplicaIndexScan implements RowCursor {
     @Override
     public Kind kind() {
         return kind;
-    }
-
-    @Override
-    public byte[] keyArray() {
-        return rows.keyArray();
-    }
-
-    @Override
-    public int keyOffset() {
-        return rows.keyOffset();
-    }
-
-    @Override
-    public int keyLength() {
-        return rows.keyLength();
-    }
-
-    @Override
-    public byte[] valueArray() {
-        return rows.valueArray();
-    }
-
-    @Override
-    public int valueOffset() {
-        return rows.valueOffset();
-    }
-
-    @Override
-    public int valueLength() {
-        return rows.valueLength();
-    }
-
-    @Override
-    public long beforeTimestamp() {
-        return rows.beforeTimestamp();
-    }
-
-    @Override
-    public int beforeDeletionTime() {
-        return rows.beforeDeletionTime();
-    }
-
-    @Override
-    public long afterTimestamp() {
-        return rows.afterTimestamp();
-    }
-
-    @Override
-    public int afterDeletionTime() {
-        return rows.afterDeletionTime();
-    }
-
-    @Override
-    public void close() {
-        rows.close();
     }
 }

@@ -8,6 +8,7 @@ import io.helenus.engine.replication.replica.protocol.ReadResponse;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.ResponseWaiter;
 import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.RowCursor;
@@ -136,10 +137,7 @@ public final class ReplicaReadMerger implements RowAccess {
             take(ask(index));
             known = fetched.get(index);
         }
-        if (known == null) {
-            throw new IllegalStateException("A replica's response lacks the first requested range");
-        }
-        return known;
+        return Preconditions.present(known, "A replica's response lacks the first requested range");
     }
 
     /// Asks for everything at once, before it is read.

@@ -19,6 +19,7 @@ import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.StoreHintRequest;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
@@ -85,11 +86,7 @@ public final class ReplicaClient {
     }
 
     private Messenger messenger() {
-        Messenger present = messenger;
-        if (present == null) {
-            throw new IllegalStateException("Internode messaging has not started yet");
-        }
-        return present;
+        return Preconditions.present(messenger, "Internode messaging has not started yet");
     }
 
     /// Whether other nodes have still to answer something.

@@ -4,8 +4,6 @@ import io.helenus.engine.schema.TableSchema;
 
 /// A [ReplicaSync] or a repair failed because of one of its nodes.
 public final class ReplicaSyncException extends Exception {
-    private static final long serialVersionUID = 1;
-
     /// What a retry can be expected to achieve.
     public enum Reason {
         /// A node is down or did not respond. A retry succeeds once it is back.

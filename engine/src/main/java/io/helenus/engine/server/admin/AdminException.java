@@ -6,7 +6,6 @@ import java.util.List;
 
 /// An admin request was refused, or failed in a way that the client should see. The message is for an operator.
 public final class AdminException extends RuntimeException {
-    private static final long serialVersionUID = 1;
     private static final String NO_MAJORITY =
             ". Topology changes need a majority of the metadata members: restart the members that are"
                     + " down, with their data";

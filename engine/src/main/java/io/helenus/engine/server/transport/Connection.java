@@ -7,6 +7,7 @@ import io.helenus.engine.server.transport.protocol.BodyCompression;
 import io.helenus.engine.server.transport.protocol.ErrorEncoder;
 import io.helenus.engine.server.transport.protocol.FramingException;
 import io.helenus.engine.server.transport.protocol.Protocol;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.tls.TlsSessions;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.buffer.ByteBuf;
@@ -20,7 +21,6 @@ import java.io.IOException;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLSession;
@@ -298,19 +298,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     ClientState state() {
-        ClientState mine = state;
-        if (mine == null) {
-            throw new IllegalStateException("not connected");
-        }
-        return mine;
+        return Preconditions.present(state, "not connected");
     }
 
     Outbound outbound() {
-        Outbound mine = outbound;
-        if (mine == null) {
-            throw new IllegalStateException("not connected");
-        }
-        return mine;
+        return Preconditions.present(outbound, "not connected");
     }
 
     boolean throwsOnOverload() {
@@ -393,14 +385,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     /// Any thread: a request of this length, which waited, may be read.
     void letIn(long length) {
-        try {
-            loop.eventLoop.execute(() -> {
-                inbound.letIn(length);
-                resume(NO_ROOM);
-            });
-        } catch (RejectedExecutionException e) {
-            LOG.debug("Request memory became available after shutdown", e);
-        }
+        Callbacks.executeUnlessClosed(
+                loop.eventLoop,
+                () -> {
+                    inbound.letIn(length);
+                    resume(NO_ROOM);
+                });
     }
 
     /// Another connection may get a large request in without room, unless this one still needs that.
@@ -582,10 +572,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     Channel channel() {
-        ChannelHandlerContext mine = context;
-        if (mine == null) {
-            throw new IllegalStateException("not connected");
-        }
+        ChannelHandlerContext mine = Preconditions.present(context, "not connected");
         return mine.channel();
     }
 

@@ -11,6 +11,7 @@ import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.engine.query.SharedRead;
 import io.helenus.engine.replication.read.AsyncRead;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.RequestAccount;
 import io.helenus.engine.util.metrics.RequestCounts;
 import io.helenus.sstable.model.BlockNotCachedException;
@@ -45,8 +46,6 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
 
     /// An answer was given up, and is made anew when there is as much memory as it needs.
     private static final class NoRoomException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         // Shared on purpose: it has neither stack trace nor suppressed exceptions.
         @SuppressWarnings("StaticAssignmentOfThrowable")
         private static final NoRoomException INSTANCE = new NoRoomException();
@@ -120,11 +119,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
     }
 
     Connection connection() {
-        Connection mine = connection;
-        if (mine == null) {
-            throw new IllegalStateException("not prepared");
-        }
-        return mine;
+        return Preconditions.present(connection, "not prepared");
     }
 
     int version() {

@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.server.authentication.Authenticator;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.tls.TlsServer;
 import io.netty.bootstrap.ServerBootstrap;
@@ -103,10 +104,10 @@ public final class NativeServer implements AutoCloseable {
                                 new ChannelInitializer<>() {
                                     @Override
                                     protected void initChannel(Channel channel) {
-                                        LoopState state = states.get(channel.eventLoop());
-                                        if (state == null) {
-                                            throw new IllegalStateException("a foreign loop");
-                                        }
+                                        LoopState state =
+                                                Preconditions.present(
+                                                        states.get(channel.eventLoop()),
+                                                        "a foreign loop");
                                         TlsServer policy = tls;
                                         if (policy != null) {
                                             policy.install(channel.pipeline());

@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.encryption;
 
+import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,10 +43,7 @@ final class FileCodec {
 
     /// A writer for an empty file, with a new file key.
     FrameWriter newWriter(BlockFile stored) {
-        MasterKey master = keys.current();
-        if (master == null) {
-            throw new IllegalStateException("Encryption is not enabled");
-        }
+        MasterKey master = Preconditions.present(keys.current(), "Encryption is not enabled");
         SecretKey key = KeyEnvelope.newFileKey(random);
         byte[] header = FileHeader.encode(master, key);
         return new FrameWriter(stored, key, header, FrameWriter.End.OF_EMPTY_FILE, ciphers, random);

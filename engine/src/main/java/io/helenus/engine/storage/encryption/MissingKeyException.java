@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /// A file is intact, but encrypted with a master key that was not supplied.
 public final class MissingKeyException extends IOException {
-    private static final long serialVersionUID = 1;
-
     private final String keyId;
     private final boolean isTemporary;
 

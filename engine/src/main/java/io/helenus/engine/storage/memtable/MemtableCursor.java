@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.memtable;
 
+import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CursorItem;
 import io.helenus.sstable.model.ElementView;
@@ -170,11 +171,7 @@ public final class MemtableCursor extends ValueCursor {
     }
 
     private StripeMemory memory() {
-        StripeMemory found = memory;
-        if (found == null) {
-            throw new IllegalStateException("The cursor is not in a stripe");
-        }
-        return found;
+        return Preconditions.present(memory, "The cursor is not in a stripe");
     }
 
     /// Goes to the first item at or after a key, which lies in the range, in the current stripe or a
@@ -380,10 +377,7 @@ public final class MemtableCursor extends ValueCursor {
     }
 
     private RowList lists() {
-        Stripe in = stripe;
-        if (in == null) {
-            throw new IllegalStateException("The cursor is not in a stripe");
-        }
+        Stripe in = Preconditions.present(stripe, "The cursor is not in a stripe");
         return in.lists();
     }
 
@@ -532,10 +526,7 @@ public final class MemtableCursor extends ValueCursor {
     }
 
     private void showBound() {
-        byte[] shown = bound;
-        if (shown == null) {
-            throw new IllegalStateException("No bound to show");
-        }
+        byte[] shown = Preconditions.present(bound, "No bound to show");
         key.setLength(prefixLength).writeBytes(shown);
         setValue(NOTHING, 0, 0);
         kind = Kind.BOUNDARY;

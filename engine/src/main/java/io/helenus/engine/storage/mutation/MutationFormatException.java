@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A mutation is malformed, or has a version that this release does not support.
 public final class MutationFormatException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     private final @Nullable NewerVersionException newer;
 
     public MutationFormatException(String message) {

@@ -2,6 +2,7 @@ package io.helenus.engine.storage.read;
 
 import io.helenus.engine.storage.lifecycle.FileRuns;
 import io.helenus.engine.storage.lifecycle.TableFile;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.CursorItem;
@@ -95,11 +96,7 @@ public final class RunCursor extends ForwardingCursor {
     }
 
     private FileRuns runs() {
-        FileRuns open = runs;
-        if (open == null) {
-            throw new IllegalStateException("the cursor is closed");
-        }
-        return open;
+        return Preconditions.present(runs, "the cursor is closed");
     }
 
     private TableFile current() {

@@ -15,6 +15,7 @@ import io.helenus.engine.storage.lifecycle.View;
 import io.helenus.engine.storage.memtable.CountedMemtable;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.memtable.MemtablePostings;
+import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableReader;
 import java.util.ArrayList;
@@ -51,10 +52,7 @@ public final class IndexReads {
         }
         return new RangePositions(() -> {
             Postings[] again = postings(view, search, mode);
-            if (again == null) {
-                throw new IllegalStateException("An index was dropped while it was read");
-            }
-            return again;
+            return Preconditions.present(again, "An index was dropped while it was read");
         });
     }
 

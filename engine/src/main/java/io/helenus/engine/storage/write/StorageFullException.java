@@ -2,8 +2,6 @@ package io.helenus.engine.storage.write;
 
 /// Memtable memory is exhausted and cannot be freed, because flushes are failing. Nothing was written.
 public final class StorageFullException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     public StorageFullException(Exception flushFailure) {
         super(
                 "Memtables are full, and flushing them fails: " + flushFailure.getMessage(),

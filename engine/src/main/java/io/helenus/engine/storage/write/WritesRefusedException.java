@@ -4,8 +4,6 @@ import io.helenus.commitlog.CommitLogException;
 
 /// The node is currently rejecting writes, regardless of the space in its commit log. Nothing was written.
 public final class WritesRefusedException extends CommitLogException {
-    private static final long serialVersionUID = 1;
-
     WritesRefusedException(String reason) {
         super("Writes are refused: " + reason, null);
     }

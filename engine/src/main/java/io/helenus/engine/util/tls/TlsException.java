@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /// A store is unusable, or a TLS connection failed. The message states the cause and contains no secret.
 public final class TlsException extends IOException {
-    private static final long serialVersionUID = 1;
-
     public TlsException(String message) {
         super(message);
     }

@@ -4,8 +4,6 @@ import io.helenus.shell.format.ControlCharacters;
 
 /// A bulk command failed. The message is for the user.
 final class BulkFailure extends Exception {
-    private static final long serialVersionUID = 1;
-
     /// The message is one line: it may quote the input, whose line breaks are escaped.
     BulkFailure(String message) {
         super(ControlCharacters.escape(message));

@@ -2,8 +2,6 @@ package io.helenus.tools.command.cluster;
 
 /// A cluster command failed. The message is for the user and names the cause.
 public final class ClusterFailure extends Exception {
-    private static final long serialVersionUID = 1;
-
     ClusterFailure(String message) {
         super(message);
     }

@@ -2,8 +2,6 @@ package io.helenus.tools.command.copy;
 
 /// A COPY could not start, or was aborted. The message is one line for the user.
 final class CopyFailure extends Exception {
-    private static final long serialVersionUID = 1;
-
     CopyFailure(String message) {
         super(message);
     }

@@ -2,8 +2,6 @@ package io.helenus.tools.lib.admin;
 
 /// The node cannot be asked, or refuses. The message is for the operator.
 public final class AdminFailure extends Exception {
-    private static final long serialVersionUID = 1;
-
     private final boolean isLoginRefused;
 
     public AdminFailure(String message) {

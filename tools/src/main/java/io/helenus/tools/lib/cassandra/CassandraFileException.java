@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 /// A file of Cassandra is corrupt, is not supported, or does not match its target table. The message is one line that
 /// starts with the file's name.
 public final class CassandraFileException extends IOException {
-    private static final long serialVersionUID = 1;
-
     /// A problem may quote a corrupt name of any length.
     private static final int PROBLEM_CHARS_MAX = 1000;
 

@@ -8,8 +8,6 @@ import java.nio.file.Path;
 
 /// A command cannot start or continue. The message is complete for the user.
 public final class CommandFailure extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     public CommandFailure(String message) {
         super(message);
     }

@@ -2,8 +2,6 @@ package io.helenus.tools.lib.cli;
 
 /// The command line or a setting is invalid. The message names the problem and what is expected.
 public final class UsageException extends Exception {
-    private static final long serialVersionUID = 1;
-
     public UsageException(String message) {
         super(message);
     }

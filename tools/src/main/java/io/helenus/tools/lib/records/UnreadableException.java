@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /// The rest of an input cannot be read. The message gives the cause; [LocatedRows] adds the position.
 public final class UnreadableException extends IOException {
-    private static final long serialVersionUID = 1;
-
     UnreadableException(String problem, IOException cause) {
         super(problem, cause);
     }

@@ -2,8 +2,6 @@ package io.helenus.tools.lib.values;
 
 /// A record is not a valid row of the table. It has no stack trace, because it may be thrown often.
 public final class BadRowException extends Exception {
-    private static final long serialVersionUID = 1;
-
     private final boolean endsAll;
 
     public BadRowException(String message) {

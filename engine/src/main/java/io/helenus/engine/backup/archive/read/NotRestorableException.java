@@ -2,8 +2,6 @@ package io.helenus.engine.backup.archive.read;
 
 /// The archive does not have a table at a moment. The message is for the user, and names the restorable windows.
 public final class NotRestorableException extends Exception {
-    private static final long serialVersionUID = 1;
-
     private final boolean isTemporary;
 
     NotRestorableException(String message) {

@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessageTransport.DropReason;
 import io.helenus.engine.cluster.messaging.MessageTransport.Receiver;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.gossip.Endpoint;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -14,16 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The messages queued for one connection. The event loop writes all queued messages as one buffer, with one flush. Any
 /// thread may add messages.
 final class OutboundQueue {
-    private static final Logger LOG = LoggerFactory.getLogger(OutboundQueue.class);
     private static final int BUFFER_BYTES =
             64 << 10; // a buffer that has so many is given to the socket
 
@@ -108,11 +105,7 @@ final class OutboundQueue {
 
     /// Nothing happens any more once the loops have ended.
     void execute(Runnable task) {
-        try {
-            loop.execute(task);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("The loop of {} has ended", to, e);
-        }
+        Callbacks.executeUnlessClosed(loop, task);
     }
 
     /// Counts them one by one.

@@ -29,7 +29,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -209,11 +208,7 @@ public final class ViewBuilds implements AutoCloseable {
     }
 
     private void saveLater() {
-        try {
-            executor.execute(Callbacks.logged(this::save));
-        } catch (RejectedExecutionException e) {
-            LOG.debug("The node is shutting down", e);
-        }
+        Callbacks.executeUnlessClosed(executor, Callbacks.logged(this::save));
     }
 
     /// The one that is being built; null if it has gone, or the node ends. Then somebody else's turn begins.

@@ -2,8 +2,6 @@ package io.helenus.engine.replication.changefeed.horizon;
 
 /// A replica has stored a write too late for the consumers of the table's change feed.
 final class FencedWriteException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     private FencedWriteException(String reason) {
         super(reason + ", so consumers may miss it; repeat the write", null, false, false);
     }

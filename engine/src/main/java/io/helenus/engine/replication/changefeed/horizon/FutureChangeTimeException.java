@@ -2,8 +2,6 @@ package io.helenus.engine.replication.changefeed.horizon;
 
 /// A change time or horizon is so far in the future that adopting it would spread another node's wrong clock.
 final class FutureChangeTimeException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     FutureChangeTimeException(long leadMicros) {
         super(
                 "A change time is %d s ahead of this node's clock, the limit is %d s"

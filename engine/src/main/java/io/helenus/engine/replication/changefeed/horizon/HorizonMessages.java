@@ -27,8 +27,6 @@ final class HorizonMessages {
 
     /// Another node has not served a request.
     static final class RequestFailedException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
         final transient RequestFailure failure;
 
         RequestFailedException(Endpoint node, RequestFailure failure) {

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A replica cannot go on with its share of a read, which then continues without it.
 final class ReplicaLostException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     final transient ReplicaNode node;
 
     /// What the replica has reported; null if it has not responded.

@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaShare {
     /// Some token range has fewer usable replicas than the consistency level requires.
     static final class TooFewReplicasException extends Exception {
-        private static final long serialVersionUID = 1;
-
         final int usable;
 
         TooFewReplicasException(int usable) {

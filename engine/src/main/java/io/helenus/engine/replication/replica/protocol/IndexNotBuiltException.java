@@ -2,8 +2,6 @@ package io.helenus.engine.replication.replica.protocol;
 
 /// A read uses an index that is still being built.
 public final class IndexNotBuiltException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     public IndexNotBuiltException() {
         super("An index is being built");
     }

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A replica responded that it failed to execute a request.
 public final class ReplicaFailedException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     /// The same for the local replica.
     public static @Nullable RuntimeException of(Throwable failure) {
         if (RequestDroppedException.isCauseOf(failure)) {

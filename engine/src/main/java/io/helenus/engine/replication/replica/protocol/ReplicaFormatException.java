@@ -2,8 +2,6 @@ package io.helenus.engine.replication.replica.protocol;
 
 /// A payload from another node is malformed.
 public final class ReplicaFormatException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     public ReplicaFormatException(String message) {
         super(message);
     }

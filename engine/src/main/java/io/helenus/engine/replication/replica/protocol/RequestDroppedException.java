@@ -5,8 +5,6 @@ import java.util.concurrent.RejectedExecutionException;
 /// This node dropped a replica request because of load. Unlike a failure, this says nothing about the request or the disk,
 /// so clients are given a timeout. Thrown often under overload: it has no stack trace.
 public final class RequestDroppedException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     private RequestDroppedException(String message) {
         super(message, null, false, false);
     }

@@ -10,6 +10,7 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.util.Preconditions;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -61,10 +62,9 @@ final class LargeBaseWrite implements WriteCallback {
         this.source = source;
         this.end = end;
         id = place.ids().next();
-        TableStore table = place.storage().table(BatchlogEntry.table());
-        if (table == null) {
-            throw new IllegalStateException("This node has no batchlog");
-        }
+        TableStore table =
+                Preconditions.present(
+                        place.storage().table(BatchlogEntry.table()), "This node has no batchlog");
         log = table;
     }
 

@@ -5,8 +5,6 @@ import io.helenus.engine.error.ErrorCode;
 
 /// The byte stream can no longer be split into messages. The client gets an error, and the connection is closed.
 public final class FramingException extends CqlException {
-    private static final long serialVersionUID = 1;
-
     public FramingException(String message) {
         super(ErrorCode.PROTOCOL_ERROR, message);
     }
