@@ -6,7 +6,7 @@
 /// |----------------------|----------------------------------------------------------------------|
 /// | [CqlParser]          | one statement's text → [io.helenus.cql.ast.CqlStatement]             |
 /// | [CqlSyntaxException] | a syntax error and its position: protocol error 0x2000               |
-/// | [CqlFormatter]       | tree → text that parses to an equal tree                             |
+/// | [CqlFormatter]       | term or type → text that parses to an equal tree                     |
 /// | [CqlWords]           | keywords; quoting of names and strings                               |
 /// | [StatementSplitter]  | a script or an input buffer → statements and an incomplete remainder |
 /// | [CqlHighlighter]     | text → ranges with their classes, for colours                        |

@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The part of [CqlFormatter] for statements that change the schema.
+/// The part of [StatementFormatter] for statements that change the schema.
 final class SchemaFormatter {
     private final TermFormatter out;
-    private final CqlFormatter data;
+    private final StatementFormatter data;
 
-    SchemaFormatter(TermFormatter out, CqlFormatter data) {
+    SchemaFormatter(TermFormatter out, StatementFormatter data) {
         this.out = out;
         this.data = data;
     }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The part of [CqlFormatter] for roles and permissions.
+/// The part of [StatementFormatter] for roles and permissions.
 final class AuthFormatter {
     private final TermFormatter out;
 
