@@ -14,7 +14,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/// Finds out whether somebody will ask for a [TestClock] before the node is chosen: the parameters before it
+/// Finds out whether a test takes a [TestClock] before the node is chosen: the parameters before it
 /// need the same node.
 final class ClockUse {
     private static final List<Class<? extends Annotation>> AROUND_EACH =

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 
-/// A keyspace with what was opened on it, as long as somebody uses it. Any thread.
+/// A keyspace with what was opened on it, as long as a test uses it. Any thread.
 @SuppressWarnings("deprecation") // JUnit before 5.13 closes nothing else
 final class KeyspaceLease implements Store.CloseableResource, AutoCloseable {
     /// Without the driver's types, as this class is also used where there is none.

@@ -101,7 +101,7 @@ final class ReadAdvisor {
     }
 
     private void suggestIndex(RowFilter filter) {
-        ColumnIndex.Question question = filter.question();
+        ColumnIndex.Lookup question = filter.question();
         if (question == null) {
             return;
         }
@@ -124,7 +124,7 @@ final class ReadAdvisor {
     /// Applies the statement to a copy of the schema, so that a hint never names an index that cannot be created or
     /// that would not serve the condition.
     private boolean wouldAnswer(
-            String createIndex, ColumnSchema column, ColumnIndex.Question question) {
+            String createIndex, ColumnSchema column, ColumnIndex.Lookup question) {
         DdlContext context = new DdlContext(Map.of(), 1, () -> 0, table::id, false);
         SchemaTransformation change;
         try {

@@ -3,7 +3,7 @@ package io.helenus.engine.query.plan;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.index.format.ColumnIndex;
-import io.helenus.engine.storage.index.format.ColumnIndex.Question;
+import io.helenus.engine.storage.index.format.ColumnIndex.Lookup;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -96,7 +96,7 @@ public final class IndexChoice {
     }
 
     private static boolean isAnswered(ColumnIndex index, RowFilter filter) {
-        Question question = filter.question();
+        Lookup question = filter.question();
         return question != null
                 && index.column().equals(filter.column())
                 && index.answers(question);

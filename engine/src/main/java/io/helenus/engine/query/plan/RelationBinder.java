@@ -101,7 +101,7 @@ public final class RelationBinder {
 
     private void requireLikeness(ColumnSchema column, Term pattern) {
         for (ColumnIndex index : indexes) {
-            if (index.column().equals(column) && index.answers(ColumnIndex.Question.LIKE)) {
+            if (index.column().equals(column) && index.answers(ColumnIndex.Lookup.LIKE)) {
                 return;
             }
         }

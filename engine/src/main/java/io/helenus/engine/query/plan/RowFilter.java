@@ -98,14 +98,14 @@ public final class RowFilter {
     }
 
     /// What it would ask an index; null if none knows.
-    public ColumnIndex.@Nullable Question question() {
+    public ColumnIndex.@Nullable Lookup question() {
         return switch (operator) {
-            case EQ -> ColumnIndex.Question.EQUAL;
-            case LT, LE, GT, GE -> ColumnIndex.Question.RANGE;
-            case CONTAINS -> ColumnIndex.Question.CONTAINS;
-            case CONTAINS_KEY -> ColumnIndex.Question.CONTAINS_KEY;
-            case ELEMENT -> ColumnIndex.Question.ENTRY;
-            case LIKE -> ColumnIndex.Question.LIKE;
+            case EQ -> ColumnIndex.Lookup.EQUAL;
+            case LT, LE, GT, GE -> ColumnIndex.Lookup.RANGE;
+            case CONTAINS -> ColumnIndex.Lookup.CONTAINS;
+            case CONTAINS_KEY -> ColumnIndex.Lookup.CONTAINS_KEY;
+            case ELEMENT -> ColumnIndex.Lookup.ENTRY;
+            case LIKE -> ColumnIndex.Lookup.LIKE;
             case IN -> null;
         };
     }

@@ -53,7 +53,7 @@ public final class Workspace {
     }
 
     public StoredValues stored() {
-        return Preconditions.present(stored, "Nobody reads what is stored");
+        return Preconditions.present(stored, "The statement has no reader of stored values");
     }
 
     public Workspace(TimeUuids timeUuids) {

@@ -5,7 +5,7 @@ import io.helenus.engine.query.Recipient;
 import io.helenus.engine.replication.request.RequestDeadline;
 
 /// How much a request may look at before it has to be asked whether it may go on: on an event loop it may not, so
-/// that the loop is soon free again; elsewhere it may as long as somebody waits for it. Reused; one thread.
+/// that the loop is soon free again; elsewhere it may as long as its client waits. Reused; one thread.
 final class ReadBudget {
     /// Rows that are looked at on an event loop.
     static final int LOOP_ROWS_MAX = 256;

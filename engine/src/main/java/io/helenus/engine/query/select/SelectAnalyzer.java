@@ -131,7 +131,7 @@ public final class SelectAnalyzer {
                 table,
                 where,
                 fetched,
-                new SelectPlan.WantedColumns(fetched.storedIds()),
+                new SelectPlan.SelectedColumns(fetched.storedIds()),
                 selectors,
                 copiesRows ? CopyPlan.of(selectors, fetched) : null,
                 selectorBinder.ofRequest(),

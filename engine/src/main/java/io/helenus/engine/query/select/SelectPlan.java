@@ -26,7 +26,7 @@ public record SelectPlan(
         TableSchema table,
         WhereClause where,
         FetchedColumns fetched,
-        WantedColumns wanted,
+        SelectedColumns wanted,
         List<Selector> selectors,
         @Nullable CopyPlan copyPlan,
         List<Selector> ofRequest,
@@ -91,10 +91,10 @@ public record SelectPlan(
     }
 
     /// Holds an array, which a record would compare by identity.
-    public static final class WantedColumns {
+    public static final class SelectedColumns {
         private final int[] ids;
 
-        WantedColumns(int[] ids) {
+        SelectedColumns(int[] ids) {
             this.ids = ids;
         }
     }

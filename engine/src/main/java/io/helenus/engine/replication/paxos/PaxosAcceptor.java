@@ -31,14 +31,14 @@ import org.jspecify.annotations.Nullable;
 public final class PaxosAcceptor {
     private static final PaxosRules RULES = PaxosRules.STANDARD;
     private static final int MICROS = 1_000_000;
-    private static final int DESK_BYTES_KEPT = 1 << 20;
+    private static final int BUFFER_BYTES_KEPT = 1 << 20;
 
     /// What a question is answered with, by one thread at a time.
-    private static final class Desk {
+    private static final class Buffers {
         final ReadContext context;
         final PaxosStateRow rows = new PaxosStateRow();
 
-        Desk(ReadContext context) {
+        Buffers(ReadContext context) {
             this.context = context;
         }
     }
@@ -50,7 +50,7 @@ public final class PaxosAcceptor {
     private final PartitionLocks turns;
     private final PromiseLimit limit;
     private final RegisterWatchList watchList;
-    private final Queue<Desk> idle = new ConcurrentLinkedQueue<>();
+    private final Queue<Buffers> idle = new ConcurrentLinkedQueue<>();
 
     /// @param ranges reads the rows that are wanted with a promise
     /// @param locks for this acceptor alone
@@ -76,7 +76,7 @@ public final class PaxosAcceptor {
     }
 
     /// @param payload a [PaxosMessage]
-    public void ask(byte[] payload, ReplicaReader.Asker asker) {
+    public void ask(byte[] payload, ReplicaReader.Requester asker) {
         PaxosMessage question;
         TableStore table;
         try {
@@ -99,14 +99,14 @@ public final class PaxosAcceptor {
     private final class ServedRequest implements WriteCallback {
         private final PaxosMessage question;
         private final TableStore table;
-        private final ReplicaReader.Asker asker;
+        private final ReplicaReader.Requester asker;
         private final byte[] partition;
         private Turn turn; // set before it is used
         private Promise answer = new Promise(false, PaxosState.BLANK);
         private PromiseLimit.@Nullable Stored nextLimit; // forced with the promise
 
         @SuppressWarnings("NullAway.Init") // the turn comes
-        ServedRequest(PaxosMessage question, TableStore table, ReplicaReader.Asker asker) {
+        ServedRequest(PaxosMessage question, TableStore table, ReplicaReader.Requester asker) {
             this.question = question;
             this.table = table;
             this.asker = asker;
@@ -128,19 +128,19 @@ public final class PaxosAcceptor {
             if (dropIfExpired()) {
                 return;
             }
-            Desk known = idle.poll();
-            Desk desk = known == null ? new Desk(storage.newReadContext()) : known;
+            Buffers known = idle.poll();
+            Buffers buffers = known == null ? new Buffers(storage.newReadContext()) : known;
             try {
-                answer(desk, mayWait ? ReadMode.FILL : ReadMode.CACHED);
+                answer(buffers, mayWait ? ReadMode.FILL : ReadMode.CACHED);
             } catch (BlockNotCachedException e) {
                 answerWithDisk();
             } catch (RuntimeException e) {
                 failed(e);
             } finally {
-                if (desk.rows.bytes() > DESK_BYTES_KEPT) {
-                    desk.context.close();
+                if (buffers.rows.bytes() > BUFFER_BYTES_KEPT) {
+                    buffers.context.close();
                 } else {
-                    idle.add(desk);
+                    idle.add(buffers);
                 }
             }
         }
@@ -162,8 +162,8 @@ public final class PaxosAcceptor {
             }
         }
 
-        private void answer(Desk desk, ReadMode mode) {
-            PaxosState state = state(desk, mode);
+        private void answer(Buffers buffers, ReadMode mode) {
+            PaxosState state = state(buffers, mode);
             Ballot ballot = question.ballot();
             Proposal proposal = question.proposal();
             if (proposal != null) {
@@ -181,12 +181,12 @@ public final class PaxosAcceptor {
                 applied();
             } else if (proposal == null) {
                 answer = new Promise(RULES.mayPromise(ballot, state), state);
-                answer(desk.rows);
+                answer(buffers.rows);
             } else {
                 // Who proposes wants to know ballots only.
                 PaxosState ballots = new PaxosState(state.promised(), null, state.committed());
                 answer = new Promise(RULES.mayAccept(ballot, state), ballots);
-                answer(desk.rows);
+                answer(buffers.rows);
             }
         }
 
@@ -203,15 +203,15 @@ public final class PaxosAcceptor {
             return new PaxosKey(question.table(), partition);
         }
 
-        private PaxosState state(Desk desk, ReadMode mode) {
+        private PaxosState state(Buffers buffers, ReadMode mode) {
             if (!limit.isRecovered()) {
-                limit.recover(desk.rows.limit(table, desk.context, mode));
+                limit.recover(buffers.rows.limit(table, buffers.context, mode));
             }
             Ballot forgotten = limit.forgotten(question.ballot());
             PaxosState known =
-                    desk.rows.read(
+                    buffers.rows.read(
                             table,
-                            desk.context,
+                            buffers.context,
                             question.table(),
                             partition,
                             mode,
@@ -295,7 +295,7 @@ public final class PaxosAcceptor {
         }
 
         /// A promise holds without them: who asked reads them then as usual.
-        private final class WithRows implements ReplicaReader.Asker {
+        private final class WithRows implements ReplicaReader.Requester {
             @Override
             public void answered(ByteWriter rows) {
                 asker.answered(PaxosMessage.answer(answer, rows));

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// if one of these is slow or fails, or if the proposal can still be accepted. One thread starts and ends the round;
 /// responses arrive on any thread.
 final class PaxosRound
-        implements ResponseHandler, ReplicaReader.Asker, SpeculativeRetryTimer.Question {
+        implements ResponseHandler, ReplicaReader.Requester, SpeculativeRetryTimer.Retryable {
     /// A vote is forced to a disk first.
     private static final long LATE_NANOS = 20_000_000;
 

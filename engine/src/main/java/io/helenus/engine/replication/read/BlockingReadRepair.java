@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// If a stale replica fails or is slow, the same mutations go to a *substitute*: a replica that was not read. No replica
 /// substitutes twice, so every cell of the result ends up on as many replicas as the consistency level requires.
-final class BlockingReadRepair implements SpeculativeRetryTimer.Question {
+final class BlockingReadRepair implements SpeculativeRetryTimer.Retryable {
     private static final Logger LOG = LoggerFactory.getLogger(BlockingReadRepair.class);
 
     /// A replica is slow after this fraction of the time that its write may take.

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// Sends one read request to as many replicas as the consistency level requires, nearest first. It replaces each
 /// replica that fails, and adds one by speculative retry. The thread of the request starts it; responses arrive on any
 /// thread.
-public final class ReadRound implements SpeculativeRetryTimer.Question {
+public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     /// What came.
     ///
     /// @param from who has sent the answers, in their order
@@ -270,7 +270,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Question {
         if (request.unneeded() != null && !calls.canProject(node)) {
             request = request.omitting(null);
         }
-        Asked handler = new Asked(index, nowNanos, request);
+        SentRequest handler = new SentRequest(index, nowNanos, request);
         long left = timeoutNanos - (nowNanos - begunNanos);
         if (node.isSelf()) {
             calls.readHere(request, begunNanos + timeoutNanos, handler);
@@ -281,13 +281,13 @@ public final class ReadRound implements SpeculativeRetryTimer.Question {
     }
 
     /// One that was asked.
-    private final class Asked implements ResponseHandler, ReplicaReader.Asker {
+    private final class SentRequest implements ResponseHandler, ReplicaReader.Requester {
         private final int index;
         private final ReplicaNode node;
         private final long atNanos;
         private final ReadRequest request;
 
-        Asked(int index, long atNanos, ReadRequest request) {
+        SentRequest(int index, long atNanos, ReadRequest request) {
             this.request = request;
             this.index = index;
             node = replicas.get(index);

@@ -90,11 +90,11 @@ public final class RepairRound {
         if (begun == steps.size()) {
             return false;
         }
-        List<Told> messages = steps.get(begun++).messages;
+        List<Acknowledgement> messages = steps.get(begun++).messages;
         synchronized (this) {
             open += messages.size();
         }
-        messages.forEach(Told::send);
+        messages.forEach(Acknowledgement::send);
         return true;
     }
 
@@ -127,7 +127,7 @@ public final class RepairRound {
 
     /// Messages that are sent together.
     private final class Step {
-        private final List<Told> messages = new ArrayList<>();
+        private final List<Acknowledgement> messages = new ArrayList<>();
         private final Map<ReplicaNode, ByteWriter> last = new HashMap<>(); // asked, never iterated
 
         void add(ReplicaNode replica, UUID table, ByteWriter mutation) {
@@ -136,18 +136,18 @@ public final class RepairRound {
             if (payload == null || payload.length() + mutation.length() > bytesMax) {
                 payload = WritePayload.begin(needsFsync.test(replica));
                 last.put(replica, payload);
-                messages.add(new Told(replica, payload));
+                messages.add(new Acknowledgement(replica, payload));
             }
             WritePayload.add(payload, table, mutation.array(), 0, mutation.length());
         }
     }
 
     /// A message to a replica.
-    private final class Told implements ResponseHandler, WriteCallback {
+    private final class Acknowledgement implements ResponseHandler, WriteCallback {
         private final ReplicaNode replica;
         private final ByteWriter payload;
 
-        Told(ReplicaNode replica, ByteWriter payload) {
+        Acknowledgement(ReplicaNode replica, ByteWriter payload) {
             this.replica = replica;
             this.payload = payload;
         }

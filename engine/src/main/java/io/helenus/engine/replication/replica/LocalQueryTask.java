@@ -6,19 +6,19 @@ import java.util.function.Consumer;
 
 /// Gives a deadline to a read or a Paxos request that the coordinator sends to its own node. The requester gets a
 /// rejection or a timeout as a [RequestDroppedException].
-public final class LocalQueryTask extends ReplicaTask implements ReplicaReader.Asker {
+public final class LocalQueryTask extends ReplicaTask implements ReplicaReader.Requester {
     private final ReplicaAdmission admission;
     private final long payloadBytes;
-    private final Consumer<ReplicaReader.Asker> work;
-    private final ReplicaReader.Asker requester;
+    private final Consumer<ReplicaReader.Requester> work;
+    private final ReplicaReader.Requester requester;
 
     /// @param work starts the request, with the callback that it has to call
     public LocalQueryTask(
             ReplicaAdmission admission,
             long deadlineNanos,
             long payloadBytes,
-            Consumer<ReplicaReader.Asker> work,
-            ReplicaReader.Asker requester) {
+            Consumer<ReplicaReader.Requester> work,
+            ReplicaReader.Requester requester) {
         super(deadlineNanos);
         this.admission = admission;
         this.payloadBytes = payloadBytes;

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /// Serves read requests from this node's storage. Any thread.
 public final class ReplicaReader {
     /// Hears an answer, on the thread that asked or on one that may wait for a disk.
-    public interface Asker {
+    public interface Requester {
         /// @param answer is the caller's after that
         void answered(ByteWriter answer);
 
@@ -52,11 +52,11 @@ public final class ReplicaReader {
     }
 
     /// What an answer is made with, by one thread at a time.
-    private static final class Desk {
+    private static final class Buffers {
         final ReadContext context;
         final ReadResponseWriter writer;
 
-        Desk(StorageEngine storage) {
+        Buffers(StorageEngine storage) {
             context = storage.newReadContext();
             // What one write can make of a row is read at one moment.
             writer = new ReadResponseWriter(Math.min(ANSWER_BYTES_MAX, storage.recordBytesMax()));
@@ -71,7 +71,7 @@ public final class ReplicaReader {
 
     private final StorageEngine storage;
     private final Executor readers;
-    private final Queue<Desk> idle = new ConcurrentLinkedQueue<>();
+    private final Queue<Buffers> idle = new ConcurrentLinkedQueue<>();
 
     /// @param readers run what has to wait for a disk
     public ReplicaReader(StorageEngine storage, Executor readers) {
@@ -80,7 +80,7 @@ public final class ReplicaReader {
     }
 
     /// Answers at once if all of it is in memory and not much, else later.
-    public void ask(ReadRequest question, Asker asker) {
+    public void ask(ReadRequest question, Requester asker) {
         ByteWriter answer = new ByteWriter(256);
         try {
             if (answer(question, false, answer)) {
@@ -103,7 +103,7 @@ public final class ReplicaReader {
         }
     }
 
-    private void askWithDisk(ReadRequest question, Asker asker) {
+    private void askWithDisk(ReadRequest question, Requester asker) {
         if (asker.isExpired()) {
             asker.failed(RequestDroppedException.expired());
             return;
@@ -124,15 +124,15 @@ public final class ReplicaReader {
         if (table == null) {
             throw new UnknownTableException(question.table());
         }
-        Desk known = idle.poll();
-        Desk desk = known == null ? new Desk(storage) : known;
+        Buffers known = idle.poll();
+        Buffers buffers = known == null ? new Buffers(storage) : known;
         Set<Long> generations = question.profiled() ? new HashSet<>() : null;
-        desk.context.collectGenerations(generations);
+        buffers.context.collectGenerations(generations);
         BitSet unneeded = question.unneeded();
         Projection projection = unneeded == null ? null : new Projection(unneeded);
         BooleanSupplier hasReadEnough =
                 () -> projection != null && projection.omittedBytes() > OMITTED_BYTES_MAX;
-        try (ReadView view = table.read(desk.context)) {
+        try (ReadView view = table.read(buffers.context)) {
             view.project(projection);
             for (KeyRange range : question.ranges()) {
                 int left = question.bytesMax() - out.length();
@@ -144,12 +144,12 @@ public final class ReplicaReader {
                         && mayWait
                         && out.length() > 0
                         && IndexReads.isWide(view, search)) {
-                    desk.writer.skip(range.start, out); // others find less
+                    buffers.writer.skip(range.start, out); // others find less
                     continue;
                 }
                 try (RowCursor cursor = open(view, range, question.grace(), projection, mayWait)) {
                     int rows =
-                            desk.writer.write(
+                            buffers.writer.write(
                                     cursor,
                                     range.reversed,
                                     question.rowsMax(),
@@ -170,7 +170,7 @@ public final class ReplicaReader {
         } catch (BlockNotCachedException e) {
             return false;
         } finally {
-            idle.add(desk);
+            idle.add(buffers);
         }
         if (generations != null) {
             SSTableTrailer.append(generations, out);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// A request from another coordinator, and the way to respond to it: once, on any thread. A request that has timed out
 /// gets no response, as its sender has stopped waiting.
 public final class ReplicaRequest extends ReplicaTask
-        implements WriteCallback, ReplicaReader.Asker {
+        implements WriteCallback, ReplicaReader.Requester {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final ReplicaServer server;

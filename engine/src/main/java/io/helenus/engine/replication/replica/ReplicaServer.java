@@ -283,12 +283,12 @@ public final class ReplicaServer {
             request.failed(e);
             return;
         }
-        ranges.ask(question, new DigestAsker(question.ranges().size(), request));
+        ranges.ask(question, new DigestRequester(question.ranges().size(), request));
     }
 
     /// Passes on the digest of an answer.
-    public record DigestAsker(int ranges, ReplicaReader.Asker asker)
-            implements ReplicaReader.Asker {
+    public record DigestRequester(int ranges, ReplicaReader.Requester asker)
+            implements ReplicaReader.Requester {
         @Override
         public void answered(ByteWriter answer) {
             asker.answered(ReadResponseDigest.of(answer, ranges));

@@ -167,12 +167,12 @@ public final class ReplicaClient {
     }
 
     /// Reads from the local replica, with the same timeout as from another one.
-    public void readHere(ReadRequest question, ReplicaReader.Asker asker) {
+    public void readHere(ReadRequest question, ReplicaReader.Requester asker) {
         readHere(question, admission.nanoTime() + timeoutNanos(question), asker);
     }
 
     /// @param asker gets a timeout as a [io.helenus.engine.replication.replica.protocol.RequestDroppedException]
-    public void readHere(ReadRequest question, long deadlineNanos, ReplicaReader.Asker asker) {
+    public void readHere(ReadRequest question, long deadlineNanos, ReplicaReader.Requester asker) {
         admission.read(
                 new LocalQueryTask(
                         admission,
@@ -287,7 +287,7 @@ public final class ReplicaClient {
             endpoints.add(to.get(i).endpoint());
         }
         ForwardedRequest request = forward(endpoints, payload, timeoutNanos, handler);
-        SpeculativeRetryTimer.Question bypass =
+        SpeculativeRetryTimer.Retryable bypass =
                 () -> {
                     if (request.isForwarderSilent()) {
                         forwarder.wasSlowToForward(lateAnswers.nanoTime());

@@ -16,7 +16,7 @@ public final class SpeculativeRetryTimer {
 
     /// What replicas are asked.
     @FunctionalInterface
-    public interface Question {
+    public interface Retryable {
         /// Any thread; perhaps it was answered meanwhile.
         void isLate();
     }
@@ -24,10 +24,10 @@ public final class SpeculativeRetryTimer {
     /// A question that has not ended yet, until somebody says that it has: what was answered need not stay as long as this.
     public static final class Watch implements Runnable {
         private final long dueNanos;
-        private volatile @Nullable Question question;
+        private volatile @Nullable Retryable question;
         private @Nullable Runnable cancel; // of the thread that begins it
 
-        private Watch(Question question, long dueNanos) {
+        private Watch(Retryable question, long dueNanos) {
             this.question = question;
             this.dueNanos = dueNanos;
         }
@@ -41,7 +41,7 @@ public final class SpeculativeRetryTimer {
 
         @Override
         public void run() {
-            Question late = question;
+            Retryable late = question;
             if (late != null) {
                 late.isLate();
             }
@@ -65,7 +65,7 @@ public final class SpeculativeRetryTimer {
     }
 
     /// Has a request hear of it if that is not over by then.
-    public Watch watch(Question question, long nowNanos, long delayNanos) {
+    public Watch watch(Retryable question, long nowNanos, long delayNanos) {
         long due = nowNanos - originNanos + delayNanos;
         Watch watch = new Watch(question, due);
         watch.cancel = timer.afterHere(Math.max(SWEEP_NANOS_MIN, delayNanos), watch);
@@ -88,7 +88,7 @@ public final class SpeculativeRetryTimer {
 
     /// @param due for which the timer was set: if there is an earlier one since, that goes on
     private void sweep(long due) {
-        List<Question> late = new ArrayList<>();
+        List<Retryable> late = new ArrayList<>();
         synchronized (this) {
             if (due != sweepAtNanos) {
                 return;
@@ -98,7 +98,7 @@ public final class SpeculativeRetryTimer {
             long next = Long.MAX_VALUE;
             List<Watch> rest = new ArrayList<>();
             for (Watch each = waiting.poll(); each != null; each = waiting.poll()) {
-                Question question = each.question;
+                Retryable question = each.question;
                 if (question == null) {
                     continue;
                 }
@@ -114,6 +114,6 @@ public final class SpeculativeRetryTimer {
                 sweepAt(next, next - now);
             }
         }
-        late.forEach(Question::isLate);
+        late.forEach(Retryable::isLate);
     }
 }

@@ -84,10 +84,11 @@ final class SyncPage implements ResponseHandler {
     @Nullable Failure read() {
         for (ReplicaNode node : nodes) {
             if (node.isSelf()) {
-                ReplicaReader.Asker local = new LocalRead(node);
+                ReplicaReader.Requester local = new LocalRead(node);
                 int ranges = question.ranges().size();
                 calls.readHere(
-                        question, isDigest ? new ReplicaServer.DigestAsker(ranges, local) : local);
+                        question,
+                        isDigest ? new ReplicaServer.DigestRequester(ranges, local) : local);
             } else if (isDigest) {
                 calls.digest(node, question.encode(), this);
             } else {
@@ -175,7 +176,7 @@ final class SyncPage implements ResponseHandler {
         fail(node(from), isRejected ? Reason.REJECTED : Reason.UNREACHABLE, why.text());
     }
 
-    private final class LocalRead implements ReplicaReader.Asker {
+    private final class LocalRead implements ReplicaReader.Requester {
         private final ReplicaNode self;
 
         LocalRead(ReplicaNode self) {

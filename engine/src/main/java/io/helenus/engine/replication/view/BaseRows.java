@@ -21,7 +21,7 @@ public final class BaseRows {
     static final byte[] FIRST_ELEMENT = {};
 
     /// Takes rows in order; those of a partition come after each other.
-    public interface Taker {
+    public interface Visitor {
         /// @param partition token, length and key
         /// @return whether it took the row; if not, it gets no more
         boolean row(byte[] partition, BaseRow row);
@@ -83,7 +83,7 @@ public final class BaseRows {
     ///
     /// @return the deletion in force behind the last of them, if all were taken
     Deletion read(
-            ReadView view, byte[] partition, byte[] from, byte[] to, ReadMode mode, Taker taker) {
+            ReadView view, byte[] partition, byte[] from, byte[] to, ReadMode mode, Visitor taker) {
         start.clear().writeBytes(partition).writeBytes(from);
         end.clear().writeBytes(partition).writeBytes(to);
         try (RowCursor cursor =
@@ -108,7 +108,7 @@ public final class BaseRows {
     /// All rows of a cursor, static ones apart.
     ///
     /// @return the deletion in force at its end, if all were taken
-    public Deletion read(RowCursor cursor, Taker taker) {
+    public Deletion read(RowCursor cursor, Visitor taker) {
         byte[] partition = {};
         BaseRow row = null;
         long elementBytes = 0;

@@ -9,7 +9,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Collects the view updates for existing base rows, as if those rows had just been written. Not thread-safe.
-final class ExistingRows implements BaseRows.Taker {
+final class ExistingRows implements BaseRows.Visitor {
     /// In one step: what is written as one, while others may have to wait.
     private static final int ROWS_MAX = 500;
 

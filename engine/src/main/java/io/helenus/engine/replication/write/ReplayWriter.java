@@ -144,7 +144,7 @@ public final class ReplayWriter {
     }
 
     /// Puts together what has the same replicas.
-    private final class Parts implements WritePayload.Taker {
+    private final class Parts implements WritePayload.Visitor {
         final List<WriteGroup> groups = new ArrayList<>();
         private final boolean isForced;
         private final long begunMicros;

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /// A request that is not answered where it arrived. It is passed to the handler as the completion of
 /// every request, but used up only by those that need it.
 ///
-/// The loop fills it; then [#run] on a reader thread, or whoever completes it, sets the outcome and
+/// The loop fills it; then [#run] on a reader thread, or the thread that completes it, sets the outcome and
 /// posts [#deliver] to the loop. The hand-overs through executors order the accesses.
 ///
 /// It also stands for the client while the answer is made, wherever that is.

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
 
-/// What requests ask for, in the words of Cassandra; put together only if somebody wants to see it. None of it needs the
+/// Describes requests in Cassandra's words. A text is built only when it is shown. None of it needs the
 /// bytes of the request any more.
 final class RequestText {
     private static final int NO_PAGES = -1;

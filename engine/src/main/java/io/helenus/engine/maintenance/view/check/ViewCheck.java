@@ -172,7 +172,7 @@ public final class ViewCheck {
         }
     }
 
-    private void scan(ReadExecutor reads, ReplicatedTable table, BaseRows.Taker taker) {
+    private void scan(ReadExecutor reads, ReplicatedTable table, BaseRows.Visitor taker) {
         ReadCommand command = new ReadCommand();
         var _ = command.scan(table, null, Long.MIN_VALUE, Long.MAX_VALUE);
         try (RowAccess access = reads.open(command, level, true);
@@ -181,7 +181,7 @@ public final class ViewCheck {
         }
     }
 
-    private Deletion readWholeRows(RowCursor cursor, BaseRows.Taker taker) {
+    private Deletion readWholeRows(RowCursor cursor, BaseRows.Visitor taker) {
         return new BaseRows(ELEMENT_BYTES_MAX)
                 .read(
                         cursor,

@@ -47,7 +47,7 @@ final class ChangeServer {
     }
 
     /// Serves an admitted `READ_CHANGES` on a reader thread.
-    void serve(byte[] payload, ReplicaReader.Asker requester) {
+    void serve(byte[] payload, ReplicaReader.Requester requester) {
         ChangesRequest request;
         try {
             request = ChangesRequest.decode(payload);
@@ -98,7 +98,7 @@ final class ChangeServer {
         }
     }
 
-    private void respond(ChangesRequest request, ReplicaReader.Asker requester) {
+    private void respond(ChangesRequest request, ReplicaReader.Requester requester) {
         if (requester.isExpired()) {
             requester.failed(RequestDroppedException.expired());
             return;

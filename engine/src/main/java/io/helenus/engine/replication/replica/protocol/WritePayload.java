@@ -89,12 +89,12 @@ public final class WritePayload {
 
     /// Takes the mutations of a payload, one after the other.
     @FunctionalInterface
-    public interface Taker {
+    public interface Visitor {
         void take(UUID table, byte[] array, int offset, int length);
     }
 
     /// @param payload of this node's own making
-    public static void forEach(ByteBuffer payload, Taker taker) {
+    public static void forEach(ByteBuffer payload, Visitor taker) {
         ByteBuffer in = payload.duplicate();
         if (!in.hasArray()) {
             in = ByteBuffer.allocate(in.remaining()).put(in).flip();

@@ -186,7 +186,10 @@ public final class BaseTableWriter implements ViewMaintenance {
                 AttachedViews.Existing existing = existing();
                 List<AttachedViews.Write> updates =
                         place.replicas().ofReplicatedRows(table, existing.writes());
-                new ViewUpdateWriter(place, updates, new InTurn(turn, new Told(done, existing)))
+                new ViewUpdateWriter(
+                                place,
+                                updates,
+                                new InTurn(turn, new Acknowledgement(done, existing)))
                         .begin();
             } catch (RuntimeException e) {
                 turn.end();
@@ -210,7 +213,7 @@ public final class BaseTableWriter implements ViewMaintenance {
         }
     }
 
-    private record Told(
+    private record Acknowledgement(
             CompletableFuture<AttachedViews.Existing> done, AttachedViews.Existing existing)
             implements WriteCallback {
         @Override

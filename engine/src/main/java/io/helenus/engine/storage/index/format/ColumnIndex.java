@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// An index of a table as CQL defines it: on a column, or a part of a collection. Immutable, any thread.
 public final class ColumnIndex implements IndexedTerms {
     /// What a relation asks of a column.
-    public enum Question {
+    public enum Lookup {
         EQUAL,
         /// Less, greater, or both.
         RANGE,
@@ -201,7 +201,7 @@ public final class ColumnIndex implements IndexedTerms {
     // ---- Questions
 
     /// Whether it finds the rows that a relation means.
-    public boolean answers(Question question) {
+    public boolean answers(Lookup question) {
         if (similarity != null) {
             return false;
         }

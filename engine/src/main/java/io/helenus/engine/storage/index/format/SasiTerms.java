@@ -53,7 +53,7 @@ final class SasiTerms implements ValueTerms {
 
     // ---- Questions
 
-    boolean answers(ColumnIndex.Question question) {
+    boolean answers(ColumnIndex.Lookup question) {
         return switch (question) {
             case EQUAL -> !isTokenizing();
             case RANGE -> !isLiteral && mode != Mode.CONTAINS;
