@@ -4,7 +4,6 @@ import io.helenus.sstable.model.AbstractCursor;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.Cells;
 import io.helenus.sstable.model.ElementView;
-import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowWriter;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package io.helenus.engine.compaction;
 
 import io.helenus.sstable.model.DroppedCells;
-import io.helenus.sstable.model.RowReader;
 import java.util.Objects;
 
 /// The parts of a table's schema that compaction needs. ALTER replaces them.

@@ -22,7 +22,8 @@ class LoggedWritesTest {
 
     @Test
     void writesWithoutTheLogAreLostByARestart() throws IOException {
-        TableName volatileTable = node.define("v", Altered.withDurableWrites(TestNode.smallBlocks(), false));
+        TableName volatileTable =
+                node.define("v", Altered.withDurableWrites(TestNode.smallBlocks(), false));
         node.restart();
         t.name = volatileTable;
         t.put(1, 1, 1, "a");

@@ -277,7 +277,8 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
         CompletionStage<? extends Json> stage;
         try {
             stage = work.route().action().run(work.request());
-        } catch (IOException | RuntimeException | Error e) { fail(work.operation(), e);
+        } catch (IOException | RuntimeException | Error e) {
+            fail(work.operation(), e);
             return;
         }
         Callbacks.whenComplete(

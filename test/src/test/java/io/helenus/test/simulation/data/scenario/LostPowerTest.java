@@ -172,8 +172,11 @@ final class LostPowerTest {
     static Stream<Arguments> missingFsyncs() {
         String fsync = "session.makeDurable();";
         return Stream.of(
-                Arguments.of(bug("streaming", "maintenance/streaming/RangeFetch.java", fsync, ";"), 21),
-                Arguments.of(bug("relocation", "replication/sync/AntiEntropyRepair.java", fsync, ";"), 23),
+                Arguments.of(
+                        bug("streaming", "maintenance/streaming/RangeFetch.java", fsync, ";"), 21),
+                Arguments.of(
+                        bug("relocation", "replication/sync/AntiEntropyRepair.java", fsync, ";"),
+                        23),
                 Arguments.of(
                         bug(
                                 "hint handover",
