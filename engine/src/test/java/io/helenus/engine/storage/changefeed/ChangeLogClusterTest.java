@@ -8,12 +8,16 @@ import io.helenus.engine.query.LoopRequest;
 import io.helenus.engine.query.cluster.EmbeddedCluster;
 import io.helenus.engine.query.cluster.Layout;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.gossip.ring.Murmur3Token;
+import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -79,10 +83,30 @@ final class ChangeLogClusterTest {
         }
     }
 
+    /// A key whose stream ends at a token of the ring. The tokens are random, so fixed keys may include none.
+    private static int keyInDividedBucket() {
+        Collection<?> tokens =
+                (Collection<?>)
+                        node(0).session()
+                                .execute("SELECT tokens FROM system.local")
+                                .one()
+                                .get("tokens");
+        long end = Long.parseLong(tokens.iterator().next().toString());
+        return IntStream.range(KEYS, Integer.MAX_VALUE)
+                .filter(k -> {
+                    long token =
+                            Murmur3Token.of(new ByteWriter().writeInt(k).array(), 0, Integer.BYTES);
+                    return token <= end && end < ChangeStreams.bucketEnd(token);
+                })
+                .findFirst()
+                .orElseThrow();
+    }
+
     @Test
     void aChangeIsOnTheReplicasOfItsRow() {
         create("two", "rf2", "{'enabled': true}");
         writeKeys("two.t");
+        run(0, "INSERT INTO two.t (k, v) VALUES (%d, 1)".formatted(keyInDividedBucket()));
 
         List<LoggedChange> copies = new ArrayList<>();
         for (int i = 0; i < REPLICAS; i++) {
@@ -96,7 +120,7 @@ final class ChangeLogClusterTest {
         Map<LoggedChange, Long> counts =
                 copies.stream()
                         .collect(Collectors.groupingBy(change -> change, Collectors.counting()));
-        assertThat(counts).hasSize(KEYS);
+        assertThat(counts).hasSize(KEYS + 1);
         assertThat(counts.values()).containsOnly(2L);
         assertThat(copies)
                 .anyMatch(change -> change.stream() != ChangeStreams.bucketEnd(change.stream()));
