@@ -3,10 +3,12 @@ package io.helenus.test.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.helenus.test.crash.Register;
 import io.helenus.test.node.PatientDriver;
 import io.helenus.test.node.Waiting;
@@ -129,6 +131,8 @@ final class KilledNodesTest {
                     "CREATE KEYSPACE late WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
             sessions.execute(0, "CREATE TABLE late.t (k int PRIMARY KEY, v int)");
             sessions.execute(0, "CREATE TABLE late.c (k int PRIMARY KEY, n counter)");
+            // Another test may just have restarted a node.
+            Waiting.until("connected", () -> failureOfWriteToAll(sessions));
             cluster.pause(1);
             cluster.pause(2);
             try {
@@ -137,6 +141,18 @@ final class KilledNodesTest {
                 cluster.resume(1);
                 cluster.resume(2);
             }
+        }
+    }
+
+    private static @Nullable String failureOfWriteToAll(NodeSessions sessions) {
+        try {
+            sessions.execute(
+                    0,
+                    SimpleStatement.newInstance("UPDATE late.c SET n = n + 1 WHERE k = -1")
+                            .setConsistencyLevel(ConsistencyLevel.ALL));
+            return null;
+        } catch (DriverException e) {
+            return e.toString();
         }
     }
 
