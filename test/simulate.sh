@@ -24,7 +24,10 @@ set -eu
 cd "${BASH_SOURCE[0]%/*}/.."
 . test/bench/java.sh
 program=SimulationProgram
-if [ "${1:-}" = data ]; then
+if [ "${1:-}" = cluster ]; then
+  program=cluster.run.ClusterProgram
+  shift
+elif [ "${1:-}" = data ]; then
   program=data.DataProgram
   shift
 fi

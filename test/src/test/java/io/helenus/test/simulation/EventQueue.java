@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What is to happen, and when. What comes at the same time comes in the order in which it was added: alike in every run.
 /// A binary heap over plain arrays, as a scenario has hundreds of thousands of events.
-final class EventQueue {
+public final class EventQueue {
     private static final int FIRST_CAPACITY = 256;
 
     private long[] nanos = new long[FIRST_CAPACITY];
@@ -15,16 +15,16 @@ final class EventQueue {
     private long added;
 
     /// How many there have been.
-    long added() {
+    public long added() {
         return added;
     }
 
     /// When the next one comes; [Long#MAX_VALUE] if there is none.
-    long nextNanos() {
+    public long nextNanos() {
         return size == 0 ? Long.MAX_VALUE : nanos[0];
     }
 
-    void add(long at, Runnable action) {
+    public void add(long at, Runnable action) {
         if (size == nanos.length) {
             nanos = Arrays.copyOf(nanos, 2 * size);
             orders = Arrays.copyOf(orders, 2 * size);
@@ -39,7 +39,7 @@ final class EventQueue {
     }
 
     /// Takes the next one.
-    Runnable poll() {
+    public Runnable poll() {
         Runnable first = actions[0];
         if (first == null) {
             throw new IllegalStateException("Nothing is to happen");

@@ -15,8 +15,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +26,7 @@ public final class NodeThreads implements AutoCloseable {
     private static final int QUEUED_WRITE_THREADS = 4;
     private static final long IDLE_SECONDS = 30;
     private static final long END_SECONDS = 30;
+    private static final ThreadLocal<Pool> OWN_POOL = new ThreadLocal<>();
 
     private final ThreadPoolExecutor readers;
     private final ThreadPoolExecutor storage;
@@ -58,37 +57,35 @@ public final class NodeThreads implements AutoCloseable {
 
     /// Whether a client may be waiting for the calling thread.
     public static boolean isServingRequest() {
-        Thread thread = Thread.currentThread();
-        return thread.isVirtual() || thread instanceof PoolThread own && own.pool.servesRequests;
+        if (Thread.currentThread().isVirtual()) {
+            return true;
+        }
+        Pool own = OWN_POOL.get();
+        return own != null && own.servesRequests;
     }
 
     /// Runs a wait for something other than the disks. If the calling thread belongs to a pool, the pool has one more
     /// thread meanwhile. The caller bounds the number of such waits.
     public static void replacedDuring(Runnable wait) {
-        if (!(Thread.currentThread() instanceof PoolThread own)) {
+        Pool own = OWN_POOL.get();
+        if (own == null) {
             wait.run();
             return;
         }
-        own.pool.grow();
+        own.grow();
         try {
             wait.run();
         } finally {
-            own.pool.shrink();
+            own.shrink();
         }
     }
 
     public static ThreadFactory factory(String name) {
-        return factory(name, Thread::new);
-    }
-
-    private static ThreadFactory factory(String name, BiFunction<Runnable, String, Thread> create) {
-        AtomicInteger number = new AtomicInteger();
-        return work -> {
-            Thread thread = create.apply(work, name + "-" + number.incrementAndGet());
-            thread.setDaemon(true);
-            thread.setUncaughtExceptionHandler(NodeThreads::logUncaught);
-            return thread;
-        };
+        return Thread.ofPlatform()
+                .name(name + "-", 1)
+                .daemon()
+                .uncaughtExceptionHandler(NodeThreads::logUncaught)
+                .factory();
     }
 
     /// Makes virtual threads whose failures are logged.
@@ -172,7 +169,12 @@ public final class NodeThreads implements AutoCloseable {
         Pool(int threads, BlockingQueue<Runnable> queue, String name, boolean servesRequests) {
             super(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, queue);
             this.servesRequests = servesRequests;
-            setThreadFactory(factory(name, (work, title) -> new PoolThread(this, work, title)));
+            ThreadFactory named = factory(name);
+            setThreadFactory(work ->
+                    named.newThread(() -> {
+                        OWN_POOL.set(this);
+                        work.run();
+                    }));
             allowCoreThreadTimeOut(true);
         }
 
@@ -184,15 +186,6 @@ public final class NodeThreads implements AutoCloseable {
         synchronized void shrink() {
             setCorePoolSize(getCorePoolSize() - 1);
             setMaximumPoolSize(getMaximumPoolSize() - 1);
-        }
-    }
-
-    private static final class PoolThread extends Thread {
-        final Pool pool;
-
-        PoolThread(Pool pool, Runnable work, String name) {
-            super(work, name);
-            this.pool = pool;
         }
     }
 

@@ -1,0 +1,46 @@
+package io.helenus.test.simulation.cluster;
+
+import io.helenus.test.simulation.cluster.fault.DiskFaults;
+import io.helenus.test.simulation.cluster.fault.NetworkFaults;
+import io.helenus.test.simulation.cluster.fault.ProcessFaults;
+import io.helenus.test.simulation.cluster.model.Convergence;
+import io.helenus.test.simulation.cluster.model.Leftovers;
+import io.helenus.test.simulation.cluster.model.Workload;
+import io.helenus.test.simulation.cluster.operator.Configuration;
+import io.helenus.test.simulation.cluster.operator.Maintenance;
+import io.helenus.test.simulation.cluster.operator.SchemaChanges;
+import io.helenus.test.simulation.cluster.operator.TopologyChanges;
+import io.helenus.test.simulation.cluster.rows.BatchWorkload;
+import io.helenus.test.simulation.cluster.rows.CounterWorkload;
+import io.helenus.test.simulation.cluster.rows.RowWorkload;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Everything that a scenario draws from, in the order in which it settles and is checked.
+final class Parts {
+    private Parts() {}
+
+    static List<Workload> workloads(Scenario scenario) {
+        List<Workload> all = new ArrayList<>();
+        all.add(new RowWorkload(scenario));
+        all.add(new CounterWorkload(scenario));
+        all.add(new BatchWorkload(scenario));
+        return all;
+    }
+
+    /// The scenario has its workloads by now.
+    static List<Part> all(Scenario scenario) {
+        List<Part> all = new ArrayList<>();
+        all.add(new Configuration(scenario));
+        all.add(new ProcessFaults(scenario));
+        all.add(new NetworkFaults(scenario));
+        all.add(new DiskFaults(scenario));
+        all.add(new TopologyChanges(scenario));
+        all.add(new SchemaChanges(scenario));
+        all.add(new Maintenance(scenario));
+        all.addAll(scenario.workloads);
+        all.add(new Convergence(scenario));
+        all.add(new Leftovers(scenario));
+        return all;
+    }
+}

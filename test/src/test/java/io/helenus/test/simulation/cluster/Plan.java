@@ -1,0 +1,105 @@
+package io.helenus.test.simulation.cluster;
+
+import static io.helenus.test.simulation.machine.World.MILLI;
+import static io.helenus.test.simulation.machine.World.SECOND;
+
+import io.helenus.test.simulation.machine.Chance;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// What a seed draws: features, and the times of operations and faults. Each draw depends only on the seed and its name,
+/// so one can be omitted or added without changing the others.
+public final class Plan {
+    private static final int BURSTS = 3;
+
+    /// An operation or a fault. Each occurrence runs on a thread of its own, and undoes its fault before it returns.
+    @FunctionalInterface
+    public interface Action {
+        void run(Step step) throws Exception;
+    }
+
+    /// @param name the action's name and a number
+    record Occurrence(String name, String kind, long time, Action action) {}
+
+    public final long seed;
+
+    /// Of the period with clients, operations and faults.
+    public final long duration;
+
+    /// All that could have been drawn: the rows and columns of the coverage table.
+    public final Set<String> knownFeatures = new LinkedHashSet<>();
+
+    public final Set<String> knownActions = new LinkedHashSet<>();
+
+    /// Pairs of a feature and an action that the product refuses.
+    public final Set<List<String>> refused = new LinkedHashSet<>();
+
+    final Set<String> features = new LinkedHashSet<>();
+    final List<Occurrence> occurrences = new ArrayList<>();
+    private final Set<String> omitted;
+
+    /// @param omitted names of features, actions and occurrences
+    public Plan(long seed, Set<String> omitted) {
+        this.seed = seed;
+        this.omitted = omitted;
+        duration = chance("duration").spread(10 * SECOND, 100 * SECOND);
+    }
+
+    public Chance chance(String purpose) {
+        return Chance.of(seed, purpose);
+    }
+
+    /// Draws a feature. Pass 0 if it is impossible in this scenario.
+    public boolean feature(String name, double probability) {
+        knownFeatures.add(name);
+        boolean isDrawn = chance(name).happens(probability) && !omitted.contains(name);
+        if (isDrawn) {
+            features.add(name);
+        }
+        return isDrawn;
+    }
+
+    /// Draws whether an action occurs, and when. Half of all occurrences fall into a few bursts, so that they collide.
+    public void action(String name, double probability, int timesMax, Action action) {
+        knownActions.add(name);
+        Chance chance = chance(name);
+        int times =
+                chance.happens(probability) && !omitted.contains(name)
+                        ? 1 + chance.nextInt(timesMax)
+                        : 0;
+        for (int i = 1; i <= times; i++) {
+            long time =
+                    chance.nextBoolean()
+                            ? chance.nextLong(duration)
+                            : chance("burst " + chance.nextInt(BURSTS)).nextLong(duration)
+                                    + chance.spread(MILLI, 3 * SECOND);
+            if (!omitted.contains(name + "#" + i)) {
+                occurrences.add(new Occurrence(name + "#" + i, name, time, action));
+            }
+        }
+    }
+
+    public void refuses(String feature, String... actions) {
+        for (String action : actions) {
+            refused.add(List.of(feature, action));
+        }
+    }
+
+    /// Whether a feature or an action was drawn.
+    public boolean has(String name) {
+        return features.contains(name) || actions().contains(name);
+    }
+
+    public List<String> actions() {
+        return occurrences.stream().map(Occurrence::kind).distinct().toList();
+    }
+
+    /// The names that a shrinker may omit.
+    public List<String> elements() {
+        return Stream.concat(occurrences.stream().map(Occurrence::name), features.stream())
+                .toList();
+    }
+}

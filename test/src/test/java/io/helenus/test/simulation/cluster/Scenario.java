@@ -1,0 +1,164 @@
+package io.helenus.test.simulation.cluster;
+
+import static io.helenus.test.simulation.machine.World.MILLI;
+import static io.helenus.test.simulation.machine.World.SECOND;
+
+import io.helenus.test.simulation.cluster.client.AdminClient;
+import io.helenus.test.simulation.cluster.client.CqlClient;
+import io.helenus.test.simulation.cluster.model.Health;
+import io.helenus.test.simulation.cluster.model.Losses;
+import io.helenus.test.simulation.cluster.model.Workload;
+import io.helenus.test.simulation.machine.Chance;
+import io.helenus.test.simulation.machine.SimulatedProcess;
+import io.helenus.test.simulation.machine.World;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// One run: starts a cluster, runs clients beside operations and faults, lets the cluster settle, and checks it.
+public final class Scenario {
+    /// For anything that must finish once the faults have stopped.
+    public static final long DEADLINE = 900 * SECOND;
+
+    private static final int BURST_REQUESTS = 12;
+
+    public final World world;
+    public final Plan plan;
+    public final Story story;
+    public final SimulatedCluster cluster;
+    public final Health health;
+    public final Losses losses;
+    public final CqlClient cql;
+    public final AdminClient admin;
+    public final List<Workload> workloads;
+
+    /// Pairs of a feature and an action.
+    public final Set<List<String>> exercised = new LinkedHashSet<>();
+
+    final List<Part> parts;
+    private final List<String> running = new ArrayList<>();
+    private int steps;
+
+    /// Makes all draws.
+    ///
+    /// @param trace see [Story]
+    public Scenario(Plan plan, @Nullable Consumer<String> trace) {
+        this.plan = plan;
+        world = World.begin(plan.seed);
+        story = new Story(world, trace);
+        cluster = new SimulatedCluster(this);
+        health = new Health(this);
+        losses = new Losses(this);
+        cql = new CqlClient(this);
+        admin = new AdminClient(this);
+        workloads = Parts.workloads(this).stream().filter(each -> plan.has(each.name)).toList();
+        parts = Parts.all(this);
+    }
+
+    /// Returns the violation, if there is one.
+    public @Nullable Violation run() {
+        Throwable failure = world.run(this::play);
+        if (failure == null) {
+            return null;
+        }
+        Violation violation =
+                failure instanceof Violation known
+                        ? known
+                        : new Violation(
+                                "uncaught " + failure.getClass().getSimpleName(),
+                                String.valueOf(failure.getMessage()),
+                                failure);
+        story.tell(Story.describe(violation));
+        return violation;
+    }
+
+    private void play() throws Exception {
+        story.tell("features: " + String.join(", ", plan.features));
+        for (Part part : parts) {
+            part.prepare();
+        }
+        cluster.create();
+        for (Part part : parts) {
+            part.begin();
+        }
+        steps = plan.occurrences.size();
+        plan.occurrences.forEach(each -> start(each.name(), () -> runStep(each)));
+        workloads.forEach(each -> start(each.name + " clients", () -> runClients(each)));
+        world.sleep(plan.duration);
+        await("unfinished step", () -> running.isEmpty() ? null : running);
+        story.tell("faults and clients have stopped");
+        for (Part part : parts) {
+            part.settle();
+        }
+        for (Part part : parts) {
+            part.check();
+        }
+    }
+
+    private void runStep(Plan.Occurrence occurrence) throws Exception {
+        world.sleep(occurrence.time());
+        Step step = new Step(this, occurrence);
+        burst(step.chance);
+        step.sleep(MILLI, 50 * MILLI);
+        occurrence.action().run(step);
+        burst(step.chance);
+        steps--;
+    }
+
+    /// Sends a few requests in quick succession, so that they race with what the caller does next.
+    public void burst(Chance chance) {
+        Chance own = chance.split();
+        Workload workload = own.pick(workloads);
+        long length = own.spread(10 * MILLI, 2 * SECOND);
+        for (int i = 0; i < BURST_REQUESTS; i++) {
+            request(workload, own.nextLong(length), own.split());
+        }
+    }
+
+    /// Requests arrive whether or not earlier ones have ended. They go on, more slowly, while steps are running.
+    private void runClients(Workload workload) {
+        Chance chance = plan.chance(workload.name + " clients");
+        long gap = 2 * plan.duration / chance.spread(60, 600);
+        long end = world.now() + plan.duration;
+        while (world.now() < end || steps > 0) {
+            request(workload, 0, chance.split());
+            world.sleep(
+                    chance.happens(0.3)
+                            ? chance.nextLong(5 * MILLI)
+                            : chance.nextLong(gap + Math.max(0, world.now() - end) / 20));
+        }
+    }
+
+    private void request(Workload workload, long delay, Chance chance) {
+        start(
+                workload.name + " request",
+                () -> {
+                    world.sleep(delay);
+                    workload.act(chance);
+                });
+    }
+
+    /// Runs a task on a thread of its own. The cluster settles only after all have ended.
+    public void start(String name, SimulatedProcess.Task task) {
+        running.add(name);
+        world.outside.start(
+                name,
+                () -> {
+                    task.run();
+                    running.remove(name);
+                });
+    }
+
+    /// Repeats a check or an attempt until it reports no problem.
+    ///
+    /// @throws Violation of this kind after [#DEADLINE]
+    public void await(String kind, Supplier<@Nullable Object> problem) {
+        if (!world.await(DEADLINE, () -> problem.get() == null)) {
+            throw new Violation(kind, String.valueOf(problem.get()));
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package io.helenus.test.simulation.cluster;
+
+import static io.helenus.test.simulation.machine.World.MILLI;
+import static io.helenus.test.simulation.machine.World.SECOND;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.NodeState;
+import io.helenus.test.simulation.machine.Chance;
+import io.helenus.test.simulation.machine.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The nodes of a scenario, and the replication of its keyspace.
+public final class SimulatedCluster {
+    public static final String KEYSPACE = "ks";
+    public static final int NODES_MAX = 7;
+
+    /// Every replication that the keyspace has had or may have had, as factors by data centre.
+    public final List<Map<String, Integer>> replications = new ArrayList<>();
+
+    final int segmentBytes;
+    final long memtableBytes;
+    final double stallProbability;
+    private final Scenario scenario;
+    private final List<SimulatedNode> all = new ArrayList<>();
+    private final Map<String, Integer> sizes = new TreeMap<>();
+    private final int racks;
+    private @Nullable ClusterState latest;
+
+    SimulatedCluster(Scenario scenario) {
+        this.scenario = scenario;
+        Plan plan = scenario.plan;
+        Chance chance = plan.chance("shape");
+        int nodes = chance.oneOf(1, 2, 3, 3, 3, 3, 3, 4, 4, 4, 4, 5, 5, 6, NODES_MAX);
+        int several = Math.min(nodes, chance.oneOf(2, 2, 3));
+        int datacenters =
+                plan.feature("data-centres", nodes > 3 ? 0.4 : nodes > 1 ? 0.15 : 0) ? several : 1;
+        for (int i = 0; i < nodes; i++) {
+            sizes.merge(
+                    "dc" + (1 + (i < datacenters ? i : chance.nextInt(datacenters))),
+                    1,
+                    Integer::sum);
+        }
+        Map<String, Integer> factors = new TreeMap<>();
+        sizes.forEach(
+                (name, size) -> factors.put(name, Math.min(size, chance.oneOf(1, 2, 3, 3, 3, 3))));
+        replications.add(factors);
+        racks = plan.feature("racks", 0.3) ? plan.chance("rack count").oneOf(2, 3) : 1;
+        boolean isTiny = plan.feature("tiny-buffers", 0.3);
+        segmentBytes = isTiny ? 32 << 10 : 128 << 10;
+        memtableBytes = isTiny ? 1 << 20 : 32 << 20;
+        stallProbability =
+                plan.feature("thread-stalls", 0.4) ? plan.chance("stalls").oneOf(0.002, 0.02) : 0;
+    }
+
+    void create() {
+        long distance = scenario.plan.chance("distance").spread(MILLI, 40 * MILLI);
+        scenario.world.network.setDistance((from, to) -> {
+            SimulatedNode first = nodeOf(from);
+            SimulatedNode second = nodeOf(to);
+            return first == null || second == null || first.datacenter.equals(second.datacenter)
+                    ? 0
+                    : distance;
+        });
+        found(sizes);
+        scenario.cql.define(
+                "CREATE KEYSPACE " + KEYSPACE + replicationClause(replications.getFirst()));
+        scenario.story.tell("nodes %s, replication %s".formatted(sizes, replications.getFirst()));
+    }
+
+    /// Starts a new cluster with these numbers of nodes by data centre. Earlier nodes must have been retired.
+    public void found(Map<String, Integer> counts) {
+        latest = null;
+        all.forEach(SimulatedNode::endOutage);
+        counts.forEach((datacenter, count) -> {
+            for (int i = 0; i < count; i++) {
+                add(datacenter).start();
+                awaitServing();
+            }
+        });
+        scenario.world.sleep(3 * SECOND); // for gossip
+    }
+
+    public void awaitServing() {
+        scenario.await(
+                "node does not start",
+                () ->
+                        nodes().stream()
+                                .filter(each -> !each.isServing())
+                                .findFirst()
+                                .map(each -> each + " " + each.lastExit())
+                                .orElse(null));
+    }
+
+    /// A new host, which has yet to be started.
+    public SimulatedNode add(String datacenter) {
+        return add(all.size() + 1, datacenter, "rack" + (1 + all.size() % racks));
+    }
+
+    public SimulatedNode addReplacement(SimulatedNode dead, boolean atSameAddress) {
+        SimulatedNode added =
+                add(
+                        atSameAddress ? dead.addressNumber : all.size() + 1,
+                        dead.datacenter,
+                        dead.rack);
+        added.settings.put("replace_address", dead.address());
+        return added;
+    }
+
+    private SimulatedNode add(int addressNumber, String datacenter, String rack) {
+        all.add(
+                new SimulatedNode(
+                        scenario, "node" + (all.size() + 1), addressNumber, datacenter, rack));
+        return all.getLast();
+    }
+
+    /// Retires a node that is no longer in the ring, so that its absence excuses nothing.
+    public void forget(SimulatedNode node) {
+        node.retire();
+        node.endOutage();
+    }
+
+    /// All that are not retired, up or down.
+    public List<SimulatedNode> nodes() {
+        return all.stream().filter(each -> !each.isRetired()).toList();
+    }
+
+    public List<SimulatedNode> serving() {
+        return all.stream().filter(SimulatedNode::isServing).toList();
+    }
+
+    /// One that serves, if any does.
+    public SimulatedNode anyNode(Chance chance) {
+        List<SimulatedNode> serving = serving();
+        return chance.pick(serving.isEmpty() ? nodes() : serving);
+    }
+
+    public @Nullable SimulatedNode nodeOf(Host host) {
+        for (SimulatedNode node : all) {
+            if (node.host.equals(host)) {
+                return node;
+            }
+        }
+        return null;
+    }
+
+    /// The latest metadata that any serving node has had.
+    public ClusterState state() {
+        for (SimulatedNode each : all) {
+            ClusterState known = each.isServing() ? each.node().cluster().current() : null;
+            if (known != null && (latest == null || known.epoch() > latest.epoch())) {
+                latest = known;
+            }
+        }
+        return latest;
+    }
+
+    /// Whether no token range is moving.
+    public boolean isStable() {
+        ClusterState state = state();
+        return state.relocations().isEmpty()
+                && state.operations().inProgress().isEmpty()
+                && state.nodes().values().stream()
+                        .allMatch(each -> each.state() == NodeState.NORMAL);
+    }
+
+    /// The numbers of nodes in the ring by data centre, without those that join or leave.
+    public Map<String, Integer> ringSizes() {
+        Map<String, Integer> counts = new TreeMap<>();
+        state().nodes().values().stream()
+                .filter(each -> each.state() == NodeState.NORMAL)
+                .forEach(each -> counts.merge(each.location().dataCenter(), 1, Integer::sum));
+        return counts;
+    }
+
+    /// The lowest total replication factor so far.
+    public int leastReplicas() {
+        return replications.stream().mapToInt(SimulatedCluster::total).min().orElseThrow();
+    }
+
+    public static int total(Map<String, Integer> factors) {
+        return factors.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    public static String replicationClause(Map<String, Integer> factors) {
+        return factors.entrySet().stream()
+                .map(each -> ", '%s': %d".formatted(each.getKey(), each.getValue()))
+                .collect(
+                        Collectors.joining(
+                                "",
+                                " WITH replication = {'class': 'NetworkTopologyStrategy'",
+                                "}"));
+    }
+}

@@ -1,0 +1,269 @@
+package io.helenus.test.simulation.cluster;
+
+import static io.helenus.test.simulation.machine.World.SECOND;
+
+import io.helenus.commitlog.SegmentKind;
+import io.helenus.commitlog.files.NioLogFiles;
+import io.helenus.engine.config.Machine;
+import io.helenus.engine.config.Settings;
+import io.helenus.engine.node.Node;
+import io.helenus.engine.node.environment.NodeFiles;
+import io.helenus.engine.node.options.NodeOptions;
+import io.helenus.engine.storage.files.NioStorageFiles;
+import io.helenus.test.simulation.cluster.model.Disturbance;
+import io.helenus.test.simulation.machine.Host;
+import io.helenus.test.simulation.machine.SimulatedProcess;
+import io.helenus.test.simulation.machine.SystemCalls;
+import io.helenus.test.simulation.machine.disk.ChannelMetadataFiles;
+import io.helenus.test.simulation.machine.disk.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A host with its disk, and the production [Node] that runs there. Like a service manager, it restarts a node that
+/// exits.
+public final class SimulatedNode {
+    private static final long RESTART_NANOS = 5 * SECOND;
+
+    public final Host host;
+    public final Disk disk;
+    public final String datacenter;
+    public final String rack;
+
+    /// Applied at each start, after those of the scenario's parts.
+    public final Map<String, String> settings = new LinkedHashMap<>();
+
+    final int addressNumber;
+    private final Scenario scenario;
+    private @Nullable SimulatedProcess process;
+    private @Nullable Node node;
+    private @Nullable UUID hostId;
+    private @Nullable Disturbance outage;
+    private String lastExit = "";
+    private int holds;
+    private boolean hasServed;
+    private boolean isRetired;
+
+    SimulatedNode(
+            Scenario scenario, String name, int addressNumber, String datacenter, String rack) {
+        this.scenario = scenario;
+        this.addressNumber = addressNumber;
+        this.datacenter = datacenter;
+        this.rack = rack;
+        host = scenario.world.newHost(name, addressNumber);
+        disk = scenario.world.newDisk(name);
+    }
+
+    public String address() {
+        return host.address.getHostAddress();
+    }
+
+    public Path dataDirectory() {
+        return disk.path.resolve("helenus");
+    }
+
+    /// Returns at once.
+    public void start() {
+        if (process != null || holds > 0 || isRetired) {
+            return;
+        }
+        process = host.newProcess();
+        process.setStallProbability(scenario.cluster.stallProbability);
+        process.start("main", this::boot);
+    }
+
+    /// As `Helenus.start`, but with segments and memtables below the least that settings allow.
+    private void boot() throws Exception {
+        Settings configured = settings();
+        NodeOptions usual =
+                NodeOptions.of(
+                        configured,
+                        configured.nativeAddress().orElseThrow(),
+                        () -> exit("it stops itself", null));
+        SimulatedCluster cluster = scenario.cluster;
+        NodeOptions options =
+                new NodeOptions(
+                        configured,
+                        usual.commitLog()
+                                .withSegmentKind(SegmentKind.CHANNEL)
+                                .withSegmentBytes(cluster.segmentBytes)
+                                .withTotalBytesMax(8L * cluster.segmentBytes),
+                        usual.nativeAddress(),
+                        usual.transport(),
+                        cluster.memtableBytes,
+                        usual.cluster(),
+                        usual.death());
+        long begin = scenario.world.now();
+        try {
+            NodeFiles files =
+                    new NodeFiles(
+                                    new NioStorageFiles(),
+                                    new NioLogFiles(),
+                                    ChannelMetadataFiles::new)
+                            .withColdStorage(options, configured)
+                            .withEncryption(options, configured.encryption())
+                            .withLocation(configured);
+            node = Node.start(options, Clock.systemUTC(), files);
+        } catch (IOException | RuntimeException e) {
+            exit(e.toString(), e);
+        }
+        hostId = node.cluster().hostId();
+        hasServed = true;
+        scenario.story.trace(
+                () -> this + " serves after " + Story.time(scenario.world.now() - begin) + " s");
+        endOutage();
+    }
+
+    private Settings settings() throws Exception {
+        Map<String, String> values = new LinkedHashMap<>();
+        values.put("data_file_directories", dataDirectory().toString());
+        Stream.of("listen_address", "rpc_address", "admin_address")
+                .forEach(name -> values.put(name, address()));
+        values.put("data_center", datacenter);
+        values.put("rack", rack);
+        values.put("native_transport_io", "nio");
+        values.put("start_metrics", "false");
+        String seeds =
+                scenario.cluster.nodes().stream()
+                        .filter(each -> each.hasServed && !each.equals(this))
+                        .map(SimulatedNode::address)
+                        .collect(Collectors.joining(","));
+        if (!seeds.isEmpty()) {
+            values.put("seeds", seeds);
+        }
+        for (Part part : scenario.parts) {
+            part.configure(this, values);
+        }
+        values.putAll(settings);
+        Settings.Builder builder =
+                Settings.builder(new Machine(256 << 20, SystemCalls.PROCESSORS, disk.path));
+        values.forEach(builder::set);
+        return builder.build();
+    }
+
+    /// A member exits only because of its disk. Does not return.
+    private void exit(String reason, @Nullable Exception cause) {
+        if (hasServed
+                && isMember()
+                && !scenario.health.hadRecently(this, Disturbance.Kind.FULL_DISK)) {
+            scenario.world.fail(new Violation("node exit", this + ": " + reason, cause));
+        }
+        if (!reason.equals(lastExit)) {
+            scenario.story.tell(this + " exits: " + reason);
+        }
+        lastExit = reason;
+        scenario.world.after(RESTART_NANOS, this::start);
+        kill();
+    }
+
+    /// Keeps the node from starting until each hold is released.
+    public void hold() {
+        holds++;
+    }
+
+    public void release() {
+        holds--;
+        start();
+    }
+
+    /// `kill -9`. Does not return to a thread of the node.
+    public void kill() {
+        SimulatedProcess killed = process;
+        beginOutage();
+        process = null;
+        if (killed != null) {
+            killed.kill();
+        }
+    }
+
+    /// Does not return to a thread of the node.
+    public void losePower() {
+        host.powerOff();
+        disk.losePower();
+        kill();
+    }
+
+    /// `SIGTERM` to a node that serves. Waits for its exit.
+    public void shutDown() {
+        Node closing = node;
+        SimulatedProcess ending = process;
+        beginOutage();
+        Thread hook =
+                ending.start(
+                        "shutdown",
+                        () -> {
+                            closing.close();
+                            kill();
+                        });
+        if (!scenario.world.await(Scenario.DEADLINE / 3, () -> !ending.isAlive())) {
+            throw new Violation(
+                    "endless shutdown",
+                    this + " waits at " + Arrays.toString(hook.getStackTrace()));
+        }
+    }
+
+    /// Ends the node for good.
+    public void retire() {
+        isRetired = true;
+        kill();
+    }
+
+    private void beginOutage() {
+        scenario.cluster.state(); // only this node may know the latest
+        node = null;
+        if (outage == null) {
+            outage = scenario.health.begin(Disturbance.Kind.DOWN, this);
+        }
+    }
+
+    void endOutage() {
+        if (outage != null) {
+            outage.end();
+            outage = null;
+        }
+    }
+
+    /// Null while it is down.
+    public @Nullable SimulatedProcess process() {
+        return process;
+    }
+
+    /// For checks that no port offers. Null unless it has completed its start.
+    public @Nullable Node node() {
+        return node;
+    }
+
+    public boolean isServing() {
+        return node != null;
+    }
+
+    public boolean isRetired() {
+        return isRetired;
+    }
+
+    /// Null until it has served.
+    public @Nullable UUID hostId() {
+        return hostId;
+    }
+
+    /// Whether it has served, and has not left the ring since.
+    public boolean isMember() {
+        return hostId != null && scenario.cluster.state().node(hostId) != null;
+    }
+
+    public String lastExit() {
+        return lastExit;
+    }
+
+    @Override
+    public String toString() {
+        return host.name;
+    }
+}

@@ -1,0 +1,44 @@
+package io.helenus.test.simulation.cluster;
+
+import io.helenus.test.simulation.cluster.model.Workload;
+import io.helenus.test.simulation.machine.Chance;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// One occurrence of an operation or a fault.
+public final class Step {
+    public final Chance chance;
+    private final Scenario scenario;
+    private final Plan.Occurrence occurrence;
+
+    Step(Scenario scenario, Plan.Occurrence occurrence) {
+        this.scenario = scenario;
+        this.occurrence = occurrence;
+        chance = scenario.plan.chance(occurrence.name());
+    }
+
+    /// Adds a line to the story.
+    public void tell(String what) {
+        scenario.story.tell(occurrence.name() + ": " + what);
+    }
+
+    /// Also counts the action as exercised with all features of the scenario. Call it only once it has had an effect.
+    public void exercised(String what) {
+        exercised(scenario.workloads, what);
+    }
+
+    /// The same for an action that affects only some tables.
+    public void exercised(List<? extends Workload> affected, String what) {
+        tell(what);
+        Set<String> features = new LinkedHashSet<>(scenario.plan.features);
+        scenario.workloads.forEach(each -> features.removeAll(each.features));
+        affected.forEach(each -> features.addAll(each.features));
+        features.forEach(feature -> scenario.exercised.add(List.of(feature, occurrence.kind())));
+    }
+
+    /// Waits for a time between the bounds.
+    public void sleep(long from, long to) {
+        scenario.world.sleep(chance.spread(from, to));
+    }
+}

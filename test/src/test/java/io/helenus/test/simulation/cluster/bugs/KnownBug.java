@@ -1,0 +1,118 @@
+package io.helenus.test.simulation.cluster.bugs;
+
+import io.helenus.test.simulation.machine.SimulatedJvm;
+import io.helenus.test.simulation.machine.SimulationAgent;
+import java.io.IOException;
+import java.lang.instrument.UnmodifiableClassException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+
+/// An injected bug.
+///
+/// @param seed where its search begins: one that has found it. A change of behaviour only makes the search longer
+/// @param needs the features and actions without which it cannot show, as for `--needs`
+public record KnownBug(String name, long seed, List<String> needs, List<Edit> edits) {
+    /// @param file relative to the engine's root package
+    /// @param right occurs once in the file, whatever the line breaks
+    public record Edit(String file, String right, String wrong) {}
+
+    /// @param needs separated by spaces
+    /// @param edits the three components of each [Edit]
+    public static KnownBug of(String name, long seed, String needs, String... edits) {
+        return new KnownBug(
+                name,
+                seed,
+                List.of(needs.split(" ")),
+                Stream.of(edits)
+                        .gather(Gatherers.windowFixed(3))
+                        .map(edit -> new Edit(edit.get(0), edit.get(1), edit.get(2)))
+                        .toList());
+    }
+
+    /// The edited sources by file.
+    ///
+    /// @throws IllegalStateException if an edit no longer applies
+    public Map<String, String> sources() throws IOException {
+        Path engine =
+                Path.of(
+                        System.getProperty("helenus.root", "."),
+                        "engine/src/main/java/io/helenus/engine");
+        Map<String, String> sources = new TreeMap<>();
+        for (Edit edit : edits) {
+            String source =
+                    sources.getOrDefault(
+                            edit.file(), Files.readString(engine.resolve(edit.file())));
+            Matcher right =
+                    Pattern.compile(
+                                    Stream.of(edit.right().split("\\s+"))
+                                            .map(Pattern::quote)
+                                            .collect(Collectors.joining("\\s*")))
+                            .matcher(source);
+            if (right.results().count() != 1) {
+                throw new IllegalStateException(
+                        "Cannot inject '%s': %s must contain this exactly once: %s"
+                                .formatted(name, edit.file(), edit.right()));
+            }
+            sources.put(edit.file(), right.replaceFirst(Matcher.quoteReplacement(edit.wrong())));
+        }
+        return sources;
+    }
+
+    /// Writes its classes below a directory.
+    public void compile(Path directory) throws IOException {
+        Path own = Files.createDirectory(directory.resolve(name));
+        List<String> arguments =
+                new ArrayList<>(
+                        List.of(
+                                "-proc:none",
+                                "-nowarn",
+                                "-d",
+                                own.toString(),
+                                "-cp",
+                                SimulatedJvm.classPath()));
+        for (Map.Entry<String, String> source : sources().entrySet()) {
+            arguments.add(
+                    Files.writeString(
+                                    own.resolve(Path.of(source.getKey()).getFileName()),
+                                    source.getValue())
+                            .toString());
+        }
+        if (ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, arguments.toArray(String[]::new))
+                != 0) {
+            throw new IllegalStateException("Cannot compile '" + name + "'");
+        }
+    }
+
+    /// Swaps its compiled classes, or the correct ones, into this JVM.
+    public void inject(Path directory, boolean isActive)
+            throws IOException, ClassNotFoundException, UnmodifiableClassException {
+        Path own = directory.resolve(name);
+        Map<String, byte[]> classes = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(own)) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
+                String className =
+                        own.relativize(file).toString().replace(".class", "").replace('/', '.');
+                classes.put(
+                        className,
+                        isActive ? Files.readAllBytes(file) : SimulationAgent.classFile(className));
+            }
+        }
+        SimulationAgent.redefine(classes);
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

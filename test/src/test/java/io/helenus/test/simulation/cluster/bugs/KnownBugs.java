@@ -1,0 +1,25 @@
+package io.helenus.test.simulation.cluster.bugs;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// All injected bugs.
+public final class KnownBugs {
+    private KnownBugs() {}
+
+    public static List<KnownBug> all() {
+        List<KnownBug> all = new ArrayList<>();
+        all.addAll(ReplicationBugs.ALL);
+        return all;
+    }
+
+    /// @param pattern a part of their names, or `all`
+    public static List<KnownBug> matching(String pattern) {
+        return all().stream()
+                .filter(bug ->
+                        pattern.equals("all")
+                                || Pattern.compile(pattern).matcher(bug.name()).find())
+                .toList();
+    }
+}

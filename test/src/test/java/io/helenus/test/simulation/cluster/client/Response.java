@@ -1,0 +1,41 @@
+package io.helenus.test.simulation.cluster.client;
+
+import io.helenus.engine.error.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The result of a [Query].
+///
+/// @param rows values by column name, as [JavaValues] decodes them
+/// @param failure null for a success
+public record Response(
+        List<Map<String, @Nullable Object>> rows,
+        List<String> warnings,
+        @Nullable Failure failure) {
+    /// @param code null if the connection failed
+    /// @param writeType empty unless it is a write timeout or failure
+    public record Failure(@Nullable ErrorCode code, String writeType, String message) {
+        @Override
+        public String toString() {
+            return (code == null ? "connection lost" : code + " " + writeType).strip()
+                    + ": "
+                    + message;
+        }
+    }
+
+    public boolean isOk() {
+        return failure == null;
+    }
+
+    public boolean failedWith(ErrorCode code) {
+        return failure != null && failure.code() == code;
+    }
+
+    @Override
+    public String toString() {
+        return failure != null
+                ? failure.toString()
+                : rows + (warnings.isEmpty() ? "" : " " + warnings);
+    }
+}

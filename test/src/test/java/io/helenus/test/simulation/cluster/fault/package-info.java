@@ -1,0 +1,5 @@
+/// The faults of processes, clocks, the network and disks. Each tells the model what it disturbs and what it may lose.
+@NullMarked
+package io.helenus.test.simulation.cluster.fault;
+
+import org.jspecify.annotations.NullMarked;

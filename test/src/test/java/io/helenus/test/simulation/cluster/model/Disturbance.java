@@ -1,0 +1,44 @@
+package io.helenus.test.simulation.cluster.model;
+
+import io.helenus.test.simulation.machine.World;
+import org.jspecify.annotations.Nullable;
+
+/// A period in which something may make requests fail.
+public final class Disturbance {
+    public enum Kind {
+        /// Of a node.
+        DOWN,
+        /// Of a node: it is paused, cut off or slow.
+        UNRESPONSIVE,
+        FULL_DISK,
+        /// Of a node: it cannot read some of its data.
+        UNREADABLE,
+        /// Of a node: its clock is so wrong that it coordinates nothing.
+        WRONG_CLOCK,
+        /// Of the cluster: messages are lost or late between any nodes.
+        NETWORK,
+        /// Of the cluster: token ranges move.
+        MOVEMENT,
+        /// Of a workload: DDL, or anything else that may fail all its requests.
+        TABLE
+    }
+
+    final Kind kind;
+    final @Nullable Object subject;
+    final long begin = World.current().now();
+    long end = Long.MAX_VALUE;
+
+    Disturbance(Kind kind, @Nullable Object subject) {
+        this.kind = kind;
+        this.subject = subject;
+    }
+
+    public void end() {
+        end = World.current().now();
+    }
+
+    @Override
+    public String toString() {
+        return kind + (subject == null ? "" : " " + subject);
+    }
+}

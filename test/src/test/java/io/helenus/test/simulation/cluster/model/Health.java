@@ -1,0 +1,120 @@
+package io.helenus.test.simulation.cluster.model;
+
+import static io.helenus.test.simulation.machine.World.SECOND;
+
+import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.test.simulation.cluster.Scenario;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.model.Disturbance.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Checks availability: a request succeeds if its coordinator and enough replicas were undisturbed.
+public final class Health {
+    /// For the failure detector, reconnections and the check of free space.
+    private static final long RECOVERY_NANOS = 15 * SECOND;
+
+    private final Scenario scenario;
+    private final List<Disturbance> disturbances = new ArrayList<>();
+    private long clockError;
+
+    public Health(Scenario scenario) {
+        this.scenario = scenario;
+    }
+
+    /// @param subject a node, a workload, or null for the cluster
+    public Disturbance begin(Kind kind, @Nullable Object subject) {
+        disturbances.add(new Disturbance(kind, subject));
+        return disturbances.getLast();
+    }
+
+    private Stream<Disturbance> during(long begin, long end) {
+        return disturbances.stream()
+                .filter(each -> each.begin <= end && each.end >= begin - RECOVERY_NANOS);
+    }
+
+    /// Whether a disturbance of one of the kinds, or the recovery from it, overlaps a period.
+    public boolean had(long begin, long end, Kind... kinds) {
+        return during(begin, end).anyMatch(each -> List.of(kinds).contains(each.kind));
+    }
+
+    public boolean hadRecently(SimulatedNode node, Kind kind) {
+        return during(scenario.world.now(), Long.MAX_VALUE)
+                .anyMatch(each -> each.kind == kind && node.equals(each.subject));
+    }
+
+    public void setClockError(SimulatedNode node, long nanos) {
+        node.host.setClockError(nanos);
+        clockError = Math.max(clockError, Math.abs(nanos));
+    }
+
+    /// The largest error that any node's clock has had.
+    public long clockError() {
+        return clockError;
+    }
+
+    /// Whether a request had to succeed. It assumes that every disturbed node is one of its replicas.
+    ///
+    /// @param dependsOnOneNode whether it waits for a particular node, such as a counter's leader. Only a full disk is then
+    ///     tolerated, because that node rejects the request at once
+    public boolean promises(Workload workload, Access request, boolean dependsOnOneNode) {
+        List<SimulatedNode> disturbed = new ArrayList<>();
+        boolean isMoving = false;
+        for (Disturbance each : during(request.begin(), request.end()).toList()) {
+            isMoving |= each.kind == Kind.MOVEMENT;
+            if (each.kind == Kind.NETWORK || workload.equals(each.subject)) {
+                return false;
+            }
+            if (each.subject instanceof SimulatedNode node) {
+                if (each.kind != Kind.FULL_DISK
+                        && (dependsOnOneNode || request.coordinators.contains(node))) {
+                    return false;
+                }
+                disturbed.add(node);
+            }
+        }
+        if (isMoving
+                && (!disturbed.isEmpty()
+                        || !request.coordinators.stream().allMatch(this::staysInRing))) {
+            return false;
+        }
+        Map<String, Integer> sizes = scenario.cluster.ringSizes();
+        return scenario.cluster.replications.stream()
+                .allMatch(factors -> canMeet(request, factors, sizes, disturbed));
+    }
+
+    private boolean staysInRing(SimulatedNode node) {
+        return node.isMember()
+                && scenario.cluster.state().node(node.hostId()).state() != NodeState.DEPARTED;
+    }
+
+    private static boolean canMeet(
+            Access request,
+            Map<String, Integer> factors,
+            Map<String, Integer> sizes,
+            List<SimulatedNode> disturbed) {
+        long healthy = 0;
+        for (Map.Entry<String, Integer> factor : factors.entrySet()) {
+            String datacenter = factor.getKey();
+            long lost =
+                    disturbed.stream()
+                            .filter(node -> node.datacenter.equals(datacenter))
+                            .distinct()
+                            .count();
+            long here =
+                    Math.max(
+                            0,
+                            Math.min(factor.getValue(), sizes.getOrDefault(datacenter, 0)) - lost);
+            if (request.level == ConsistencyLevel.EACH_QUORUM && here <= factor.getValue() / 2) {
+                return false;
+            }
+            healthy +=
+                    !request.level.isLocal() || datacenter.equals(request.datacenter()) ? here : 0;
+        }
+        return healthy >= Math.max(1, request.required(factors));
+    }
+}

@@ -1,0 +1,61 @@
+package io.helenus.test.simulation.cluster.model;
+
+import io.helenus.test.simulation.cluster.Scenario;
+import io.helenus.test.simulation.cluster.SimulatedCluster;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The events in which a replica may lose acknowledged writes, and the writes that they excuse.
+public final class Losses {
+    /// @param since the oldest acknowledgement that it affects
+    /// @param isNoticed whether the cluster restores the replica before it reads from it
+    private record Loss(SimulatedNode node, long since, long time, boolean isNoticed) {}
+
+    private final Scenario scenario;
+    private final List<Loss> losses = new ArrayList<>();
+
+    public Losses(Scenario scenario) {
+        this.scenario = scenario;
+    }
+
+    /// The node is gone for good, or has a corrupt file.
+    public void anyWrite(SimulatedNode node) {
+        losses.add(new Loss(node, 0, scenario.world.now(), true));
+    }
+
+    /// A power loss with a periodic commit log.
+    public void writesSince(SimulatedNode node, long time) {
+        losses.add(new Loss(node, time, scenario.world.now(), false));
+    }
+
+    public boolean isEmpty() {
+        return losses.isEmpty();
+    }
+
+    /// Whether a replica may have lost a write before a time, so that quorums need no longer overlap in it.
+    public boolean mayBreakQuorum(Access write, long time) {
+        return !isEmpty() && of(write, time).anyMatch(loss -> !loss.isNoticed());
+    }
+
+    /// Whether every replica that acknowledged a write may have lost it before a time.
+    public boolean mayLoseAllCopies(Access write, long time) {
+        long lost = isEmpty() ? 0 : of(write, time).map(Loss::node).distinct().count();
+        return lost > 0
+                && scenario.cluster.replications.stream()
+                        .anyMatch(factors ->
+                                lost
+                                        >= Math.min(
+                                                write.required(factors),
+                                                SimulatedCluster.total(factors)));
+    }
+
+    private Stream<Loss> of(Access write, long time) {
+        return losses.stream()
+                .filter(loss ->
+                        loss.since() <= write.end()
+                                && write.begin() <= loss.time()
+                                && loss.time() <= time);
+    }
+}

@@ -1,0 +1,180 @@
+package io.helenus.test.simulation.cluster.model;
+
+import static io.helenus.test.simulation.machine.World.SECOND;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.test.simulation.cluster.Part;
+import io.helenus.test.simulation.cluster.Scenario;
+import io.helenus.test.simulation.cluster.SimulatedCluster;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.Violation;
+import io.helenus.test.simulation.cluster.client.Query;
+import io.helenus.test.simulation.cluster.client.Response;
+import io.helenus.test.simulation.machine.Chance;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// A table, its clients and its part of the model. Its partition key is `p int`.
+public abstract class Workload implements Part {
+    public final String name;
+    public final String table;
+    public final TableHistory history;
+
+    /// Those that apply to this table.
+    public final Set<String> features = new LinkedHashSet<>();
+
+    /// The table's options as CQL, which parts may add to before it is created.
+    public final Map<String, String> options = new TreeMap<>();
+
+    /// Held by the operator during DDL on the table.
+    public final ReentrantLock definition = new ReentrantLock();
+
+    protected final Scenario scenario;
+    private final double quorumShare;
+    private boolean hasUnknownOutcomes;
+
+    /// @param name of the feature and the table
+    /// @param probability that a scenario has it
+    protected Workload(Scenario scenario, String name, double probability) {
+        this.scenario = scenario;
+        this.name = name;
+        table = SimulatedCluster.KEYSPACE + "." + name;
+        history = new TableHistory(scenario);
+        quorumShare = scenario.plan.chance(name + " levels").oneOf(0.3, 0.8, 1.0);
+        if (scenario.plan.feature(name, probability)) {
+            features.add(name);
+        }
+    }
+
+    /// Draws a feature of this table.
+    protected final boolean feature(String feature, double probability) {
+        return scenario.plan.feature(feature, features.isEmpty() ? 0 : probability)
+                && features.add(feature);
+    }
+
+    /// What `CREATE TABLE` has in parentheses.
+    protected abstract String columns();
+
+    /// The partition keys are those from 0 up to this.
+    public abstract int partitions();
+
+    /// What one client does next. Calls overlap.
+    public abstract void act(Chance chance);
+
+    /// Compares all rows with the model.
+    public abstract void verify(Observation observation);
+
+    /// Creates the table and what depends on it.
+    ///
+    /// @param id null for a new one
+    public void create(@Nullable UUID id) {
+        Map<String, String> all = new TreeMap<>(options);
+        if (id != null) {
+            all.put("ID", id.toString());
+        }
+        String with =
+                all.entrySet().stream()
+                        .map(option -> option.getKey() + " = " + option.getValue())
+                        .collect(Collectors.joining(" AND "));
+        scenario.cql.define(
+                "CREATE TABLE IF NOT EXISTS %s (%s)%s"
+                        .formatted(table, columns(), all.isEmpty() ? "" : " WITH " + with));
+    }
+
+    public void drop() {
+        scenario.cql.define("DROP TABLE IF EXISTS " + table);
+    }
+
+    /// Its own schema changes, beside those of table options.
+    public void alter(Chance chance) {}
+
+    public final boolean hasUnknownOutcomes() {
+        return hasUnknownOutcomes;
+    }
+
+    /// Whether hints alone make its replicas equal, as long as no coordinator dies.
+    public boolean convergesByHints() {
+        return true;
+    }
+
+    /// A partition as equal replicas return it at `ONE`.
+    public Object replicaContent(SimulatedNode node, int partition) {
+        return scenario.cql
+                .insist(() ->
+                        new Query(
+                                        ConsistencyLevel.ONE,
+                                        "SELECT * FROM " + table + " WHERE p = ?",
+                                        partition)
+                                .via(node))
+                .rows();
+    }
+
+    @Override
+    public void begin() {
+        create(null);
+    }
+
+    @Override
+    public void check() {
+        verifyNow(ConsistencyLevel.ALL);
+    }
+
+    public final void verifyNow(ConsistencyLevel level) {
+        verify(
+                new Observation(
+                        table,
+                        level,
+                        null,
+                        Access.during(
+                                scenario.world.now(), Long.MAX_VALUE, level, "the final read")));
+    }
+
+    /// All rows, by a paged scan.
+    protected final List<Map<String, @Nullable Object>> rowsOf(Observation observation) {
+        return scenario.cql
+                .insist(() ->
+                        new Query(observation.level(), "SELECT * FROM " + observation.table())
+                                .via(observation.coordinator())
+                                .pageSize(37))
+                .rows();
+    }
+
+    /// Sends a client's request, which must succeed if [Health#promises] that.
+    protected final Response send(Query query, boolean dependsOnOneNode) {
+        Response response = scenario.cql.execute(query);
+        hasUnknownOutcomes |= !response.isOk() && !query.access.isRefused();
+        if (!response.isOk() && scenario.health.promises(this, query.access, dependsOnOneNode)) {
+            throw new Violation("unavailable", response + " for " + query.access);
+        }
+        return response;
+    }
+
+    protected final ConsistencyLevel level(Chance chance) {
+        return chance.happens(quorumShare)
+                ? ConsistencyLevel.QUORUM
+                : chance.oneOf(
+                        ConsistencyLevel.ONE,
+                        ConsistencyLevel.LOCAL_ONE,
+                        ConsistencyLevel.TWO,
+                        ConsistencyLevel.THREE,
+                        ConsistencyLevel.LOCAL_QUORUM,
+                        ConsistencyLevel.EACH_QUORUM,
+                        ConsistencyLevel.ALL);
+    }
+
+    public final long gracePeriod() {
+        return Long.parseLong(options.getOrDefault("gc_grace_seconds", "864000")) * SECOND;
+    }
+
+    @Override
+    public String toString() {
+        return table;
+    }
+}

@@ -1,0 +1,15 @@
+/// What the manual promises, as rules over the recorded requests.
+///
+/// | class | role |
+/// |---|---|
+/// | `Access` | when a request ran, and whether it was acknowledged, refused or is unknown |
+/// | `TableHistory` | which writes a read must see and may see, given consistency levels, `TRUNCATE` and `DROP` |
+/// | `Losses` | the documented ways in which a replica loses acknowledged writes |
+/// | `Health`, `Disturbance` | which requests must succeed |
+/// | `Workload` | a table with its clients, which applies these rules to its kind of data |
+/// | `Observation` | a table to verify: live, on one replica, or restored |
+/// | `Convergence`, `Leftovers` | the checks after the faults have stopped |
+@NullMarked
+package io.helenus.test.simulation.cluster.model;
+
+import org.jspecify.annotations.NullMarked;

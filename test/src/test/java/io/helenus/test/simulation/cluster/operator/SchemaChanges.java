@@ -1,0 +1,77 @@
+package io.helenus.test.simulation.cluster.operator;
+
+import static io.helenus.test.simulation.machine.World.MILLI;
+import static io.helenus.test.simulation.machine.World.SECOND;
+
+import io.helenus.test.simulation.cluster.Part;
+import io.helenus.test.simulation.cluster.Scenario;
+import io.helenus.test.simulation.cluster.SimulatedCluster;
+import io.helenus.test.simulation.cluster.Step;
+import io.helenus.test.simulation.cluster.model.Disturbance;
+import io.helenus.test.simulation.cluster.model.TableHistory;
+import io.helenus.test.simulation.cluster.model.Workload;
+import io.helenus.test.simulation.machine.Chance;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/// `ALTER`, `TRUNCATE`, and `DROP` with re-creation, while clients use the table.
+public final class SchemaChanges implements Part {
+    private final Scenario scenario;
+
+    public SchemaChanges(Scenario scenario) {
+        this.scenario = scenario;
+        scenario.plan.action(
+                "alter", 0.15, 3, step -> change(step, workload -> alter(workload, step.chance)));
+        scenario.plan.action("truncate", 0.15, 3, step -> change(step, this::truncate));
+        scenario.plan.action(
+                "drop", 0.12, 2, step -> change(step, workload -> recreate(workload, step)));
+    }
+
+    private void change(Step step, Consumer<Workload> change) {
+        Workload workload = step.chance.pick(scenario.workloads);
+        workload.definition.lock();
+        try {
+            Disturbance disturbance = scenario.health.begin(Disturbance.Kind.TABLE, workload);
+            step.tell("begins on " + workload);
+            change.accept(workload);
+            step.exercised(List.of(workload), "has ended on " + workload);
+            disturbance.end();
+        } finally {
+            workload.definition.unlock();
+        }
+    }
+
+    private void alter(Workload workload, Chance chance) {
+        String option =
+                workload.options.containsKey("cold_storage")
+                        ? "bloom_filter_fp_chance = 0.1"
+                        : "compaction = "
+                                + Configuration.compaction(chance.pick(Configuration.STRATEGIES));
+        scenario.cql.define("ALTER TABLE %s WITH %s".formatted(workload.table, option));
+        workload.alter(chance);
+    }
+
+    private void truncate(Workload workload) {
+        TableHistory.Wipe wipe = workload.history.beginWipe();
+        scenario.cql.define("TRUNCATE " + workload.table);
+        wipe.end();
+    }
+
+    private void recreate(Workload workload, Step step) {
+        UUID id =
+                step.chance.nextBoolean()
+                        ? scenario.cluster
+                                .state()
+                                .schema()
+                                .table(SimulatedCluster.KEYSPACE, workload.name)
+                                .id()
+                        : null;
+        TableHistory.Wipe wipe = workload.history.beginWipe();
+        workload.drop();
+        step.sleep(MILLI, 3 * SECOND);
+        step.tell("creates the table with " + (id == null ? "a new id" : "its old id"));
+        workload.create(id);
+        wipe.end();
+    }
+}

@@ -1,0 +1,296 @@
+package io.helenus.test.simulation.cluster.operator;
+
+import static io.helenus.test.simulation.machine.World.MILLI;
+import static io.helenus.test.simulation.machine.World.SECOND;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.util.json.Json;
+import io.helenus.test.simulation.cluster.Part;
+import io.helenus.test.simulation.cluster.Plan;
+import io.helenus.test.simulation.cluster.Scenario;
+import io.helenus.test.simulation.cluster.SimulatedCluster;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.Step;
+import io.helenus.test.simulation.cluster.client.AdminClient;
+import io.helenus.test.simulation.cluster.client.Query;
+import io.helenus.test.simulation.cluster.client.Response;
+import io.helenus.test.simulation.cluster.model.Disturbance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Adds, moves, removes and replaces nodes, aborts that, and changes the replication.
+public final class TopologyChanges implements Part {
+    private final Scenario scenario;
+    private final SimulatedCluster cluster;
+    private final List<SimulatedNode> leaving = new ArrayList<>();
+    private boolean hasLostNode;
+    private int commands;
+    private @Nullable Disturbance movement;
+
+    public TopologyChanges(Scenario scenario) {
+        this.scenario = scenario;
+        cluster = scenario.cluster;
+        Plan plan = scenario.plan;
+        plan.action("bootstrap", 0.18, 2, moving(this::bootstrap));
+        plan.action("decommission", 0.18, 2, moving(this::decommission));
+        plan.action("replace", 0.1, 1, moving(step -> lose(step, true)));
+        plan.action("remove", 0.12, 1, moving(step -> lose(step, false)));
+        plan.action("move", 0.12, 2, moving(this::move));
+        plan.action("replication", 0.18, 3, moving(this::changeReplication));
+        plan.action(
+                "abort",
+                Stream.of("bootstrap", "decommission", "replace", "remove", "move")
+                                .anyMatch(plan::has)
+                        ? 0.4
+                        : 0,
+                2,
+                this::abort);
+    }
+
+    private Plan.Action moving(Plan.Action action) {
+        return step -> {
+            commands++;
+            if (movement == null) {
+                movement = scenario.health.begin(Disturbance.Kind.MOVEMENT, null);
+            }
+            action.run(step);
+            commands--;
+        };
+    }
+
+    @Override
+    public void begin() {
+        scenario.world.outside.start(
+                "ring watch",
+                () -> {
+                    while (true) {
+                        watchRing();
+                        scenario.world.sleep(SECOND / 2);
+                    }
+                });
+    }
+
+    /// Operations continue after their command has failed, so the ring decides which nodes are switched off.
+    private void watchRing() {
+        for (SimulatedNode node : cluster.nodes()) {
+            if (node.hostId() == null
+                    ? node.lastExit().matches(".*(was removed|aborted).*")
+                    : !node.isMember()) {
+                scenario.story.tell(node + " is not in the ring, and is switched off");
+                cluster.forget(node);
+            }
+        }
+        boolean isMoving =
+                commands > 0
+                        || !cluster.nodes().isEmpty()
+                                && cluster.state() != null
+                                && !cluster.isStable();
+        if (isMoving && movement == null) {
+            movement = scenario.health.begin(Disturbance.Kind.MOVEMENT, null);
+        } else if (!isMoving && movement != null) {
+            movement.end();
+            movement = null;
+        }
+    }
+
+    private void bootstrap(Step step) {
+        if (cluster.nodes().size() < SimulatedCluster.NODES_MAX) {
+            SimulatedNode node =
+                    cluster.add(
+                            step.chance.happens(0.15)
+                                    ? "dc2"
+                                    : cluster.anyNode(step.chance).datacenter);
+            step.tell(node + " starts in " + node.datacenter);
+            join(step, node);
+        }
+    }
+
+    private void join(Step step, SimulatedNode node) {
+        node.start();
+        scenario.await(
+                "node does not join",
+                () -> node.isServing() || node.isRetired() ? null : node + " " + node.lastExit());
+        if (node.isServing()) {
+            step.exercised(node + " has joined");
+        }
+    }
+
+    private void decommission(Step step) {
+        decommission(step, cluster.anyNode(step.chance));
+    }
+
+    private void decommission(Step step, SimulatedNode node) {
+        if (!hasLostNode || staying().size() > 2) {
+            leaving.add(node);
+            command(step, node, "/v1/decommission", Json.object());
+        }
+    }
+
+    private List<SimulatedNode> staying() {
+        return cluster.nodes().stream()
+                .filter(node -> node.isMember() && !leaving.contains(node))
+                .toList();
+    }
+
+    private void move(Step step) {
+        command(
+                step,
+                cluster.anyNode(step.chance),
+                "/v1/move",
+                Json.object().put("token", Long.toString(step.chance.nextLong())));
+    }
+
+    private void command(Step step, SimulatedNode node, String path, Json.Members parameters) {
+        step.tell("%s %s on %s".formatted(path, parameters, node));
+        AdminClient.Reply reply = scenario.admin.post(node, path, parameters);
+        if (reply.isOk()) {
+            step.exercised("done");
+        } else {
+            step.tell(reply.toString());
+        }
+    }
+
+    /// Destroys a node, if a quorum's writes and the metadata majority survive that.
+    private void lose(Step step, boolean replaces) {
+        List<SimulatedNode> staying = staying();
+        if (staying.size() < 3
+                || cluster.state().members().size() < 3
+                || cluster.leastReplicas() < 2
+                || !scenario.losses.isEmpty()) {
+            return;
+        }
+        SimulatedNode dead = step.chance.pick(staying);
+        hasLostNode = true;
+        scenario.losses.anyWrite(dead);
+        step.tell(dead + " is destroyed");
+        if (step.chance.nextBoolean()) {
+            dead.host.powerOff();
+        }
+        dead.retire();
+        step.sleep(100 * MILLI, 30 * SECOND);
+        scenario.await(
+                "dead node stays in the ring",
+                () -> {
+                    String error = "aborted";
+                    if (dead.isMember() && replaces) {
+                        SimulatedNode node =
+                                cluster.addReplacement(dead, step.chance.nextBoolean());
+                        step.tell(
+                                "%s starts at %s to replace %s"
+                                        .formatted(node, node.address(), dead));
+                        join(step, node);
+                    } else if (dead.isMember()) {
+                        error =
+                                scenario.admin
+                                        .post(
+                                                cluster.anyNode(step.chance),
+                                                "/v1/removenode",
+                                                Json.object()
+                                                        .put("host_id", dead.hostId().toString()))
+                                        .toString();
+                    }
+                    return dead.isMember() ? error : null;
+                });
+        step.exercised(dead + " has left the ring");
+        cluster.forget(dead);
+    }
+
+    private void abort(Step step) {
+        for (long end = scenario.world.now() + scenario.plan.duration / 2;
+                scenario.world.now() < end && cluster.state().nextToMove() == null; ) {
+            scenario.world.sleep(20 * MILLI);
+        }
+        step.sleep(MILLI, 2 * SECOND);
+        SimulatedNode node = cluster.anyNode(step.chance);
+        List<Json.Members> operations =
+                scenario.admin.get(node, "/v1/operations").body().objects("operations");
+        if (!operations.isEmpty()) {
+            Json.Members operation = step.chance.pick(operations);
+            command(
+                    step,
+                    node,
+                    "/v1/operations/abort",
+                    Json.object()
+                            .put(
+                                    "operation",
+                                    operation.text("operation").replace("replacement", "bootstrap"))
+                            .put("node", operation.text("host_id")));
+        }
+    }
+
+    /// May retire a data centre, and then decommissions one of its nodes at once.
+    private void changeReplication(Step step) {
+        Map<String, Integer> factors = cluster.ringSizes();
+        factors.replaceAll((_, size) -> Math.min(size, step.chance.oneOf(0, 1, 2, 3, 3)));
+        if (SimulatedCluster.total(factors) < (scenario.losses.isEmpty() ? 1 : 2)) {
+            return;
+        }
+        cluster.replications.add(factors);
+        Response response =
+                scenario.cql.execute(new Query(ConsistencyLevel.QUORUM, alterKeyspace(factors)));
+        if (!response.isOk()) {
+            step.tell(factors + ": " + response);
+            return;
+        }
+        step.exercised("the replication becomes " + factors);
+        List<SimulatedNode> idle =
+                staying().stream()
+                        .filter(node -> factors.getOrDefault(node.datacenter, 0) == 0)
+                        .toList();
+        if (!idle.isEmpty() && step.chance.nextBoolean()) {
+            decommission(step, step.chance.pick(idle));
+        }
+    }
+
+    private static String alterKeyspace(Map<String, Integer> factors) {
+        return "ALTER KEYSPACE "
+                + SimulatedCluster.KEYSPACE
+                + SimulatedCluster.replicationClause(factors);
+    }
+
+    /// Where fewer nodes than replicas are left, lowers the replication so that `ALL` can be met.
+    @Override
+    public void settle() {
+        awaitStable();
+        Map<String, Integer> sizes = cluster.ringSizes();
+        Map<String, Integer> current = new TreeMap<>();
+        cluster.state()
+                .schema()
+                .keyspace(SimulatedCluster.KEYSPACE)
+                .replication()
+                .options()
+                .forEach((datacenter, factor) -> current.put(datacenter, Integer.parseInt(factor)));
+        if (current.entrySet().stream()
+                .anyMatch(factor -> factor.getValue() > sizes.getOrDefault(factor.getKey(), 0))) {
+            sizes.replaceAll(
+                    (datacenter, size) -> Math.min(size, current.getOrDefault(datacenter, 0)));
+            cluster.replications.add(sizes);
+            scenario.story.tell("the replication becomes " + sizes);
+            scenario.cql.define(alterKeyspace(sizes));
+            awaitStable();
+        }
+    }
+
+    private void awaitStable() {
+        scenario.await(
+                "unfinished topology change",
+                () -> {
+                    cluster.awaitServing();
+                    watchRing();
+                    ClusterState state = cluster.state();
+                    boolean isAgreed =
+                            cluster.serving().stream()
+                                    .allMatch(
+                                            node -> node.node().cluster().epoch() == state.epoch());
+                    return cluster.isStable() && isAgreed
+                            ? null
+                            : "%s %s, agreed: %s"
+                                    .formatted(state.nextToMove(), state.relocations(), isAgreed);
+                });
+    }
+}

@@ -1,0 +1,21 @@
+/// Simulates whole clusters of production nodes on [io.helenus.test.simulation.machine]. Requests go to their CQL ports and
+/// operations to their admin ports. `test/SIMULATION.md` lists what is checked.
+///
+/// | class | role |
+/// |---|---|
+/// | `Scenario` | one run: start, clients beside operations and faults, settling, final checks |
+/// | `Plan`, `Step` | what the seed has drawn; one operation or fault |
+/// | `Part`, `Parts` | everything that can be drawn or checked |
+/// | `SimulatedCluster`, `SimulatedNode` | hosts, disks and processes |
+/// | `Story`, `Violation` | the report |
+///
+/// A new `NodeService` runs here without any change. To exercise it, add a `Part` to `Parts`: it draws its features and
+/// actions from the `Plan`, and sets what it needs in `configure`. A new kind of table is a `Workload`, which every
+/// operation and fault then meets.
+///
+/// Scenario code blocks freely. Its threads switch only where they block, so it needs no locks. It must take time from
+/// `World` and randomness from `Chance`.
+@NullMarked
+package io.helenus.test.simulation.cluster;
+
+import org.jspecify.annotations.NullMarked;

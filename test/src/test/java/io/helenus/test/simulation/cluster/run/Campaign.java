@@ -1,0 +1,169 @@
+package io.helenus.test.simulation.cluster.run;
+
+import static io.helenus.test.simulation.machine.World.SECOND;
+
+import io.helenus.test.simulation.cluster.Plan;
+import io.helenus.test.simulation.cluster.Scenario;
+import io.helenus.test.simulation.cluster.Story;
+import io.helenus.test.simulation.cluster.Violation;
+import io.helenus.test.simulation.cluster.bugs.KnownBug;
+import io.helenus.test.simulation.cluster.bugs.KnownBugs;
+import io.helenus.test.simulation.machine.Watchdog;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.PrimitiveIterator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+
+/// Runs seeds. The main class of the simulated JVM.
+public final class Campaign {
+    private static final long SKIPPED_SEEDS_MAX = 1_000_000;
+
+    private final Options options;
+
+    private Campaign(Options options) {
+        this.options = options;
+    }
+
+    /// @param arguments the directory of the compiled bugs, and the [Options]
+    public static void main(String[] arguments) throws Exception {
+        Options options =
+                CommandLine.populateCommand(
+                        new Options(), Arrays.copyOfRange(arguments, 1, arguments.length));
+        Watchdog.start();
+        Campaign campaign = new Campaign(options);
+        boolean hasPassed = true;
+        if (options.bugs == null) {
+            hasPassed = campaign.runSeeds();
+        } else {
+            for (KnownBug bug : KnownBugs.matching(options.bugs)) {
+                hasPassed &= campaign.find(bug, Path.of(arguments[0]));
+            }
+        }
+        Runtime.getRuntime().halt(hasPassed ? 0 : 1);
+    }
+
+    private Scenario scenario(long seed) {
+        return new Scenario(
+                new Plan(seed, options.omitted), options.traces ? System.out::println : null);
+    }
+
+    /// Lazily, because drawing a scenario ends the previous one's world.
+    private Iterable<Long> seeds(long first, List<String> needed) {
+        long start = System.nanoTime();
+        return !options.listed.isEmpty()
+                ? options.listed
+                : Stream.iterate(
+                                        next(
+                                                options.firstSeed == null
+                                                        ? first
+                                                        : options.firstSeed,
+                                                needed),
+                                        seed -> next(seed + 1, needed))
+                                .takeWhile(_ ->
+                                        options.minutes == 0
+                                                || System.nanoTime() - start
+                                                        < options.minutes * 60 * SECOND)
+                                .limit(options.minutes == 0 ? options.seeds : Long.MAX_VALUE)
+                        ::iterator;
+    }
+
+    private long next(long from, List<String> needed) {
+        for (long seed = from; seed < from + SKIPPED_SEEDS_MAX; seed++) {
+            Scenario drawn = scenario(seed);
+            if (!drawn.workloads.isEmpty()
+                    && Stream.concat(needed.stream(), options.needed.stream())
+                            .allMatch(name ->
+                                    drawn.plan.has(name.replace("!", ""))
+                                            != name.startsWith("!"))) {
+                return seed;
+            }
+        }
+        throw new IllegalArgumentException("No seed draws all of " + needed + options.needed);
+    }
+
+    private boolean runSeeds() {
+        Coverage coverage = new Coverage();
+        int violations = 0;
+        for (long seed : seeds(1, List.of())) {
+            Scenario scenario = scenario(seed);
+            Violation violation = options.runsTwice ? runTwice(scenario) : scenario.run();
+            coverage.add(scenario);
+            if (violation != null) {
+                violations++;
+            }
+            if (violation != null && (options.keepsGoing || options.runsTwice)) {
+                System.out.printf(
+                        "seed %d %s: %s%n",
+                        seed,
+                        scenario.plan.actions(),
+                        violation.getMessage().replaceAll("\\s+", " "));
+            } else if (violation != null && (options.listed.isEmpty() || options.shrinks)) {
+                System.out.println(Shrinker.shrink(scenario, violation, options.omitted));
+                if (options.listed.isEmpty()) {
+                    break;
+                }
+            } else if (!options.listed.isEmpty() && !options.keepsGoing) {
+                System.out.printf(
+                        "seed %d, trace %016x%n%s%n",
+                        seed, scenario.world.traceHash(), scenario.story);
+            }
+        }
+        if (options.listed.isEmpty()) {
+            System.out.println(coverage.table());
+        }
+        System.out.printf("%s, %d violations%n", coverage.summary(), violations);
+        return violations == 0;
+    }
+
+    /// Runs a seed twice. The second run fails where it departs from the first.
+    private @Nullable Violation runTwice(Scenario first) {
+        LongStream.Builder trace = LongStream.builder();
+        first.world.observeTrace(trace);
+        first.run();
+        PrimitiveIterator.OfLong expected = trace.build().iterator();
+        Scenario second = scenario(first.plan.seed);
+        second.world.observeTrace(value -> {
+            if (!expected.hasNext() || expected.nextLong() != value) {
+                second.world.fail(
+                        new Violation(
+                                "not repeatable",
+                                "at "
+                                        + Story.time(second.world.now())
+                                        + Story.describe(
+                                                new Throwable(Thread.currentThread().getName()))));
+            }
+        });
+        return second.run();
+    }
+
+    /// Looks for a seed that fails with the bug, and passes without it.
+    private boolean find(KnownBug bug, Path compiled) throws Exception {
+        int tried = 0;
+        bug.inject(compiled, true);
+        for (long seed : seeds(bug.seed(), bug.needs())) {
+            tried++;
+            Violation violation = scenario(seed).run();
+            if (violation != null) {
+                bug.inject(compiled, false);
+                if (scenario(seed).run() == null) {
+                    System.out.printf(
+                            "found '%s' with seed %d, in scenario %d: %s%n",
+                            bug,
+                            seed,
+                            tried,
+                            violation.getMessage().lines().findFirst().orElseThrow());
+                    return true;
+                }
+                System.out.printf("seed %d also fails without the bug%n", seed);
+                bug.inject(compiled, true);
+            }
+        }
+        bug.inject(compiled, false);
+        System.out.printf("NOT FOUND: '%s' in %d scenarios%n", bug, tried);
+        return false;
+    }
+}

@@ -1,0 +1,65 @@
+package io.helenus.test.simulation.cluster.run;
+
+import static io.helenus.test.simulation.machine.World.SECOND;
+
+import io.helenus.test.simulation.cluster.Scenario;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Counts the scenarios that have exercised each pair of a feature and an operation or fault.
+final class Coverage {
+    private final Set<String> features = new LinkedHashSet<>();
+    private final Set<String> actions = new LinkedHashSet<>();
+    private final Set<List<String>> refused = new HashSet<>();
+    private final Map<List<String>, Integer> counts = new HashMap<>();
+    private long scenarios;
+    private long lastSeed;
+    private long requests;
+    private long nanos;
+
+    void add(Scenario scenario) {
+        features.addAll(scenario.plan.knownFeatures);
+        actions.addAll(scenario.plan.knownActions);
+        refused.addAll(scenario.plan.refused);
+        scenario.exercised.forEach(pair -> counts.merge(pair, 1, Integer::sum));
+        scenarios++;
+        lastSeed = scenario.plan.seed;
+        requests += scenario.cql.requests();
+        nanos += scenario.world.now();
+    }
+
+    String table() {
+        StringBuilder table = new StringBuilder("| %-23s".formatted("scenarios by feature"));
+        StringBuilder legend = new StringBuilder("| Features:");
+        int column = 0;
+        for (String feature : features) {
+            table.append("%4d".formatted(++column));
+            legend.append(column % 8 == 0 ? "\n|" : "")
+                    .append(" %d %s;".formatted(column, feature));
+        }
+        int empty = 0;
+        for (String action : actions) {
+            table.append("%n| %-23s".formatted(action));
+            for (String feature : features) {
+                List<String> pair = List.of(feature, action);
+                String cell =
+                        counts.containsKey(pair)
+                                ? Integer.toString(Math.min(counts.get(pair), 999))
+                                : refused.contains(pair) ? "-" : ".";
+                empty += cell.equals(".") ? 1 : 0;
+                table.append("%4s".formatted(cell));
+            }
+        }
+        return "%s%n%s%n%d of %d cells are empty (.); the product refuses those with -"
+                .formatted(table, legend, empty, features.size() * actions.size());
+    }
+
+    String summary() {
+        return "%d scenarios up to seed %d, %d requests, %d simulated minutes"
+                .formatted(scenarios, lastSeed, requests, nanos / SECOND / 60);
+    }
+}

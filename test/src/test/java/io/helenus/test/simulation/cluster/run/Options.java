@@ -1,0 +1,78 @@
+package io.helenus.test.simulation.cluster.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// The command line of both JVMs.
+@Command(
+        name = "test/simulate.sh cluster",
+        sortOptions = false,
+        description =
+                "Simulates whole clusters. Exits with 1 on a violation, or if an injected bug is not found.")
+final class Options {
+    @Option(
+            names = "--seed",
+            split = ",",
+            paramLabel = "N",
+            description = "Run these seeds, and print their stories.")
+    List<Long> listed = new ArrayList<>();
+
+    @Option(
+            names = "--first-seed",
+            paramLabel = "N",
+            description = "Default: 1, or the recorded seed of an injected bug.")
+    @Nullable Long firstSeed;
+
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description = "The number of scenarios (default: 100).")
+    long seeds = 100;
+
+    @Option(names = "--minutes", paramLabel = "N", description = "Run for this time instead.")
+    double minutes;
+
+    @Option(
+            names = "--needs",
+            split = ",",
+            paramLabel = "NAME",
+            description =
+                    "Skip the seeds that do not draw these features and actions; !NAME skips those that do.")
+    List<String> needed = new ArrayList<>();
+
+    @Option(
+            names = "--without",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Omit these features, actions or steps.")
+    Set<String> omitted = new TreeSet<>();
+
+    @Option(names = "--trace", description = "Print every request, internode message and log line.")
+    boolean traces;
+
+    @Option(
+            names = "--keep-going",
+            description = "Print each violation in short, instead of shrinking the first.")
+    boolean keepsGoing;
+
+    @Option(names = "--shrink", description = "Also shrink the failures of --seed.")
+    boolean shrinks;
+
+    @Option(names = "--twice", description = "Run each seed twice, and require the same trace.")
+    boolean runsTwice;
+
+    @Option(
+            names = "--bug",
+            paramLabel = "REGEX",
+            description =
+                    "Search for each injected bug whose name matches, or for all, among the seeds that draw what it needs.")
+    @Nullable String bugs;
+
+    @Option(names = "--help", usageHelp = true, description = "Print this text.")
+    boolean showsHelp;
+}

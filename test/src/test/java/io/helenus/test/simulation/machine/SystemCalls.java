@@ -1,0 +1,195 @@
+package io.helenus.test.simulation.machine;
+
+import static io.helenus.test.simulation.machine.World.MILLI;
+
+import io.helenus.engine.server.transport.IoTransport;
+import io.helenus.test.simulation.machine.disk.Disk;
+import io.helenus.test.simulation.machine.disk.SimulatedFileSystem;
+import io.helenus.test.simulation.machine.network.SimulatedChannel;
+import io.helenus.test.simulation.machine.network.SimulatedServerChannel;
+import io.netty.channel.Channel;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.local.LocalIoHandler;
+import java.io.File;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.spi.FileSystemProvider;
+import java.security.SecureRandomSpi;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// What the product and its libraries call in place of the machine. The classes in these methods' signatures are loaded
+/// before the rewriting begins.
+public final class SystemCalls extends JdkCalls {
+    public static final int PROCESSORS = 2;
+
+    private static final int INITIALIZER_DEPTH = 10;
+
+    private final FileSystemProvider files = new SimulatedFileSystem();
+
+    private final Chance unrecorded = new Chance(0);
+    private @Nullable Object lastSource; // saves most of the stack walks
+
+    SystemCalls() {}
+
+    @Override
+    protected long monotonicNanos() {
+        return World.current().process().host.monotonicNanos();
+    }
+
+    @Override
+    protected Instant wallTime() {
+        return World.current().process().host.wallTime();
+    }
+
+    @Override
+    protected RandomGenerator entropy(Object source) {
+        if (source instanceof SecureRandomSpi && source.equals(lastSource)) {
+            return World.current().process().entropy;
+        }
+        // Only the first run of a JVM initializes classes.
+        boolean isInitializing =
+                StackWalker.getInstance()
+                        .walk(frames ->
+                                frames.limit(INITIALIZER_DEPTH)
+                                        .anyMatch(
+                                                frame -> frame.getMethodName().equals("<clinit>")));
+        lastSource = isInitializing ? null : source;
+        return isInitializing ? unrecorded : World.current().process().entropy;
+    }
+
+    @Override
+    protected Future<?> after(long nanos, Runnable action) {
+        FutureTask<Void> task = new FutureTask<>(action, null);
+        World.current().after(nanos, task);
+        return task;
+    }
+
+    @Override
+    protected FileSystemProvider providerOf(Path path) {
+        return path.startsWith(Disk.MOUNTS) ? files : path.getFileSystem().provider();
+    }
+
+    /// Inserted before each monitor entry and atomic update.
+    public static void preempt() {
+        World.current().process().preempt();
+    }
+
+    @Replaces("java/lang/Thread$Builder$OfPlatform.factory")
+    public static ThreadFactory factory(Thread.Builder.OfPlatform builder) {
+        ThreadFactory named = builder.factory();
+        SimulatedProcess process = World.current().process();
+        return task -> process.newPlatformThread(named.newThread(task).getName(), task);
+    }
+
+    @Replaces("java/lang/Thread$Builder$OfPlatform.start")
+    public static Thread start(Thread.Builder.OfPlatform builder, Runnable task) {
+        Thread thread = factory(builder).newThread(task);
+        thread.start();
+        return thread;
+    }
+
+    @Replaces("java/lang/Thread.isVirtual")
+    public static boolean isVirtual(Thread thread) {
+        return !World.current().process().isPlatformThread(thread);
+    }
+
+    @Replaces("java/lang/Thread.threadId")
+    public static long threadNumber(Thread thread) {
+        return World.current().process().numberOf(thread);
+    }
+
+    @Replaces("java/lang/Thread.onSpinWait")
+    public static void onSpinWait() {
+        World.current().sleep(MILLI);
+    }
+
+    @Replaces("io/netty/util/concurrent/GlobalEventExecutor.execute0")
+    public static void execute(Executor global, Runnable task) {
+        World.current().process().start("netty-global", task::run);
+    }
+
+    @Replaces("java/util/concurrent/CompletableFuture.orTimeout")
+    public static <T> CompletableFuture<T> orTimeout(
+            CompletableFuture<T> future, long timeout, TimeUnit unit) {
+        World.current()
+                .process()
+                .start(
+                        "timeout",
+                        () -> {
+                            World.current().sleep(unit.toNanos(timeout));
+                            future.completeExceptionally(new TimeoutException());
+                        });
+        return future;
+    }
+
+    @Replaces("java/lang/Runtime.availableProcessors")
+    public static int availableProcessors(Runtime runtime) {
+        return PROCESSORS;
+    }
+
+    /// A killed process would keep its native memory until a full collection.
+    @Replaces("java/nio/ByteBuffer.allocateDirect")
+    public static ByteBuffer allocateDirect(int bytes) {
+        return ByteBuffer.allocate(bytes);
+    }
+
+    @Replaces("java/nio/file/Path.toRealPath")
+    public static Path toRealPath(Path path, LinkOption[] options) {
+        return path.toAbsolutePath().normalize();
+    }
+
+    @Replaces("java/io/File.delete")
+    public static boolean delete(File file) {
+        try {
+            return Files.deleteIfExists(file.toPath());
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    @Replaces("java/io/File.lastModified")
+    public static long lastModified(File file) {
+        try {
+            return Files.getLastModifiedTime(file.toPath()).toMillis();
+        } catch (IOException _) {
+            return 0;
+        }
+    }
+
+    @Replaces("java/io/File.getUsableSpace")
+    public static long getUsableSpace(File file) {
+        try {
+            return Files.getFileStore(file.toPath()).getUsableSpace();
+        } catch (IOException _) {
+            return 0;
+        }
+    }
+
+    @Replaces("io/helenus/engine/server/transport/IoTransport.handlers")
+    public static IoHandlerFactory handlers(IoTransport transport) {
+        return LocalIoHandler.newFactory();
+    }
+
+    @Replaces("io/helenus/engine/server/transport/IoTransport.serverChannel")
+    public static Class<? extends ServerChannel> serverChannel(IoTransport transport) {
+        return SimulatedServerChannel.class;
+    }
+
+    @Replaces("io/helenus/engine/server/transport/IoTransport.clientChannel")
+    public static Class<? extends Channel> clientChannel(IoTransport transport) {
+        return SimulatedChannel.class;
+    }
+}

@@ -1,0 +1,247 @@
+package io.helenus.test.simulation.machine.disk;
+
+import static io.helenus.test.simulation.machine.World.MICRO;
+import static io.helenus.test.simulation.machine.World.MILLI;
+import static io.helenus.test.simulation.machine.World.SECOND;
+
+import io.helenus.test.simulation.machine.Chance;
+import io.helenus.test.simulation.machine.Host;
+import io.helenus.test.simulation.machine.SystemCalls;
+import io.helenus.test.simulation.machine.World;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// A mounted file system and its faults.
+public final class Disk {
+    public static final Path MOUNTS = Path.of("/simulated");
+
+    private static final long WRITEBACK_NANOS = 30 * SECOND;
+
+    private record JournalEntry(long time, Runnable undo) {}
+
+    public final Path path;
+    final World world;
+    private final Chance chance;
+    private final Inode root;
+    private final Inode mountPoint;
+    private final Deque<JournalEntry> journal = new ArrayDeque<>();
+    private long inodes;
+    private boolean isFull;
+    private Predicate<Host> isUnmounted = _ -> false;
+    private double failureProbability;
+    private long latencyMax;
+    private @Nullable Consumer<Path> observer;
+
+    public Disk(World world, String name) {
+        this.world = world;
+        path = MOUNTS.resolve(name);
+        chance = Chance.of(world.seed, "disk " + name);
+        root = newInode(true);
+        mountPoint = newInode(true);
+    }
+
+    /// A full disk refuses to create or extend files.
+    public void setFull(boolean full) {
+        isFull = full;
+    }
+
+    /// These hosts see the empty directory below the mount.
+    public void setUnmounted(Predicate<Host> hosts) {
+        isUnmounted = hosts;
+    }
+
+    /// Of each operation failing with an I/O error.
+    public void setFailureProbability(double probability) {
+        failureProbability = probability;
+    }
+
+    /// Delays each operation by up to this time.
+    public void setLatency(long nanosMax) {
+        latencyMax = nanosMax;
+    }
+
+    /// The observer runs before each fsync and each change of a directory, and may kill the calling process.
+    public void setObserver(@Nullable Consumer<Path> observer) {
+        this.observer = observer;
+    }
+
+    public void losePower() {
+        for (int lost = chance.nextInt(journal.size() + 1);
+                lost > 0 && isRecent(journal.getLast().time());
+                lost--) {
+            journal.removeLast().undo().run();
+        }
+        journal.clear();
+        forEachFile(
+                path,
+                root,
+                (_, file) -> {
+                    if (isRecent(file.modified)) {
+                        file.losePower(chance);
+                    }
+                });
+    }
+
+    private boolean isRecent(long time) {
+        return world.now() - time < WRITEBACK_NANOS;
+    }
+
+    /// All files, whatever the faults. Takes no time.
+    public List<Path> files() {
+        List<Path> all = new ArrayList<>();
+        forEachFile(path, root, (name, _) -> all.add(name));
+        return all;
+    }
+
+    /// Flips a bit of a file.
+    public void corrupt(Path name) {
+        Inode file = find(name);
+        if (file != null && file.size > 0) {
+            int at = chance.nextInt(file.size);
+            file.write(ByteBuffer.wrap(new byte[] {(byte) (file.bytes[at] ^ 1)}), at);
+            file.beginSync().run();
+        }
+    }
+
+    private static void forEachFile(Path name, Inode inode, BiConsumer<Path, Inode> action) {
+        if (inode.entries == null) {
+            action.accept(name, inode);
+        } else {
+            inode.entries.forEach((child, each) -> forEachFile(name.resolve(child), each, action));
+        }
+    }
+
+    Inode newInode(boolean isDirectory) {
+        return new Inode(++inodes, isDirectory, world.now());
+    }
+
+    boolean isFull() {
+        return isFull;
+    }
+
+    boolean isMounted() {
+        return !isUnmounted.test(world.process().host);
+    }
+
+    @Nullable Inode find(Path name) {
+        Inode inode = isMounted() ? root : mountPoint;
+        for (int i = path.getNameCount(); inode != null && i < name.getNameCount(); i++) {
+            inode = inode.entries == null ? null : inode.entries.get(name.getName(i).toString());
+        }
+        return inode;
+    }
+
+    Inode get(Path name) throws NoSuchFileException {
+        Inode inode = find(name);
+        if (inode == null) {
+            throw new NoSuchFileException(name.toString());
+        }
+        return inode;
+    }
+
+    TreeMap<String, Inode> entriesOf(Path directory) throws IOException {
+        TreeMap<String, Inode> entries = get(directory).entries;
+        if (entries == null) {
+            throw new NotDirectoryException(directory.toString());
+        }
+        return entries;
+    }
+
+    /// The latency and the failure of any operation.
+    void access(Path name) throws IOException {
+        if (latencyMax > 0) {
+            world.sleep(chance.spread(latencyMax / 100, latencyMax));
+        } else {
+            SystemCalls.preempt();
+        }
+        if (chance.happens(failureProbability)) {
+            throw new FileSystemException(name.toString(), null, "Input/output error");
+        }
+    }
+
+    void beforeChange(Path name) throws IOException {
+        access(name);
+        if (observer != null) {
+            observer.accept(name);
+        }
+    }
+
+    void requireSpace() throws IOException {
+        if (isFull) {
+            throw new IOException("No space left on device");
+        }
+    }
+
+    void sync(Path name, Inode inode) throws IOException {
+        beforeChange(name);
+        long start = world.now();
+        Runnable completion = inode.beginSync();
+        world.sleep(chance.nextLong(100 * MICRO, 3 * MILLI));
+        completion.run();
+        while (inode.entries != null && !journal.isEmpty() && journal.getFirst().time() <= start) {
+            journal.removeFirst();
+        }
+    }
+
+    void link(Path name, Inode inode) throws IOException {
+        if (find(name) != null) {
+            throw new FileAlreadyExistsException(name.toString());
+        }
+        requireSpace();
+        journal.add(new JournalEntry(world.now(), set(name, inode)));
+    }
+
+    void unlink(Path name) throws IOException {
+        requireEmpty(name, get(name));
+        journal.add(new JournalEntry(world.now(), set(name, null)));
+    }
+
+    void rename(Path from, Path to) throws IOException {
+        Inode inode = get(from);
+        Inode replaced = find(to);
+        if (inode.equals(replaced)) {
+            return;
+        }
+        requireEmpty(to, replaced);
+        Runnable undoLink = set(to, inode);
+        Runnable undoUnlink = set(from, null);
+        journal.add(
+                new JournalEntry(
+                        world.now(),
+                        () -> {
+                            undoUnlink.run();
+                            undoLink.run();
+                        }));
+    }
+
+    private static void requireEmpty(Path name, @Nullable Inode inode)
+            throws DirectoryNotEmptyException {
+        if (inode != null && inode.entries != null && !inode.entries.isEmpty()) {
+            throw new DirectoryNotEmptyException(name.toString());
+        }
+    }
+
+    /// Returns how to undo it.
+    private Runnable set(Path name, @Nullable Inode inode) throws IOException {
+        TreeMap<String, Inode> entries = entriesOf(name.getParent());
+        String key = name.getFileName().toString();
+        Inode before = inode == null ? entries.remove(key) : entries.put(key, inode);
+        get(name.getParent()).modified = world.now();
+        return () -> entries.compute(key, (_, _) -> before);
+    }
+}

@@ -1,0 +1,56 @@
+package io.helenus.test.simulation.machine.network;
+
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.test.simulation.machine.Host;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+/// Splits one direction of a messaging connection; [io.helenus.engine.cluster.messaging] has the format.
+final class FrameSplitter {
+    private static final byte[] HELLO = {'H', 'E', 'L', 'N', 1, 2};
+    private static final int HELLO_BYTES = 8;
+    private static final int FRAME_OVERHEAD = 48;
+    private static final int VERB_AT = 8;
+    private static final int KIND_AT = 10;
+    private static final int KIND_MASK = 7;
+    private static final int RESPONSE = 3;
+
+    private final ByteBuf pending = Unpooled.buffer();
+    private int parts;
+
+    static boolean isMessaging(byte[] first) {
+        return first.length >= HELLO.length
+                && Arrays.equals(first, 0, HELLO.length, HELLO, 0, HELLO.length);
+    }
+
+    static MessageFilter.Frame describe(Host from, Host to, byte[] frame) {
+        ByteBuffer bytes = ByteBuffer.wrap(frame);
+        return new MessageFilter.Frame(
+                from,
+                to,
+                Verb.of(bytes.getChar(VERB_AT)),
+                (frame[KIND_AT] & KIND_MASK) >= RESPONSE,
+                bytes);
+    }
+
+    void split(byte[] bytes, Consumer<byte[]> handshake, Consumer<byte[]> frames) {
+        pending.discardReadBytes().writeBytes(bytes);
+        while (pending.isReadable(Integer.BYTES)) {
+            int length =
+                    switch (parts) {
+                        case 0 -> HELLO_BYTES;
+                        case 1 -> Short.BYTES + pending.getUnsignedShort(pending.readerIndex());
+                        default -> FRAME_OVERHEAD + pending.getInt(pending.readerIndex());
+                    };
+            if (!pending.isReadable(length)) {
+                return;
+            }
+            byte[] part = new byte[length];
+            pending.readBytes(part);
+            (parts++ < 2 ? handshake : frames).accept(part);
+        }
+    }
+}
