@@ -58,7 +58,7 @@ public final class RestoreGuard implements ClusterListener {
             detector.stamp(after.epoch());
         } catch (IOException e) {
             LOG.warn(
-                    "Cannot stamp the metadata directory; the next start may treat it as restored",
+                    "Cannot stamp the metadata directory; a restored copy of it may go unnoticed",
                     e);
         }
     }

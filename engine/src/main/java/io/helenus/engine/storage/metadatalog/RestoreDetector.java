@@ -1,10 +1,12 @@
 package io.helenus.engine.storage.metadatalog;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 
 /// Notices that a metadata directory is a copy, and so may lack votes that its node has cast (files: see the
 /// package). No copying tool preserves a file's status change time, so the node records that of an anchor file.
@@ -55,7 +57,15 @@ public final class RestoreDetector {
     /// Records that this directory has reached an epoch. The anchor is rewritten each time, so that a tool
     /// that restores only files that differ replaces it too.
     public void stamp(long epoch) throws IOException {
+        // After a crash, a stamp beside another version of the anchor would look like a copy.
+        if (Files.deleteIfExists(directory.resolve(STAMP))) {
+            files.forceDirectory();
+        }
         Files.writeString(directory.resolve(ANCHOR), epoch + "\n");
+        try (FileChannel anchor =
+                FileChannel.open(directory.resolve(ANCHOR), StandardOpenOption.WRITE)) {
+            anchor.force(true);
+        }
         Files.writeString(directory.resolve(TEMPORARY_STAMP), epoch + " " + changeTime() + "\n");
         Files.move(
                 directory.resolve(TEMPORARY_STAMP),
