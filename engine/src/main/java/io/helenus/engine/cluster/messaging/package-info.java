@@ -86,7 +86,8 @@
 /// A lane connects on demand. After a failure it retries with exponential backoff and jitter, up to a limit (1 s on the
 /// urgent lane); an inbound connection from the peer ends the backoff. A failed attempt drops the queued messages as
 /// unreachable. A stalled connection is closed. The urgent lane reconnects immediately, and reports a refused connection,
-/// so that gossip marks a dead process down without waiting for missed heartbeats.
+/// so that gossip marks a dead process down without waiting for missed heartbeats. Once it has reconnected, the other lanes
+/// send a one-way message of verb 0, which resets a half-open connection.
 ///
 /// A response above the message size limit is replaced by a failure that states its size and the limit.
 ///

@@ -3,6 +3,8 @@ package io.helenus.engine.cluster.messaging.connection;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessageTransport;
 import io.helenus.engine.cluster.messaging.MessageTransport.DropReason;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.gossip.Endpoint;
 import io.netty.buffer.Unpooled;
@@ -15,9 +17,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import java.net.ConnectException;
+import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +51,7 @@ final class OutboundLane {
     private final int number;
     private final InboundConnections readers;
     private final OutboundQueue queue;
-    private final IntConsumer onNegotiated;
+    private final Peer peer;
 
     // Of the event loop.
     private final Backoff backoff;
@@ -66,7 +68,7 @@ final class OutboundLane {
 
     /// @param number of this connection among those of the same lane
     /// @param readers know the connections that are read from
-    /// @param onNegotiated receives the version of each new connection
+    /// @param peer that has this lane
     OutboundLane(
             TransportShared shared,
             Endpoint to,
@@ -76,8 +78,8 @@ final class OutboundLane {
             LaneCounters counters,
             ByteBudget budget,
             InboundConnections readers,
-            IntConsumer onNegotiated) {
-        this.onNegotiated = onNegotiated;
+            Peer peer) {
+        this.peer = peer;
         this.shared = shared;
         this.to = to;
         this.lane = lane;
@@ -201,7 +203,10 @@ final class OutboundLane {
         lastFailure = null;
         version = negotiated;
         peerHostId = hostId;
-        onNegotiated.accept(negotiated);
+        peer.negotiated(negotiated);
+        if (lane == Lane.URGENT && ofAttempt > 1) {
+            peer.probeConnections();
+        }
         compress = compressing;
         connectedNanos = shared.nanoTime().getAsLong();
         LOG.debug("Connected to {} ({})", to, lane);
@@ -269,6 +274,22 @@ final class OutboundLane {
             } else {
                 drain();
             }
+        }
+    }
+
+    /// Sends a message that the peer ignores, if there is a connection. On any thread.
+    void probe() {
+        if (isConnected()) {
+            long deadline = shared.nanoTime().getAsLong() + Verb.UNKNOWN.lifeNanos();
+            send(
+                    new Message(
+                            Verb.UNKNOWN,
+                            MessagingVersion.OLDEST,
+                            Message.Kind.ONE_WAY,
+                            0,
+                            0,
+                            deadline,
+                            ByteBuffer.allocate(0)));
         }
     }
 

@@ -43,7 +43,7 @@ final class Peer {
                                 counted,
                                 budget,
                                 readers,
-                                this::negotiated));
+                                this));
             }
             lanes.put(lane, List.copyOf(made));
         }
@@ -83,6 +83,13 @@ final class Peer {
     /// It has connected to this node, so it can probably be reached.
     void isBack() {
         lanes.values().forEach(lane -> lane.forEach(OutboundLane::peerIsBack));
+    }
+
+    /// A host that has lost power closes no connection. Without a probe, the next request on an idle one would be lost,
+    /// even hours later.
+    void probeConnections() {
+        all(Lane.SMALL).forEach(OutboundLane::probe);
+        all(Lane.LARGE).forEach(OutboundLane::probe);
     }
 
     void close() {
