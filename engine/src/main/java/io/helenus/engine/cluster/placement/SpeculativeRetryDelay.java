@@ -10,8 +10,15 @@ public final class SpeculativeRetryDelay {
     public static final long NEVER = Long.MAX_VALUE;
 
     private static final double PER_CENT = 100;
+    private static final int STALLED_DIVISOR = 10;
 
     private SpeculativeRetryDelay() {}
+
+    /// After this time a replica is late, whatever recent reads took: timeouts would otherwise raise the percentile until
+    /// no retry is left. A read may need several rounds within its timeout.
+    public static long stalled(long timeoutNanos) {
+        return timeoutNanos / STALLED_DIVISOR;
+    }
 
     /// @param reads in microseconds
     /// @param timeoutNanos of a read; there is nothing to gain after it
@@ -38,9 +45,12 @@ public final class SpeculativeRetryDelay {
         return switch (when) {
             case SpeculativeRetry.Fixed fixed -> TimeUnit.MILLISECONDS.toNanos(fixed.millis());
             case SpeculativeRetry.Percentile(double percent) ->
-                    reads.isEmpty() // nobody knows yet what is late
-                            ? timeoutNanos / 2
-                            : TimeUnit.MICROSECONDS.toNanos(reads.percentile(percent / PER_CENT));
+                    reads.isEmpty()
+                            ? stalled(timeoutNanos)
+                            : Math.min(
+                                    stalled(timeoutNanos),
+                                    TimeUnit.MICROSECONDS.toNanos(
+                                            reads.percentile(percent / PER_CENT)));
         };
     }
 }

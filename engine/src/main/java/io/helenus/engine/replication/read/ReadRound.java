@@ -32,7 +32,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Sends one read request to as many replicas as the consistency level requires, nearest first. It replaces each
-/// replica that fails, and adds one by speculative retry. The thread of the request starts it; responses arrive on any
+/// replica that fails, and adds others by speculative retry. The thread of the request starts it; responses arrive on any
 /// thread.
 public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     /// What came.
@@ -76,7 +76,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     private int open;
     private boolean hasOmissions;
     private @Nullable ReadProfile profile;
-    private SpeculativeRetryTimer.@Nullable Watch watch; // of the thread that begins it
+    private SpeculativeRetryTimer.@Nullable Watch watch;
 
     /// @param replicas that have all the ranges
     /// @param retryNanos see [SpeculativeRetryDelay]
@@ -98,9 +98,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         payload = question.encode();
         RequestDeadline deadline = RequestDeadline.current();
         timeoutNanos = deadline == null ? calls.timeoutNanos(question) : deadline.requireTimeLeft();
-        // Answers of one data centre would count for another.
-        this.retryNanos =
-                level == ConsistencyLevel.EACH_QUORUM ? SpeculativeRetryDelay.NEVER : retryNanos;
+        this.retryNanos = retryNanos;
         begunNanos = calls.lateAnswers().nanoTime();
         asked = new boolean[replicas.size()];
         silent = new boolean[replicas.size()];
@@ -128,7 +126,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
             }
         }
         if (retryNanos == 0) {
-            boolean _ = askNext(null, begunNanos);
+            retrySpeculatively();
         } else if (retryNanos != SpeculativeRetryDelay.NEVER && required < replicas.size()) {
             watch = calls.lateAnswers().watch(this, begunNanos, retryNanos);
         }
@@ -186,19 +184,35 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                 return;
             }
             for (int i = 0; i < silent.length; i++) {
-                if (silent[i]) {
+                if (silent[i] && retryNanos > 0) {
                     replicas.get(i).tookToRead(now - begunNanos, now);
                 }
             }
         }
         if (trace == null) {
-            boolean _ = askNext(null, now);
+            askAnother(now);
             return;
         }
         trace.add("Speculative retry: reading from one more replica");
-        trace.run(() -> {
-            boolean _ = askNext(null, now);
-        });
+        trace.run(() -> askAnother(now));
+    }
+
+    /// More than one replica may hang, so the retry repeats while there are others.
+    private void askAnother(long nowNanos) {
+        if (askNext(null, nowNanos) && required + 1 < replicas.size()) {
+            synchronized (this) {
+                if (!isOver()) {
+                    watch =
+                            calls.lateAnswers()
+                                    .watch(
+                                            this,
+                                            nowNanos,
+                                            Math.max(
+                                                    retryNanos,
+                                                    SpeculativeRetryDelay.stalled(timeoutNanos)));
+                }
+            }
+        }
     }
 
     /// @return how many were asked
@@ -230,6 +244,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                 if (asked[i]
                         || !node.isUp()
                         || !node.countsFor(level)
+                        || !isNeeded(node)
                         || datacenter != null && !datacenter.equals(node.datacenter())) {
                     continue;
                 }
@@ -244,6 +259,19 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         }
         ask(next, nowNanos);
         return true;
+    }
+
+    /// At `EACH_QUORUM`, a surplus response of one data centre must not count for another. With the lock.
+    private boolean isNeeded(ReplicaNode node) {
+        Integer factor =
+                level == ConsistencyLevel.EACH_QUORUM
+                        ? keyspace.byDatacenter().get(node.datacenter())
+                        : null;
+        return factor == null
+                || answered.stream()
+                                .filter(each -> each.datacenter().equals(node.datacenter()))
+                                .count()
+                        <= factor / 2;
     }
 
     private static boolean isBetter(ReplicaNode node, ReplicaNode first, long nowNanos) {
@@ -376,8 +404,10 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         }
         synchronized (this) {
             silent[index] = false;
-            answers.add(answer);
-            answered.add(replicas.get(index));
+            if (isNeeded(replicas.get(index))) {
+                answers.add(answer);
+                answered.add(replicas.get(index));
+            }
             open--;
         }
         waiting.wake();

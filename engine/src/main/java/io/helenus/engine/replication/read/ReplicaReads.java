@@ -54,10 +54,13 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         this.level = level;
         keyspace = command.table().replicas();
         grace = new GracePeriod(calls.nowSeconds(), command.table().graceSeconds());
+        long timeoutNanos = calls.timeouts().read().toNanos();
+        long configured = command.table().retryNanos(timeoutNanos);
+        // The latencies of point reads say nothing about a scan.
         retryNanos =
                 command.kind() == ReadCommand.Kind.SCAN
-                        ? SpeculativeRetryDelay.NEVER
-                        : command.table().retryNanos(calls.timeouts().read().toNanos());
+                        ? Math.max(configured, SpeculativeRetryDelay.stalled(timeoutNanos))
+                        : configured;
         unneeded = command.unneeded();
         rowsMax = command.rowsMax();
     }
