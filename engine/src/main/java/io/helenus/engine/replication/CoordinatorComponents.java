@@ -84,7 +84,7 @@ final class CoordinatorComponents {
         // This node as a replica.
         queues = environment.newLocks(environment.timeouts().write());
         failures = new ClientErrors(environment.self());
-        counterClock = new CounterClock(environment.hostId(), wallMicros);
+        counterClock = new CounterClock(environment.counterShard(), wallMicros);
         environment.clock().track(counterClock);
         barrier = new DurabilityBarrier(storage, environment);
         counters = newCounterLeader(coordinator);

@@ -17,9 +17,9 @@ public final class CounterClock implements IssuedTimes {
     private final AtomicLong latest = new AtomicLong();
 
     /// @param wallMicros microseconds since 1970
-    public CounterClock(UUID hostId, LongSupplier wallMicros) {
-        nodeHigh = hostId.getMostSignificantBits();
-        nodeLow = hostId.getLeastSignificantBits();
+    public CounterClock(UUID shardId, LongSupplier wallMicros) {
+        nodeHigh = shardId.getMostSignificantBits();
+        nodeLow = shardId.getLeastSignificantBits();
         this.wallMicros = wallMicros;
     }
 

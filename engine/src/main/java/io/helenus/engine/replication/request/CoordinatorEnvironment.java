@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param self this node's internode address, which failure responses name
 /// @param hostId of this node
+/// @param counterShard the id of the counter shards that this node adds to
 /// @param clock the wall clock
 /// @param nanoTime monotonic
 /// @param timer schedules timeouts and retries
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public record CoordinatorEnvironment(
         InetSocketAddress self,
         UUID hostId,
+        UUID counterShard,
         ClockGuard clock,
         LongSupplier nanoTime,
         Timer timer,

@@ -58,9 +58,14 @@
 /// # `anchor`, `anchor.stamp`, `restored`
 ///
 /// In a cluster of several nodes, `anchor` is rewritten at each epoch, and `anchor.stamp` then gets one line:
-/// the epoch, a space, and the status change time of `anchor`. Neither is synced. A start that finds another
+/// the epoch, a space, and the status change time of `anchor`. There is no stamp while `anchor` is rewritten, so a
+/// crash does not look like a copy. A start that finds another
 /// time, or a log before that epoch, creates the empty file `restored`, which an operator may create too. It is
 /// deleted when the node has rebuilt its votes.
+///
+/// # `counter-shard`
+///
+/// A version byte, 1, and the 16 bytes of the `CounterShardId`. A clean shutdown writes it, and the next start deletes it.
 ///
 /// # `prepared.log`
 ///

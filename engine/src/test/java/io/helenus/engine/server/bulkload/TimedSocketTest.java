@@ -17,13 +17,13 @@ final class TimedSocketTest {
     @Test
     void aWriteToAPeerThatDoesNotReadTimesOutAndKeepsWhatThePeerSent() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                TimedSocket socket =
+                BlockingSocket socket =
                         TimedSocket.connect(
                                 (InetSocketAddress) server.getLocalSocketAddress(),
                                 PATIENT_MILLIS);
                 Socket peer = server.accept()) {
             peer.getOutputStream().write(new byte[] {1, 2, 3});
-            socket.setTimeout(50);
+            socket.setTimeoutMillis(50);
             byte[] chunk = new byte[1 << 20];
             assertThatThrownBy(
                             () -> {
@@ -32,9 +32,9 @@ final class TimedSocketTest {
                                 }
                             })
                     .isInstanceOf(SocketTimeoutException.class);
-            socket.setTimeout(PATIENT_MILLIS);
+            socket.setTimeoutMillis(PATIENT_MILLIS);
             assertThat(socket.readNBytes(3)).containsExactly(1, 2, 3);
-            socket.setTimeout(50);
+            socket.setTimeoutMillis(50);
             assertThatThrownBy(socket::read).isInstanceOf(SocketTimeoutException.class);
         }
     }

@@ -238,6 +238,7 @@ public final class NodeProcess {
                         new CoordinatorEnvironment(
                                 node.endpoint.socketAddress(),
                                 node.hostId(),
+                                node.hostId(),
                                 clock,
                                 this::nanoTime,
                                 this::later,
