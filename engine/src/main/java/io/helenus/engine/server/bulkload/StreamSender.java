@@ -30,7 +30,7 @@ public final class StreamSender implements AutoCloseable {
     /// Six hours: the deadline for one response from a node that is alive.
     private static final int HEARTBEATS_MAX = 6 * 3600 / StreamFormat.HEARTBEAT_SECONDS;
 
-    private final TimedSocket socket;
+    private final BlockingSocket socket;
     private final ByteWriter frame = new ByteWriter(256);
     private DataInputStream in;
     private @Nullable TlsStream tls;
@@ -66,7 +66,7 @@ public final class StreamSender implements AutoCloseable {
         }
     }
 
-    private StreamSender(TimedSocket socket) {
+    private StreamSender(BlockingSocket socket) {
         this.socket = socket;
         in = new DataInputStream(socket);
     }
@@ -85,12 +85,12 @@ public final class StreamSender implements AutoCloseable {
             String username,
             String password)
             throws IOException {
-        TimedSocket socket = TimedSocket.connect(address, timeoutMillis);
+        BlockingSocket socket = TimedSocket.connect(address, timeoutMillis);
         try {
             StreamSender sender = new StreamSender(socket);
             sender.greet(address);
             sender.login(tls, username, password);
-            socket.setTimeout(
+            socket.setTimeoutMillis(
                     sender.isClusterAware() ? SILENCE_MILLIS : SILENCE_WITHOUT_HEARTBEATS_MILLIS);
             return sender;
         } catch (IOException | RuntimeException e) {

@@ -1,7 +1,6 @@
 package io.helenus.engine.server.bulkload;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
@@ -13,7 +12,7 @@ import java.nio.channels.SocketChannel;
 
 /// A blocking TCP connection whose writes time out as well as its reads. A plain socket blocks forever in a write to
 /// a suspended process, because the peer's kernel keeps the connection alive. Interruptible; one thread at a time.
-final class TimedSocket extends InputStream {
+final class TimedSocket extends BlockingSocket {
     private static final int INPUT_BYTES = 16 << 10;
 
     private final SocketChannel channel;
@@ -28,7 +27,7 @@ final class TimedSocket extends InputStream {
         this.timeoutMillis = timeoutMillis;
     }
 
-    static TimedSocket connect(InetSocketAddress address, int timeoutMillis) throws IOException {
+    static BlockingSocket connect(InetSocketAddress address, int timeoutMillis) throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {
             channel.socket().connect(address, timeoutMillis);
@@ -42,13 +41,14 @@ final class TimedSocket extends InputStream {
         }
     }
 
-    /// Sets how long the peer may neither send nor accept a byte.
-    void setTimeout(int millis) {
+    @Override
+    public void setTimeoutMillis(int millis) {
         timeoutMillis = millis;
     }
 
     /// Buffers what arrives meanwhile, so that a busy peer's heartbeats extend the wait.
-    void write(byte[] bytes, int length) throws IOException {
+    @Override
+    public void write(byte[] bytes, int length) throws IOException {
         ByteBuffer rest = ByteBuffer.wrap(bytes, 0, length);
         while (rest.hasRemaining()) {
             if (channel.write(rest) == 0) {

@@ -9,18 +9,18 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
-/// The client side of TLS over a [TimedSocket], whose timeouts it keeps; an `SSLSocket` has none for writes. Blocks; one
+/// The client side of TLS over a [BlockingSocket], whose timeouts it keeps; an `SSLSocket` has none for writes. Blocks; one
 /// thread at a time.
 final class TlsStream extends InputStream {
     private static final int RECORDS_PER_WRITE = 8;
 
-    private final TimedSocket socket;
+    private final BlockingSocket socket;
     private final SSLEngine engine;
     private final ByteBuffer received; // encrypted, ready for reading
     private final ByteBuffer plain; // ready for reading
     private final ByteBuffer outgoing;
 
-    private TlsStream(TimedSocket socket, SSLEngine engine) {
+    private TlsStream(BlockingSocket socket, SSLEngine engine) {
         this.socket = socket;
         this.engine = engine;
         int recordBytes = engine.getSession().getPacketBufferSize();
@@ -30,7 +30,7 @@ final class TlsStream extends InputStream {
     }
 
     /// Returns when the handshake is complete.
-    static TlsStream start(TimedSocket socket, SSLEngine engine) throws IOException {
+    static TlsStream start(BlockingSocket socket, SSLEngine engine) throws IOException {
         TlsStream stream = new TlsStream(socket, engine);
         engine.beginHandshake();
         stream.handshake();

@@ -6,6 +6,7 @@ import io.helenus.test.simulation.cluster.fault.ProcessFaults;
 import io.helenus.test.simulation.cluster.model.Convergence;
 import io.helenus.test.simulation.cluster.model.Leftovers;
 import io.helenus.test.simulation.cluster.model.Workload;
+import io.helenus.test.simulation.cluster.operator.BulkLoads;
 import io.helenus.test.simulation.cluster.operator.Configuration;
 import io.helenus.test.simulation.cluster.operator.Maintenance;
 import io.helenus.test.simulation.cluster.operator.SchemaChanges;
@@ -38,6 +39,7 @@ final class Parts {
         all.add(new TopologyChanges(scenario));
         all.add(new SchemaChanges(scenario));
         all.add(new Maintenance(scenario));
+        all.add(new BulkLoads(scenario));
         all.addAll(scenario.workloads);
         all.add(new Convergence(scenario));
         all.add(new Leftovers(scenario));

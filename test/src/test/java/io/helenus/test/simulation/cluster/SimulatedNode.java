@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -148,9 +149,15 @@ public final class SimulatedNode {
         return builder.build();
     }
 
-    /// A member exits only because of its disk. Does not return.
+    /// A member exits only because its disk is full, or because it stood still beyond a deadline of its start.
+    /// Does not return.
     private void exit(String reason, @Nullable Exception cause) {
+        boolean wasStalled =
+                cause != null
+                        && scenario.health.hadRecently(this, Disturbance.Kind.UNRESPONSIVE)
+                        && cause.getCause() instanceof TimeoutException;
         if (hasServed
+                && !wasStalled
                 && isMember()
                 && !scenario.health.hadRecently(this, Disturbance.Kind.FULL_DISK)) {
             scenario.world.fail(new Violation("node exit", this + ": " + reason, cause));

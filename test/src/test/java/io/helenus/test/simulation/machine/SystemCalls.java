@@ -2,17 +2,20 @@ package io.helenus.test.simulation.machine;
 
 import static io.helenus.test.simulation.machine.World.MILLI;
 
+import io.helenus.engine.server.bulkload.BlockingSocket;
 import io.helenus.engine.server.transport.IoTransport;
 import io.helenus.test.simulation.machine.disk.Disk;
 import io.helenus.test.simulation.machine.disk.SimulatedFileSystem;
 import io.helenus.test.simulation.machine.network.SimulatedChannel;
 import io.helenus.test.simulation.machine.network.SimulatedServerChannel;
+import io.helenus.test.simulation.machine.network.SocketStream;
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.local.LocalIoHandler;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -133,6 +136,14 @@ public final class SystemCalls extends JdkCalls {
                             future.completeExceptionally(new TimeoutException());
                         });
         return future;
+    }
+
+    @Replaces("io/helenus/engine/server/bulkload/TimedSocket.connect")
+    public static BlockingSocket connect(InetSocketAddress address, int timeoutMillis)
+            throws IOException {
+        SocketStream socket = new SocketStream(address);
+        socket.setTimeoutMillis(timeoutMillis);
+        return socket;
     }
 
     @Replaces("java/lang/Runtime.availableProcessors")

@@ -20,7 +20,7 @@ public final class World {
 
     private static final Instant START = Instant.parse("2030-01-01T12:00:00Z");
     private static final long NEVER = 7 * 24 * 3600 * SECOND;
-    private static final long EVENTS_MAX = 40_000_000;
+    private static final long EVENTS_MAX = 10_000_000;
     private static final long FNV_PRIME = 0x100000001b3L;
 
     private static World current;

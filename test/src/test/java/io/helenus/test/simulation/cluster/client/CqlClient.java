@@ -8,6 +8,7 @@ import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.model.Access;
+import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.machine.Chance;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -87,10 +88,22 @@ public final class CqlClient {
                         ? Access.Outcome.ACKNOWLEDGED
                         : isRefused ? Access.Outcome.REFUSED : Access.Outcome.UNKNOWN);
         scenario.story.trace(() -> "request " + query.access + " -> " + response);
-        if (!response.isOk() && NEVER.contains(response.failure().code())) {
+        if (!response.isOk()
+                && NEVER.contains(response.failure().code())
+                && !isFailedAgreement(query, response)) {
             throw new Violation("server error", response + " for " + query.access);
         }
         return response;
+    }
+
+    /// The protocol has no other code for a schema change that lacks its majority or its disk.
+    private boolean isFailedAgreement(Query query, Response response) {
+        return response.failure()
+                        .message()
+                        .matches(
+                                "(The schema was not changed|It is not known whether the schema was changed).*")
+                && scenario.health.had(
+                        query.access.begin(), query.access.end(), Disturbance.Kind.values());
     }
 
     private CqlConnection connectionTo(SimulatedNode node) throws IOException {

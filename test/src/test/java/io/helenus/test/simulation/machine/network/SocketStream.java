@@ -1,20 +1,22 @@
 package io.helenus.test.simulation.machine.network;
 
+import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
+import io.helenus.engine.server.bulkload.BlockingSocket;
 import io.helenus.test.simulation.machine.World;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /// A blocking connection of the calling process. One thread at a time.
-public final class SocketStream extends InputStream {
+public final class SocketStream extends BlockingSocket {
     private final World world = World.current();
     private final SimulatedSocket socket;
     private final Semaphore changes = new Semaphore(0);
@@ -34,6 +36,16 @@ public final class SocketStream extends InputStream {
     /// Of each read. The connection is closed after a timeout.
     public void setTimeout(long nanos) {
         timeoutNanos = nanos;
+    }
+
+    @Override
+    public void setTimeoutMillis(int millis) {
+        setTimeout(millis * MILLI);
+    }
+
+    @Override
+    public void write(byte[] bytes, int length) {
+        write(Arrays.copyOf(bytes, length));
     }
 
     public boolean isOpen() {
