@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// What a seed draws: features, and the times of operations and faults. Each draw depends only on the seed and its name,
@@ -39,13 +40,22 @@ public final class Plan {
 
     final Set<String> features = new LinkedHashSet<>();
     final List<Occurrence> occurrences = new ArrayList<>();
-    private final Set<String> omitted;
+    private final Predicate<String> isOmitted;
 
     /// @param omitted names of features, actions and occurrences
     public Plan(long seed, Set<String> omitted) {
+        this(seed, omitted::contains);
+    }
+
+    private Plan(long seed, Predicate<String> isOmitted) {
         this.seed = seed;
-        this.omitted = omitted;
+        this.isOmitted = isOmitted;
         duration = chance("duration").spread(10 * SECOND, 100 * SECOND);
+    }
+
+    /// Draws no feature and no action.
+    static Plan empty(long seed) {
+        return new Plan(seed, _ -> true);
     }
 
     public Chance chance(String purpose) {
@@ -55,7 +65,7 @@ public final class Plan {
     /// Draws a feature. Pass 0 if it is impossible in this scenario.
     public boolean feature(String name, double probability) {
         knownFeatures.add(name);
-        boolean isDrawn = chance(name).happens(probability) && !omitted.contains(name);
+        boolean isDrawn = chance(name).happens(probability) && !isOmitted.test(name);
         if (isDrawn) {
             features.add(name);
         }
@@ -67,7 +77,7 @@ public final class Plan {
         knownActions.add(name);
         Chance chance = chance(name);
         int times =
-                chance.happens(probability) && !omitted.contains(name)
+                chance.happens(probability) && !isOmitted.test(name)
                         ? 1 + chance.nextInt(timesMax)
                         : 0;
         for (int i = 1; i <= times; i++) {
@@ -76,7 +86,7 @@ public final class Plan {
                             ? chance.nextLong(duration)
                             : chance("burst " + chance.nextInt(BURSTS)).nextLong(duration)
                                     + chance.spread(MILLI, 3 * SECOND);
-            if (!omitted.contains(name + "#" + i)) {
+            if (!isOmitted.test(name + "#" + i)) {
                 occurrences.add(new Occurrence(name + "#" + i, name, time, action));
             }
         }

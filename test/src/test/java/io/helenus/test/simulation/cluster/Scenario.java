@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,16 @@ public final class Scenario {
     ///
     /// @param trace see [Story]
     public Scenario(Plan plan, @Nullable Consumer<String> trace) {
+        this(plan, trace, Parts::all);
+    }
+
+    /// For a directed test, which runs the world itself. Its only part configures the nodes.
+    public Scenario(long seed, @Nullable Consumer<String> trace, Part configuration) {
+        this(Plan.empty(seed), trace, _ -> List.of(configuration));
+    }
+
+    private Scenario(
+            Plan plan, @Nullable Consumer<String> trace, Function<Scenario, List<Part>> partsOf) {
         this.plan = plan;
         world = World.begin(plan.seed);
         story = new Story(world, trace);
@@ -56,7 +67,7 @@ public final class Scenario {
         cql = new CqlClient(this);
         admin = new AdminClient(this);
         workloads = Parts.workloads(this).stream().filter(each -> plan.has(each.name)).toList();
-        parts = Parts.all(this);
+        parts = partsOf.apply(this);
     }
 
     /// Returns the violation, if there is one.

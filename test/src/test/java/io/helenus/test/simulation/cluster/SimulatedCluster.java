@@ -22,9 +22,11 @@ public final class SimulatedCluster {
     /// Every replication that the keyspace has had or may have had, as factors by data centre.
     public final List<Map<String, Integer>> replications = new ArrayList<>();
 
-    final int segmentBytes;
-    final long memtableBytes;
-    final double stallProbability;
+    /// These apply at a node's next start.
+    public int segmentBytes;
+
+    public long memtableBytes;
+    public double stallProbability;
     private final Scenario scenario;
     private final List<SimulatedNode> all = new ArrayList<>();
     private final Map<String, Integer> sizes = new TreeMap<>();

@@ -35,6 +35,7 @@ final class CqlConnection {
     private static final int VERSION = 5;
     private static final int HEADER_BYTES = 9;
     private static final int SELF_CONTAINED = 1 << 17;
+    private static final int SEGMENT_BYTES_MAX = SELF_CONTAINED - 1;
     private static final byte[] CRC32_PREFIX = HexFormat.of().parseHex("fa2d55ca");
     private static final int CRC24_START = 0x875060;
     private static final int CRC24_POLYNOMIAL = 0x1974f0b;
@@ -50,6 +51,7 @@ final class CqlConnection {
     private static final int VALUES_PAGE_SIZE_SERIAL = 0x15;
     private static final int PAGING_STATE = 0x08;
     private static final int TIMESTAMP = 0x20;
+    private static final int KEYSPACE = 0x80;
 
     /// An error response.
     static final class Rejection extends Exception {
@@ -97,7 +99,8 @@ final class CqlConnection {
                 writeBytes(body, value);
             });
         }
-        Prepared statement = query.values.isEmpty() ? null : prepare(query.text);
+        Prepared statement = query.values.isEmpty() ? null : prepare(query.text, query.keyspace);
+        boolean sendsKeyspace = statement == null && query.keyspace != null;
         if (statement == null) {
             writeBytes(body, query.text.getBytes(StandardCharsets.UTF_8));
         } else {
@@ -107,6 +110,7 @@ final class CqlConnection {
         body.writeInt(
                 VALUES_PAGE_SIZE_SERIAL
                         | (pagingState == null ? 0 : PAGING_STATE)
+                        | (sendsKeyspace ? KEYSPACE : 0)
                         | (query.timestamp == null ? 0 : TIMESTAMP));
         body.writeShort(query.values.size());
         for (int i = 0; i < query.values.size(); i++) {
@@ -119,6 +123,9 @@ final class CqlConnection {
         body.writeShort(query.serialLevel.code());
         if (query.timestamp != null) {
             body.writeLong(query.timestamp);
+        }
+        if (sendsKeyspace) {
+            Notations.writeString(body, query.keyspace);
         }
         try {
             ByteBuffer result =
@@ -155,11 +162,15 @@ final class CqlConnection {
         return pagingState;
     }
 
-    private Prepared prepare(String text) throws IOException, Rejection {
+    private Prepared prepare(String text, @Nullable String keyspace) throws IOException, Rejection {
         if (!prepared.containsKey(text)) {
             ByteWriter body = new ByteWriter(256);
             writeBytes(body, text.getBytes(StandardCharsets.UTF_8));
-            ByteBuffer result = exchange(PREPARE, 0, body.writeInt(0), new ArrayList<>());
+            body.writeInt(keyspace == null ? 0 : 1);
+            if (keyspace != null) {
+                Notations.writeString(body, keyspace);
+            }
+            ByteBuffer result = exchange(PREPARE, 0, body, new ArrayList<>());
             int ids = skip(result, Integer.BYTES).position();
             skip(result, result.getChar());
             skip(result, result.getChar());
@@ -178,11 +189,18 @@ final class CqlConnection {
 
     private ByteBuffer exchange(int opcode, int flags, ByteWriter body, List<String> warnings)
             throws IOException, Rejection {
-        socket.write(segment(envelope(opcode, flags, body)));
+        byte[] request = envelope(opcode, flags, body);
+        for (int at = 0; at < request.length; at += SEGMENT_BYTES_MAX) {
+            socket.write(
+                    segment(
+                            Arrays.copyOfRange(
+                                    request, at, Math.min(request.length, at + SEGMENT_BYTES_MAX)),
+                            request.length <= SEGMENT_BYTES_MAX));
+        }
         ByteArrayOutputStream received = new ByteArrayOutputStream();
         ByteBuffer response;
         do {
-            int length = read(6).order(ByteOrder.LITTLE_ENDIAN).getInt() & SELF_CONTAINED - 1;
+            int length = read(6).order(ByteOrder.LITTLE_ENDIAN).getInt() & SEGMENT_BYTES_MAX;
             received.write(read(length + Integer.BYTES).array(), 0, length);
             response = ByteBuffer.wrap(received.toByteArray());
         } while (response.limit() < HEADER_BYTES + response.getInt(HEADER_BYTES - Integer.BYTES));
@@ -231,8 +249,8 @@ final class CqlConnection {
                 .toArray();
     }
 
-    private static byte[] segment(byte[] payload) {
-        int header = payload.length | SELF_CONTAINED;
+    private static byte[] segment(byte[] payload, boolean isWhole) {
+        int header = payload.length | (isWhole ? SELF_CONTAINED : 0);
         long crc24 = CRC24_START;
         for (int bit = 0; bit < 24; bit++) {
             crc24 ^= bit % 8 == 0 ? (header >> bit & 0xffL) << 16 : 0;

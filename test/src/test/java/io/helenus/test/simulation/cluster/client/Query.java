@@ -19,6 +19,7 @@ public final class Query {
     ConsistencyLevel serialLevel = ConsistencyLevel.SERIAL;
     @Nullable SimulatedNode coordinator;
     @Nullable Long timestamp;
+    @Nullable String keyspace;
     int pageSize = 5000;
 
     /// @param values as [JavaValues] encodes them. The statement is prepared if there are any
@@ -32,6 +33,12 @@ public final class Query {
     /// @param node null for a random one
     public Query via(@Nullable SimulatedNode node) {
         coordinator = node;
+        return this;
+    }
+
+    /// For table names without a keyspace.
+    public Query keyspace(String name) {
+        keyspace = name;
         return this;
     }
 

@@ -42,6 +42,7 @@ public final class Disk {
     private final Deque<JournalEntry> journal = new ArrayDeque<>();
     private long inodes;
     private boolean isFull;
+    private boolean losesAllUnsynced;
     private Predicate<Host> isUnmounted = _ -> false;
     private double failureProbability;
     private long latencyMax;
@@ -80,8 +81,13 @@ public final class Disk {
         this.observer = observer;
     }
 
+    /// From now on a power loss takes all that it may, instead of a random part.
+    public void loseAllUnsynced() {
+        losesAllUnsynced = true;
+    }
+
     public void losePower() {
-        for (int lost = chance.nextInt(journal.size() + 1);
+        for (int lost = losesAllUnsynced ? journal.size() : chance.nextInt(journal.size() + 1);
                 lost > 0 && isRecent(journal.getLast().time());
                 lost--) {
             journal.removeLast().undo().run();
@@ -92,7 +98,7 @@ public final class Disk {
                 root,
                 (_, file) -> {
                     if (isRecent(file.modified)) {
-                        file.losePower(chance);
+                        file.losePower(chance, losesAllUnsynced);
                     }
                 });
     }
@@ -112,10 +118,14 @@ public final class Disk {
     public void corrupt(Path name) {
         Inode file = find(name);
         if (file != null && file.size > 0) {
-            int at = chance.nextInt(file.size);
-            file.write(ByteBuffer.wrap(new byte[] {(byte) (file.bytes[at] ^ 1)}), at);
-            file.beginSync().run();
+            corrupt(name, chance.nextInt(file.size));
         }
+    }
+
+    public void corrupt(Path name, int at) {
+        Inode file = find(name);
+        file.write(ByteBuffer.wrap(new byte[] {(byte) (file.bytes[at] ^ 1)}), at);
+        file.beginSync().run();
     }
 
     private static void forEachFile(Path name, Inode inode, BiConsumer<Path, Inode> action) {

@@ -81,11 +81,11 @@ final class Inode {
         };
     }
 
-    void losePower(Chance chance) {
+    void losePower(Chance chance, boolean losesAll) {
         if (dirtyFrom >= dirtyTo && size == syncedSize) {
             return;
         }
-        double kept = chance.oneOf(0.0, 0.0, 0.5, 1.0);
+        double kept = losesAll ? 0 : chance.oneOf(0.0, 0.0, 0.5, 1.0);
         byte[] before = Arrays.copyOf(synced, bytes.length);
         for (int page = 0; page < bytes.length; page += PAGE_BYTES) {
             if (!chance.happens(kept)) {

@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.machine.network;
 
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.test.simulation.machine.Host;
 import io.netty.buffer.ByteBuf;
@@ -7,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import java.util.zip.CRC32C;
 
 /// Splits one direction of a messaging connection; [io.helenus.engine.cluster.messaging] has the format.
 final class FrameSplitter {
@@ -17,9 +19,16 @@ final class FrameSplitter {
     private static final int KIND_AT = 10;
     private static final int KIND_MASK = 7;
     private static final int RESPONSE = 3;
+    private static final int NEWEST_VERSION_AT = 3;
 
     private final ByteBuf pending = Unpooled.buffer();
+    private final int version;
     private int parts;
+
+    /// @param version if it is an older one, the greeting is rewritten to offer it
+    FrameSplitter(int version) {
+        this.version = version;
+    }
 
     static boolean isMessaging(byte[] first) {
         return first.length >= HELLO.length
@@ -50,7 +59,18 @@ final class FrameSplitter {
             }
             byte[] part = new byte[length];
             pending.readBytes(part);
+            if (parts == 1 && version < MessagingVersion.CURRENT) {
+                offerVersion(part);
+            }
             (parts++ < 2 ? handshake : frames).accept(part);
         }
+    }
+
+    private void offerVersion(byte[] greeting) {
+        int end = greeting.length - Integer.BYTES;
+        greeting[NEWEST_VERSION_AT] = (byte) version;
+        CRC32C checksum = new CRC32C();
+        checksum.update(greeting, 0, end);
+        ByteBuffer.wrap(greeting).putInt(end, (int) checksum.getValue());
     }
 }

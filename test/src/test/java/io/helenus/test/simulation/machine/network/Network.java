@@ -35,6 +35,9 @@ public final class Network {
     /// The longest delay of any filter applies.
     public final List<MessageFilter> filters = new CopyOnWriteArrayList<>();
 
+    /// The newest internode version that a host's new connections negotiate, as if it ran an older release.
+    public final Map<Host, Integer> versions = new HashMap<>();
+
     final World world;
     private final Chance chance;
     private final Map<InetAddress, Host> hosts = new HashMap<>();

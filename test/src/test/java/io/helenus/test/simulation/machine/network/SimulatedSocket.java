@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.machine.network;
 
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.test.simulation.machine.Host;
 import io.helenus.test.simulation.machine.SimulatedProcess;
 import io.helenus.test.simulation.machine.World;
@@ -67,8 +68,10 @@ final class SimulatedSocket {
 
     void send(byte[] bytes) {
         if (!hasSent && !peer.hasSent && FrameSplitter.isMessaging(bytes)) {
-            splitter = new FrameSplitter();
-            peer.splitter = new FrameSplitter();
+            splitter =
+                    new FrameSplitter(
+                            Math.min(versionOf(process.host), versionOf(peer.process.host)));
+            peer.splitter = new FrameSplitter(MessagingVersion.CURRENT);
         }
         hasSent = true;
         if (splitter == null) {
@@ -76,6 +79,10 @@ final class SimulatedSocket {
         } else {
             splitter.split(bytes, this::transmit, this::filter);
         }
+    }
+
+    private int versionOf(Host host) {
+        return network.versions.getOrDefault(host, MessagingVersion.CURRENT);
     }
 
     private void filter(byte[] frame) {

@@ -1,0 +1,285 @@
+package io.helenus.test.simulation.cluster.directed;
+
+import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
+import static io.helenus.test.simulation.machine.World.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.node.Node;
+import io.helenus.engine.util.json.Json;
+import io.helenus.gossip.Endpoint;
+import io.helenus.test.simulation.cluster.Part;
+import io.helenus.test.simulation.cluster.Scenario;
+import io.helenus.test.simulation.cluster.SimulatedCluster;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.client.AdminClient;
+import io.helenus.test.simulation.cluster.client.Query;
+import io.helenus.test.simulation.cluster.client.Response;
+import io.helenus.test.simulation.machine.Chance;
+import io.helenus.test.simulation.machine.SimulatedProcess;
+import io.helenus.test.simulation.machine.World;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The cluster of one directed test. Its methods block in virtual time. Table names need no keyspace.
+public final class Script {
+    public static final String INSERT = "INSERT INTO kv (k, v) VALUES (?, ?)";
+    public static final String SELECT = "SELECT v FROM kv WHERE k = ?";
+    public static final String COUNTERS = "CREATE TABLE counts (p int PRIMARY KEY, n counter)";
+
+    /// Of all nodes, at their next start. Automatic repair is off, because it would hide a missing write.
+    public final Map<String, String> settings =
+            new TreeMap<>(
+                    Map.of(
+                            "num_tokens",
+                            "4",
+                            "native_transport_event_loops",
+                            "1",
+                            "auto_snapshot",
+                            "false",
+                            "auto_repair_enabled",
+                            "false"));
+
+    public final Scenario scenario;
+    public final World world;
+    public final SimulatedCluster cluster;
+    public final Chance chance;
+    public final ScriptedFaults faults;
+    public final ScriptedTopology topology;
+
+    Script(long seed, @Nullable Consumer<String> trace) {
+        scenario =
+                new Scenario(
+                        seed,
+                        trace,
+                        new Part() {
+                            @Override
+                            public void configure(SimulatedNode node, Map<String, String> values) {
+                                values.putAll(settings);
+                            }
+                        });
+        world = scenario.world;
+        cluster = scenario.cluster;
+        chance = scenario.plan.chance("script");
+        faults = new ScriptedFaults(scenario);
+        topology = new ScriptedTopology(this);
+    }
+
+    /// Starts nodes in `dc1`.
+    public void start(int nodes, String... schema) {
+        start(Map.of("dc1", nodes), schema);
+    }
+
+    /// Starts nodes, and creates the keyspace with up to three replicas in each data centre and the table `kv`.
+    public void start(Map<String, Integer> sizes, String... schema) {
+        Map<String, Integer> factors = new TreeMap<>(sizes);
+        cluster.found(factors);
+        factors.replaceAll((_, size) -> Math.min(size, 3));
+        cluster.replications.set(0, factors);
+        awaitAllUp();
+        define(
+                "CREATE KEYSPACE "
+                        + SimulatedCluster.KEYSPACE
+                        + SimulatedCluster.replicationClause(factors),
+                "CREATE TABLE kv (k int PRIMARY KEY, v int)");
+        define(schema);
+    }
+
+    // ---- nodes
+
+    public List<SimulatedNode> nodes() {
+        return cluster.nodes();
+    }
+
+    public SimulatedNode node(int index) {
+        return nodes().get(index);
+    }
+
+    /// Starts the nodes that are down.
+    public void startAll() {
+        nodes().forEach(SimulatedNode::start);
+        cluster.awaitServing();
+        sleep(3 * SECOND); // until all have noticed the restarts
+        awaitAllUp();
+    }
+
+    public void awaitAllUp() {
+        await(
+                "all nodes see each other",
+                60,
+                () ->
+                        nodes().stream()
+                                .allMatch(each ->
+                                        nodes().stream().allMatch(other -> sees(each, other))));
+    }
+
+    /// Kills a node, and waits until the others see it down.
+    public void stop(SimulatedNode node) {
+        node.kill();
+        await(
+                node + " is seen down",
+                60,
+                () -> nodes().stream().noneMatch(each -> sees(each, node)));
+    }
+
+    /// Waits while the observer is paused.
+    public boolean sees(SimulatedNode observer, SimulatedNode other) {
+        if (!observer.isServing() || !other.isMember()) {
+            return false;
+        }
+        Node node = observer.node();
+        Endpoint endpoint = cluster.state().node(other.hostId()).endpoint();
+        return inside(observer, () -> node.gossip().toCompletableFuture().join().isUp(endpoint));
+    }
+
+    /// Runs code on a thread of the node. Any call into a node that does more than read a field needs this.
+    public <T> T inside(SimulatedNode node, Callable<T> code) {
+        return fork(node.process(), code).join();
+    }
+
+    // ---- time
+
+    /// Runs code beside the caller. What it throws fails the test.
+    public <T> CompletableFuture<T> fork(Callable<T> code) {
+        return fork(world.outside, code);
+    }
+
+    private static <T> CompletableFuture<T> fork(SimulatedProcess process, Callable<T> code) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        process.start("script", () -> result.complete(code.call()));
+        return result;
+    }
+
+    public void sleep(long nanos) {
+        world.sleep(nanos);
+    }
+
+    public void await(String what, long secondsMax, BooleanSupplier condition) {
+        assertThat(world.await(secondsMax * SECOND, condition))
+                .withFailMessage("Not within %d s: %s", secondsMax, what)
+                .isTrue();
+    }
+
+    // ---- CQL
+
+    /// Runs DDL statements, and waits until all serving nodes have applied them.
+    public void define(String... statements) {
+        for (String statement : statements) {
+            execute(cluster.serving().getFirst(), QUORUM, statement);
+        }
+        long epoch = cluster.state().epoch();
+        await(
+                "schema agreement",
+                30,
+                () ->
+                        cluster.serving().stream()
+                                .allMatch(each -> each.node().cluster().epoch() >= epoch));
+    }
+
+    /// A request that may fail.
+    public Response attempt(Query query) {
+        return scenario.cql.execute(query.keyspace(SimulatedCluster.KEYSPACE));
+    }
+
+    public Response attempt(
+            SimulatedNode node, ConsistencyLevel level, String text, Object... values) {
+        return attempt(new Query(level, text, values).via(node));
+    }
+
+    /// Returns the rows of a request that must succeed.
+    public List<List<Object>> execute(Query query) {
+        Response response = attempt(query);
+        assertThat(response.isOk())
+                .withFailMessage(() -> "%s for %.300s".formatted(response, query.access))
+                .isTrue();
+        return response.rows().stream().map(row -> row.values().stream().toList()).toList();
+    }
+
+    public List<List<Object>> execute(
+            SimulatedNode node, ConsistencyLevel level, String text, Object... values) {
+        return execute(new Query(level, text, values).via(node));
+    }
+
+    /// Through any serving node.
+    public List<List<Object>> execute(ConsistencyLevel level, String text, Object... values) {
+        return execute(new Query(level, text, values));
+    }
+
+    /// The first column of the first row, such as `[applied]`.
+    public Object value(SimulatedNode node, ConsistencyLevel level, String text, Object... values) {
+        List<List<Object>> rows = execute(node, level, text, values);
+        assertThat(rows).as("%s %s through %s", text, Arrays.toString(values), node).isNotEmpty();
+        return rows.getFirst().getFirst();
+    }
+
+    /// Of a request that must fail.
+    public Response.Failure failure(
+            SimulatedNode node, ConsistencyLevel level, String text, Object... values) {
+        Response response = attempt(node, level, text, values);
+        assertThat(response.isOk())
+                .withFailMessage(() -> "%.300s succeeds: %.300s".formatted(text, response))
+                .isFalse();
+        return response.failure();
+    }
+
+    /// Writes the rows of `kv` from 0 on, each with its key as its value.
+    public void insert(SimulatedNode node, ConsistencyLevel level, int rows) {
+        for (int k = 0; k < rows; k++) {
+            execute(node, level, INSERT, k, k);
+        }
+    }
+
+    /// Whether a read finds a row of `kv`. At `ONE` a replica reads its own copy.
+    public boolean finds(SimulatedNode node, ConsistencyLevel level, int key) {
+        return !execute(node, level, SELECT, key).isEmpty();
+    }
+
+    /// Runs an LWT that its replicas accept, and whose commit no other node receives.
+    public void acceptWithoutCommit(SimulatedNode node, String table, int key) {
+        try (var _ = faults.drop(Verb.WRITE)) {
+            assertThat(
+                            failure(
+                                            node,
+                                            QUORUM,
+                                            "INSERT INTO "
+                                                    + table
+                                                    + " (k, v) VALUES (?, ?) IF NOT EXISTS",
+                                            key,
+                                            key)
+                                    .writeType())
+                    .isEqualTo("SIMPLE");
+        }
+    }
+
+    // ---- admin requests that must succeed
+
+    public Json.Members get(SimulatedNode node, String path) {
+        return bodyOf(scenario.admin.get(node, path));
+    }
+
+    public Json.Members post(SimulatedNode node, String path, Json.Members parameters) {
+        return bodyOf(scenario.admin.post(node, path, parameters));
+    }
+
+    public Json.Members post(SimulatedNode node, String path) {
+        return post(node, path, Json.object());
+    }
+
+    /// To each serving node in turn.
+    public void postAll(String path) {
+        cluster.serving().forEach(node -> post(node, path));
+    }
+
+    private static Json.Members bodyOf(AdminClient.Reply reply) {
+        assertThat(reply.error()).isNull();
+        return reply.body();
+    }
+}
