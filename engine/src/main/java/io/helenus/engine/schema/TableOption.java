@@ -122,7 +122,8 @@ final class TableOption<T> {
     static final TableOption<SpeculativeRetry> SPECULATIVE_RETRY =
             of("speculative_retry", SpeculativeRetry.DEFAULT, TableOptions::speculativeRetry)
                     .syntax(text(SpeculativeRetry::parse), SpeculativeRetry::toString)
-                    .summary("When a slow read is also sent to another replica.");
+                    .summary(
+                            "When a slow read is also sent to another replica. A percentile waits at most, and a scan at least, a tenth of the read timeout.");
     static final TableOption<TombstoneGc> TOMBSTONE_GC =
             of(TombstoneGc.OPTION, TombstoneGc.REPAIR, TableOptions::tombstoneGc)
                     .syntax(map(TombstoneGc::of), TombstoneGc::asMap)

@@ -11,6 +11,7 @@ public final class KnownBugs {
     public static List<KnownBug> all() {
         List<KnownBug> all = new ArrayList<>();
         all.addAll(ReplicationBugs.ALL);
+        all.addAll(RecoveryBugs.ALL);
         return all;
     }
 

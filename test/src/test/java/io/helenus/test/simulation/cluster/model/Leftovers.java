@@ -1,11 +1,13 @@
 package io.helenus.test.simulation.cluster.model;
 
+import io.helenus.engine.storage.SSTable;
 import io.helenus.test.simulation.cluster.Part;
 import io.helenus.test.simulation.cluster.Scenario;
-import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Checks that a quiet node holds no request memory, and no files that it does not use.
@@ -27,11 +29,21 @@ public final class Leftovers implements Part {
     }
 
     private @Nullable String unusedFiles(SimulatedNode node) {
-        Path keyspace = node.dataDirectory().resolve("data").resolve(SimulatedCluster.KEYSPACE);
-        List<Path> files =
-                node.disk.files().stream().filter(file -> file.startsWith(keyspace)).toList();
-        List<Path> temporary =
-                files.stream().filter(file -> file.toString().endsWith(".tmp")).toList();
-        return temporary.isEmpty() ? null : temporary.toString();
+        Path tables = node.dataDirectory().resolve("data");
+        Set<Path> used =
+                node.node().storage().tables().stream()
+                        .flatMap(table -> table.sstables().stream())
+                        .map(SSTable::path)
+                        .collect(Collectors.toSet());
+        // Deeper directories hold snapshots and corrupt files, which are the operator's to delete.
+        List<Path> unused =
+                node.disk.files().stream()
+                        .filter(file ->
+                                file.startsWith(tables)
+                                        && file.getNameCount() == tables.getNameCount() + 3)
+                        .filter(file ->
+                                file.toString().matches(".*\\.(tmp|sst)") && !used.contains(file))
+                        .toList();
+        return unused.isEmpty() ? null : unused.toString();
     }
 }

@@ -79,7 +79,7 @@ public final class TopologyChanges implements Part {
     private void watchRing() {
         for (SimulatedNode node : cluster.nodes()) {
             if (node.hostId() == null
-                    ? node.lastExit().matches(".*(was removed|aborted).*")
+                    ? node.lastExit().matches(".*(was removed|aborted|is not in cluster).*")
                     : !node.isMember()) {
                 scenario.story.tell(node + " is not in the ring, and is switched off");
                 cluster.forget(node);

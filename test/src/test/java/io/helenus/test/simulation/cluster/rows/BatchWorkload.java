@@ -5,6 +5,7 @@ import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.model.Access;
+import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.cluster.model.Observation;
 import io.helenus.test.simulation.cluster.model.Workload;
 import io.helenus.test.simulation.machine.Chance;
@@ -75,6 +76,7 @@ public final class BatchWorkload extends Workload {
                     isSettled
                             && batch.isLogged()
                             && scenario.losses.isEmpty()
+                            && !mayHaveExpired(batch.access())
                             && !history.mayBeWiped(read, batch.access());
             String kind =
                     found < PARTS && history.mustSee(read, batch.access())
@@ -102,5 +104,13 @@ public final class BatchWorkload extends Workload {
                                 ConsistencyLevel.ALL,
                                 "the final read")),
                 true);
+    }
+
+    /// Batchlog entries and hints expire with the grace period.
+    private boolean mayHaveExpired(Access batch) {
+        long expiry = batch.begin() + gracePeriod();
+        return expiry < scenario.world.now() + scenario.health.clockError()
+                && scenario.health.had(
+                        expiry - scenario.health.clockError(), expiry, Disturbance.Kind.values());
     }
 }

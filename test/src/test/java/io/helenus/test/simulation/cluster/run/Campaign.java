@@ -7,7 +7,6 @@ import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.Story;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.bugs.KnownBug;
-import io.helenus.test.simulation.cluster.bugs.KnownBugs;
 import io.helenus.test.simulation.machine.Watchdog;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -39,7 +38,7 @@ public final class Campaign {
         if (options.bugs == null) {
             hasPassed = campaign.runSeeds();
         } else {
-            for (KnownBug bug : KnownBugs.matching(options.bugs)) {
+            for (KnownBug bug : options.selectedBugs()) {
                 hasPassed &= campaign.find(bug, Path.of(arguments[0]));
             }
         }

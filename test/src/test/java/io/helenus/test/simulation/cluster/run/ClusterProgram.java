@@ -1,7 +1,6 @@
 package io.helenus.test.simulation.cluster.run;
 
 import io.helenus.test.simulation.cluster.bugs.KnownBug;
-import io.helenus.test.simulation.cluster.bugs.KnownBugs;
 import io.helenus.test.simulation.machine.SimulatedJvm;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -33,7 +32,11 @@ public final class ClusterProgram {
             CommandLine.usage(options, out);
             return 0;
         }
-        List<KnownBug> bugs = options.bugs == null ? List.of() : KnownBugs.matching(options.bugs);
+        if (!options.share.matches("[1-9]/[1-9]")) {
+            out.println("--share is " + options.share + ", must be like 1/4");
+            return 2;
+        }
+        List<KnownBug> bugs = options.selectedBugs();
         if (options.bugs != null && bugs.isEmpty()) {
             out.println("No injected bug matches " + options.bugs);
             return 2;

@@ -1,5 +1,7 @@
 package io.helenus.test.simulation.cluster.run;
 
+import io.helenus.test.simulation.cluster.bugs.KnownBug;
+import io.helenus.test.simulation.cluster.bugs.KnownBugs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -73,6 +75,22 @@ final class Options {
                     "Search for each injected bug whose name matches, or for all, among the seeds that draw what it needs.")
     @Nullable String bugs;
 
+    @Option(
+            names = "--share",
+            paramLabel = "K/N",
+            description = "Only the K-th of every N injected bugs.")
+    String share = "1/1";
+
     @Option(names = "--help", usageHelp = true, description = "Print this text.")
     boolean showsHelp;
+
+    List<KnownBug> selectedBugs() {
+        List<KnownBug> all = bugs == null ? List.of() : KnownBugs.matching(bugs);
+        String[] fraction = share.split("/");
+        return all.stream()
+                .filter(bug ->
+                        all.indexOf(bug) % Integer.parseInt(fraction[1]) + 1
+                                == Integer.parseInt(fraction[0]))
+                .toList();
+    }
 }
