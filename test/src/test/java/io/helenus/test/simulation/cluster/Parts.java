@@ -14,6 +14,9 @@ import io.helenus.test.simulation.cluster.operator.TopologyChanges;
 import io.helenus.test.simulation.cluster.rows.BatchWorkload;
 import io.helenus.test.simulation.cluster.rows.CounterWorkload;
 import io.helenus.test.simulation.cluster.rows.RowWorkload;
+import io.helenus.test.simulation.cluster.serial.LwtWorkload;
+import io.helenus.test.simulation.cluster.serial.PaxosFaults;
+import io.helenus.test.simulation.cluster.serial.TransactionWorkload;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,6 +29,8 @@ final class Parts {
         all.add(new RowWorkload(scenario));
         all.add(new CounterWorkload(scenario));
         all.add(new BatchWorkload(scenario));
+        all.add(new LwtWorkload(scenario));
+        all.add(new TransactionWorkload(scenario));
         return all;
     }
 
@@ -36,6 +41,7 @@ final class Parts {
         all.add(new ProcessFaults(scenario));
         all.add(new NetworkFaults(scenario));
         all.add(new DiskFaults(scenario));
+        all.add(new PaxosFaults(scenario));
         all.add(new TopologyChanges(scenario));
         all.add(new SchemaChanges(scenario));
         all.add(new Maintenance(scenario));

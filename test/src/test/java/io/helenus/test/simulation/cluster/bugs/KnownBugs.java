@@ -12,6 +12,7 @@ public final class KnownBugs {
         List<KnownBug> all = new ArrayList<>();
         all.addAll(ReplicationBugs.ALL);
         all.addAll(RecoveryBugs.ALL);
+        all.addAll(SerialBugs.ALL);
         return all;
     }
 

@@ -45,20 +45,24 @@ public final class ProcessFaults implements Part {
                 () -> {
                     node.hold();
                     step.exercised(node + (losesPower ? " loses power" : " is killed"));
-                    if (losesPower && !scenario.plan.has("synced-commit-log")) {
-                        boolean isSyncLate =
-                                scenario.health.hadRecently(node, Disturbance.Kind.UNRESPONSIVE)
-                                        || scenario.health.hadRecently(node, Disturbance.Kind.DOWN);
-                        scenario.losses.writesSince(
-                                node, isSyncLate ? 0 : scenario.world.now() - 11 * SECOND);
-                    }
-                    if (losesPower) {
-                        node.losePower();
-                    } else {
-                        node.kill();
-                    }
+                    stop(scenario, node, losesPower);
                 });
         startLater(step, node, 10 * MILLI, 20 * SECOND);
+    }
+
+    /// Kills a node or cuts its power, and records the writes that it may lose.
+    public static void stop(Scenario scenario, SimulatedNode node, boolean losesPower) {
+        if (losesPower && !scenario.plan.has("synced-commit-log")) {
+            boolean isSyncLate =
+                    scenario.health.hadRecently(node, Disturbance.Kind.UNRESPONSIVE)
+                            || scenario.health.hadRecently(node, Disturbance.Kind.DOWN);
+            scenario.losses.writesSince(node, isSyncLate ? 0 : scenario.world.now() - 11 * SECOND);
+        }
+        if (losesPower) {
+            node.losePower();
+        } else {
+            node.kill();
+        }
     }
 
     /// Strikes once: at a change of the node's disk, soon after one of its messages, or at an arbitrary time.

@@ -1,0 +1,100 @@
+package io.helenus.test.simulation.cluster.bugs;
+
+import java.util.List;
+
+/// Bugs in Paxos, lightweight transactions and transactions.
+final class SerialBugs {
+    private static final String ACCEPTOR = "replication/paxos/PaxosAcceptor.java";
+    private static final String ATTEMPT = "replication/transaction/Attempt.java";
+    private static final String COMPLETION = "replication/transaction/Completion.java";
+    private static final String READ = "replication/transaction/OptimisticRead.java";
+
+    static final List<KnownBug> ALL =
+            List.of(
+                    KnownBug.of(
+                            "a Paxos promise is not stored",
+                            1,
+                            "lwt",
+                            ACCEPTOR,
+                            "if (!answer.isGranted()) {",
+                            "if (!answer.isGranted() || question.proposal() == null) {"),
+                    KnownBug.of(
+                            "an LWT is not later than the rows it read",
+                            1,
+                            "lwt clock-step",
+                            "query/write/BatchRun.java",
+                            ": Math.max(Math.max(clock.next(), least), latest + 1);",
+                            ": clock.next();"),
+                    KnownBug.of(
+                            "truncated LWT rows come back",
+                            1,
+                            "lwt truncate no-hints lost-messages !plain !batches !counters",
+                            "storage/incarnation/Incarnation.java",
+                            "least != 0",
+                            "least < 0"),
+                    KnownBug.of(
+                            "a transaction's read ignores locks",
+                            1,
+                            "transactions",
+                            READ,
+                            "|| state.isLocked()",
+                            ""),
+                    KnownBug.of(
+                            "a transaction's read is not validated",
+                            1,
+                            "transactions late-messages",
+                            READ,
+                            "before.equals(readCommitCounts(false))",
+                            "before != null"),
+                    KnownBug.of(
+                            "a transaction's commit ignores the fence",
+                            1,
+                            "transactions stop-proposer",
+                            ATTEMPT,
+                            "state.fence() >= id.number()",
+                            "false"),
+                    KnownBug.of(
+                            "a transaction's commit overwrites a lock on its home",
+                            1,
+                            "transactions",
+                            ATTEMPT,
+                            "isRepeated(home, state) || state.holder() != null",
+                            "isRepeated(home, state)"),
+                    KnownBug.of(
+                            "a transaction in doubt is evaluated again",
+                            1,
+                            "transactions stop-proposer",
+                            ATTEMPT,
+                            "state.hasCommitted(id)",
+                            "false"),
+                    KnownBug.of(
+                            "a transaction's request token is not recognised",
+                            1,
+                            "transactions",
+                            ATTEMPT,
+                            "receipt == null",
+                            "receipt == null || receipt != null"),
+                    KnownBug.of(
+                            "recovery unlocks a committed transaction",
+                            1,
+                            "transactions stop-proposer",
+                            COMPLETION,
+                            "finish(home, record);",
+                            "record = null;"),
+                    KnownBug.of(
+                            "recovery removes a transaction's record without applying it",
+                            1,
+                            "transactions stop-proposer",
+                            COMPLETION,
+                            "apply(record, true);",
+                            ""),
+                    KnownBug.of(
+                            "DROP KEYSPACE leaves a transaction partial",
+                            1,
+                            "transactions drop-keyspace stop-proposer",
+                            "replication/transaction/TransactionPlan.java",
+                            "homes = hasHomes ? homesOf(tables) : List.of();",
+                            "homes = List.of();"));
+
+    private SerialBugs() {}
+}
