@@ -322,7 +322,11 @@ public final class ModificationPlan {
             long nowSeconds,
             WriteTimes times,
             MutationTarget target) {
-        times.set(timestamp, ttl(workspace), nowSeconds, isTransactional);
+        times.set(
+                timestamp,
+                ttl(workspace),
+                nowSeconds,
+                isTransactional || WriteTimes.isClockTime(timestamp, nowSeconds));
         int keyAt = RowKeys.PARTITION_KEY_OFFSET;
         ByteWriter key = workspace.partitionKey.clear();
         key.writeBytes(partition, keyAt, partition.length - keyAt);

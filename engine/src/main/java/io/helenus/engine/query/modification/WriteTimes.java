@@ -5,6 +5,7 @@ import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.sstable.model.ByteWriter;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The write timestamp and TTL of one execution of a statement. Reusable; not thread-safe.
@@ -14,13 +15,15 @@ public final class WriteTimes {
     /// Twenty years, as in Cassandra.
     private static final int TTL_MAX = 20 * 365 * 24 * 60 * 60;
 
+    private static final int CLOCK_ERROR_SECONDS_MAX = 24 * 60 * 60;
+
     long timestamp;
     int ttl;
     int expiry;
     int deletionTime;
 
-    /// Whether the timestamp gives the order of list elements. On a transactional table it follows the order of the
-    /// writes, whereas the clocks of their coordinators may not.
+    /// Whether the timestamp gives the order of list elements. In LWTs and on a transactional table it follows the order
+    /// of the writes, whereas the clocks of their coordinators may not.
     boolean ordersLists;
 
     /// Whether the statement is an idempotent write; see [ModificationPlan#isIdempotentWrite].
@@ -36,6 +39,12 @@ public final class WriteTimes {
         deletionTime = (int) nowSeconds;
         expiry = ttl == 0 ? 0 : (int) (nowSeconds + ttl);
         return this;
+    }
+
+    /// Whether an LWT's timestamp can come from a node's clock. Otherwise it follows one that a client has chosen, which
+    /// need not fit into the time UUID of a list element.
+    static boolean isClockTime(long timestamp, long nowSeconds) {
+        return TimeUnit.MICROSECONDS.toSeconds(timestamp) - nowSeconds < CLOCK_ERROR_SECONDS_MAX;
     }
 
     void setWriteId(Slice id) {

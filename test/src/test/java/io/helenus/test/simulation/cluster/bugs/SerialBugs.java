@@ -26,6 +26,13 @@ final class SerialBugs {
                             ": Math.max(Math.max(clock.next(), least), latest + 1);",
                             ": clock.next();"),
                     KnownBug.of(
+                            "LWTs order list elements by their coordinators' clocks",
+                            1,
+                            "lwt clock-step",
+                            "query/modification/ModificationPlan.java",
+                            "|| WriteTimes.isClockTime(timestamp, nowSeconds)",
+                            ""),
+                    KnownBug.of(
                             "truncated LWT rows come back",
                             1,
                             "lwt truncate no-hints lost-messages !plain !batches !counters",
