@@ -5,12 +5,14 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.node.options.ClusterOptions;
 import io.helenus.test.simulation.machine.Chance;
 import io.helenus.test.simulation.machine.Host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ public final class SimulatedCluster {
 
     public long memtableBytes;
     public double stallProbability;
+    public UnaryOperator<ClusterOptions> options = UnaryOperator.identity();
     private final Scenario scenario;
     private final List<SimulatedNode> all = new ArrayList<>();
     private final Map<String, Integer> sizes = new TreeMap<>();

@@ -99,7 +99,7 @@ public final class SimulatedNode {
                         usual.nativeAddress(),
                         usual.transport(),
                         cluster.memtableBytes,
-                        usual.cluster(),
+                        cluster.options.apply(usual.cluster()),
                         usual.death());
         long begin = scenario.world.now();
         try {

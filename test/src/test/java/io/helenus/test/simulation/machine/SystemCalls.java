@@ -2,6 +2,9 @@ package io.helenus.test.simulation.machine;
 
 import static io.helenus.test.simulation.machine.World.MILLI;
 
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.Release;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.server.bulkload.BlockingSocket;
 import io.helenus.engine.server.transport.IoTransport;
 import io.helenus.test.simulation.machine.disk.Disk;
@@ -144,6 +147,19 @@ public final class SystemCalls extends JdkCalls {
         SocketStream socket = new SocketStream(address);
         socket.setTimeoutMillis(timeoutMillis);
         return socket;
+    }
+
+    /// A host with an older internode version announces the feature level of that version.
+    @Replaces("io/helenus/engine/cluster/Release.text")
+    public static String text(Release release) {
+        World world = World.current();
+        int version =
+                world.network.versions.getOrDefault(world.process().host, MessagingVersion.CURRENT);
+        int level = release.featureLevel();
+        while (FeatureLevel.messagingVersion(level) > version) {
+            level--;
+        }
+        return new Release(release.version(), level).text();
     }
 
     @Replaces("java/lang/Runtime.availableProcessors")

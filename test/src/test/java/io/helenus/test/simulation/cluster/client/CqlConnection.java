@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -217,7 +218,7 @@ final class CqlConnection {
         return response;
     }
 
-    private static Response.Failure failure(ByteBuffer error) {
+    private static Response.Failure failure(ByteBuffer error) throws UnknownHostException {
         int number = error.getInt();
         ErrorCode code =
                 Stream.of(ErrorCode.values())
@@ -225,16 +226,29 @@ final class CqlConnection {
                         .findFirst()
                         .orElseThrow();
         String message = string(error);
+        if (code == ErrorCode.READ_FAILURE) {
+            return new Response.Failure(
+                    code,
+                    "",
+                    message,
+                    failedReplicas(skip(error, Short.BYTES + 2 * Integer.BYTES)));
+        }
         if (code != ErrorCode.WRITE_TIMEOUT && code != ErrorCode.WRITE_FAILURE) {
             return new Response.Failure(code, "", message);
         }
         skip(error, Short.BYTES + 2 * Integer.BYTES);
-        for (int replicas = code == ErrorCode.WRITE_FAILURE ? error.getInt() : 0;
-                replicas > 0;
-                replicas--) {
-            skip(error, error.get() + Short.BYTES);
+        List<String> replicas = code == ErrorCode.WRITE_FAILURE ? failedReplicas(error) : List.of();
+        return new Response.Failure(code, string(error), message, replicas);
+    }
+
+    private static List<String> failedReplicas(ByteBuffer error) throws UnknownHostException {
+        List<String> replicas = new ArrayList<>();
+        for (int left = error.getInt(); left > 0; left--) {
+            byte[] address = new byte[error.get()];
+            skip(error.get(address), Short.BYTES);
+            replicas.add(InetAddress.getByAddress(address).getHostAddress());
         }
-        return new Response.Failure(code, string(error), message);
+        return replicas;
     }
 
     private static byte[] envelope(int opcode, int flags, ByteWriter body) {

@@ -15,7 +15,13 @@ public record Response(
         @Nullable Failure failure) {
     /// @param code null if the connection failed
     /// @param writeType empty unless it is a write timeout or failure
-    public record Failure(@Nullable ErrorCode code, String writeType, String message) {
+    /// @param replicas the addresses of those that have failed
+    public record Failure(
+            @Nullable ErrorCode code, String writeType, String message, List<String> replicas) {
+        public Failure(@Nullable ErrorCode code, String writeType, String message) {
+            this(code, writeType, message, List.of());
+        }
+
         @Override
         public String toString() {
             return (code == null ? "connection lost" : code + " " + writeType).strip()

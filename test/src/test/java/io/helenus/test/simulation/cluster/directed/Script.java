@@ -1,12 +1,16 @@
 package io.helenus.test.simulation.cluster.directed;
 
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
+import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.node.Node;
+import io.helenus.engine.node.options.ClusterOptions;
+import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.util.json.Json;
 import io.helenus.gossip.Endpoint;
 import io.helenus.test.simulation.cluster.Part;
@@ -19,6 +23,7 @@ import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.machine.Chance;
 import io.helenus.test.simulation.machine.SimulatedProcess;
 import io.helenus.test.simulation.machine.World;
+import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +32,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The cluster of one directed test. Its methods block in virtual time. Table names need no keyspace.
@@ -48,6 +56,10 @@ public final class Script {
                             "auto_repair_enabled",
                             "false"));
 
+    /// The internode version of each node, at its next start. The feature level never falls, so an older node can join
+    /// only while the cluster has another.
+    public ToIntFunction<SimulatedNode> version = _ -> MessagingVersion.CURRENT;
+
     public final Scenario scenario;
     public final World world;
     public final SimulatedCluster cluster;
@@ -64,6 +76,7 @@ public final class Script {
                             @Override
                             public void configure(SimulatedNode node, Map<String, String> values) {
                                 values.putAll(settings);
+                                world.network.versions.put(node.host, version.applyAsInt(node));
                             }
                         });
         world = scenario.world;
@@ -71,6 +84,27 @@ public final class Script {
         chance = scenario.plan.chance("script");
         faults = new ScriptedFaults(scenario);
         topology = new ScriptedTopology(this);
+    }
+
+    /// Replaces the component of [ClusterOptions] that has this type, to go beyond what settings allow.
+    public void override(Record component) {
+        UnaryOperator<ClusterOptions> earlier = cluster.options;
+        cluster.options = options -> replace(earlier.apply(options), component);
+    }
+
+    private static ClusterOptions replace(ClusterOptions options, Record component) {
+        RecordComponent[] all = ClusterOptions.class.getRecordComponents();
+        Class<?>[] types = Stream.of(all).map(RecordComponent::getType).toArray(Class<?>[]::new);
+        Object[] values = new Object[all.length];
+        try {
+            for (int i = 0; i < all.length; i++) {
+                values[i] = all[i].getAccessor().invoke(options);
+            }
+            values[List.of(types).indexOf(component.getClass())] = component;
+            return ClusterOptions.class.getConstructor(types).newInstance(values);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /// Starts nodes in `dc1`.
@@ -145,6 +179,14 @@ public final class Script {
         return fork(node.process(), code).join();
     }
 
+    /// The local storage of a table.
+    public TableStore table(SimulatedNode node, String name) {
+        return node.node().storage().tables().stream()
+                .filter(table -> table.name().table().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
     // ---- time
 
     /// Runs code beside the caller. What it throws fails the test.
@@ -166,6 +208,17 @@ public final class Script {
         assertThat(world.await(secondsMax * SECOND, condition))
                 .withFailMessage("Not within %d s: %s", secondsMax, what)
                 .isTrue();
+    }
+
+    /// Returns within a millisecond of a condition coming true.
+    public void awaitMoment(String what, BooleanSupplier condition) {
+        long end = world.now() + 120 * SECOND;
+        while (!condition.getAsBoolean()) {
+            if (world.now() > end) {
+                throw new AssertionError("Not within 120 s: " + what);
+            }
+            sleep(MILLI);
+        }
     }
 
     // ---- CQL

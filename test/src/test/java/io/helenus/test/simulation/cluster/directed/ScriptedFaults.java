@@ -4,6 +4,7 @@ import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.storage.StorageEngine;
 import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.model.Disturbance;
@@ -56,6 +57,13 @@ public final class ScriptedFaults {
             node.disk.setFull(false);
             disturbance.end();
         };
+    }
+
+    /// What a node does when its free disk space is low, but at once. It can still write its other files.
+    public Fault rejectWrites(SimulatedNode node) {
+        StorageEngine storage = node.node().storage();
+        storage.refuseWrites("test", "the disk is full");
+        return () -> storage.allowWrites("test");
     }
 
     /// Blocks each fsync and each change of a directory.

@@ -44,6 +44,14 @@ public final class ScriptedTopology {
         return found;
     }
 
+    public SimulatedNode nonReplica(int partition) {
+        List<SimulatedNode> replicas = replicas(partition);
+        return script.nodes().stream()
+                .filter(node -> !replicas.contains(node))
+                .findFirst()
+                .orElseThrow();
+    }
+
     public SimulatedNode beginBootstrap() {
         SimulatedNode node = cluster.add("dc1");
         node.start();
@@ -70,6 +78,11 @@ public final class ScriptedTopology {
                 "ALTER KEYSPACE "
                         + SimulatedCluster.KEYSPACE
                         + SimulatedCluster.replicationClause(Map.of("dc1", factor)));
+    }
+
+    public void alter(int factor) {
+        beginAlter(factor);
+        awaitMovement();
     }
 
     /// Waits for the end of what was begun, and retires the nodes that have left.
