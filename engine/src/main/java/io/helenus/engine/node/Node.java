@@ -29,6 +29,7 @@ import io.helenus.engine.node.tables.SystemTables;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.replication.Coordinator;
+import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.transaction.Transactions;
 import io.helenus.engine.server.admin.service.AdminService;
 import io.helenus.engine.server.monitoring.Readiness;
@@ -301,6 +302,10 @@ public final class Node implements AutoCloseable {
 
     public RequestBudget requestBudget() {
         return opened.threads().requests().budget();
+    }
+
+    public ChangeOrder changeOrder() {
+        return node.coordinator().changeOrder();
     }
 
     public Transactions transactions() {

@@ -3,6 +3,9 @@ package io.helenus.test.simulation.cluster;
 import io.helenus.test.simulation.cluster.fault.DiskFaults;
 import io.helenus.test.simulation.cluster.fault.NetworkFaults;
 import io.helenus.test.simulation.cluster.fault.ProcessFaults;
+import io.helenus.test.simulation.cluster.feed.FeedFaults;
+import io.helenus.test.simulation.cluster.feed.PlainFeedWorkload;
+import io.helenus.test.simulation.cluster.feed.SerialFeedWorkload;
 import io.helenus.test.simulation.cluster.model.Convergence;
 import io.helenus.test.simulation.cluster.model.Leftovers;
 import io.helenus.test.simulation.cluster.model.Workload;
@@ -17,6 +20,7 @@ import io.helenus.test.simulation.cluster.rows.RowWorkload;
 import io.helenus.test.simulation.cluster.serial.LwtWorkload;
 import io.helenus.test.simulation.cluster.serial.PaxosFaults;
 import io.helenus.test.simulation.cluster.serial.TransactionWorkload;
+import io.helenus.test.simulation.cluster.siblings.SiblingWorkload;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,6 +32,9 @@ final class Parts {
         List<Workload> all = new ArrayList<>();
         all.add(new RowWorkload(scenario));
         all.add(new CounterWorkload(scenario));
+        all.add(new PlainFeedWorkload(scenario));
+        all.add(new SerialFeedWorkload(scenario));
+        all.add(new SiblingWorkload(scenario));
         all.add(new BatchWorkload(scenario));
         all.add(new LwtWorkload(scenario));
         all.add(new TransactionWorkload(scenario));
@@ -40,6 +47,7 @@ final class Parts {
         all.add(new Configuration(scenario));
         all.add(new ProcessFaults(scenario));
         all.add(new NetworkFaults(scenario));
+        all.add(new FeedFaults(scenario));
         all.add(new DiskFaults(scenario));
         all.add(new PaxosFaults(scenario));
         all.add(new TopologyChanges(scenario));

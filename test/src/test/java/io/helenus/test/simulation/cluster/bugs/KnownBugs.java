@@ -13,6 +13,8 @@ public final class KnownBugs {
         all.addAll(ReplicationBugs.ALL);
         all.addAll(RecoveryBugs.ALL);
         all.addAll(SerialBugs.ALL);
+        all.addAll(FeedBugs.ALL);
+        all.addAll(SiblingBugs.ALL);
         return all;
     }
 

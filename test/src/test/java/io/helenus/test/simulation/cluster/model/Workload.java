@@ -149,11 +149,16 @@ public abstract class Workload implements Part {
     /// Sends a client's request, which must succeed if [Health#promises] that.
     protected final Response send(Query query, boolean dependsOnOneNode) {
         Response response = scenario.cql.execute(query);
+        checkAvailable(query, response, dependsOnOneNode);
+        return response;
+    }
+
+    /// The check of [#send], for a caller that expects some errors.
+    public final void checkAvailable(Query query, Response response, boolean dependsOnOneNode) {
         hasUnknownOutcomes |= !response.isOk() && !query.access.isRefused();
         if (!response.isOk() && scenario.health.promises(this, query.access, dependsOnOneNode)) {
             throw new Violation("unavailable", response + " for " + query.access);
         }
-        return response;
     }
 
     protected final ConsistencyLevel level(Chance chance) {

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The writes of one cell. The highest timestamp wins.
-final class CellHistory {
+public final class CellHistory {
     /// @param value null for a deletion
     /// @param ttl in nanoseconds; 0 for none
     /// @param witnesses the write, and then the reads that have returned it
@@ -35,19 +35,19 @@ final class CellHistory {
     private final TreeMap<Long, Version> versions = new TreeMap<>(Comparator.reverseOrder());
 
     /// @param column has the drops of the cell's column
-    CellHistory(Scenario scenario, Workload workload, TableHistory column) {
+    public CellHistory(Scenario scenario, Workload workload, TableHistory column) {
         this.scenario = scenario;
         this.workload = workload;
         this.column = column;
     }
 
-    void add(Access write, long timestamp, @Nullable Integer value, long ttl) {
+    public void add(Access write, long timestamp, @Nullable Integer value, long ttl) {
         versions.put(
                 timestamp, new Version(timestamp, value, ttl, new ArrayList<>(List.of(write))));
     }
 
     /// Accepts the newest version that the read must see, and any newer one that it may see.
-    void check(Object cell, Access read, @Nullable Object found) {
+    public void check(Object cell, Access read, @Nullable Object found) {
         Version returned =
                 found == null
                         ? null

@@ -1,0 +1,46 @@
+package io.helenus.test.simulation.cluster.bugs;
+
+import java.util.List;
+
+/// Bugs in change feeds.
+final class FeedBugs {
+    static final List<KnownBug> ALL =
+            List.of(
+                    KnownBug.of(
+                            "a coordinator does not read the replicas' clocks",
+                            1,
+                            "feed clock-jitter",
+                            "replication/changefeed/horizon/StampedWrites.java",
+                            "quorums.areMetByThisNode()",
+                            "quorums != null"),
+                    KnownBug.of(
+                            "a replica's clock ignores the changes that it stores",
+                            1,
+                            "feed clock-jitter",
+                            "replication/changefeed/horizon/ReplicaFence.java",
+                            "clock.observe(time);",
+                            "clock.observe(0);"),
+                    KnownBug.of(
+                            "the horizon passes a hold",
+                            1,
+                            "serialfeed coordinator-crash",
+                            "replication/changefeed/horizon/Holds.java",
+                            "Math.min(allowed, each.entry.floor())",
+                            "Math.min(allowed, until)"),
+                    KnownBug.of(
+                            "an overdue hold is dropped without finishing its LWT",
+                            1,
+                            "serialfeed !feed-transactions coordinator-crash",
+                            "replication/paxos/LwtHolds.java",
+                            "table != null && !table.replicas().areHereOnly()",
+                            "table != null && table.replicas().areHereOnly()"),
+                    KnownBug.of(
+                            "an overdue hold is dropped without finishing its transaction",
+                            1,
+                            "feed-transactions coordinator-crash",
+                            "replication/transaction/AttemptChanges.java",
+                            "instanceof Lock held)",
+                            "instanceof Lock held && subject.length == 0)"));
+
+    private FeedBugs() {}
+}

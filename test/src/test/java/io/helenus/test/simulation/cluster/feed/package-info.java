@@ -1,0 +1,23 @@
+/// Change feeds (`tools/CHANGES.md`).
+///
+/// | class | role |
+/// |---|---|
+/// | `FeedWorkload` | a table with a feed and its consumers |
+/// | `PlainFeedWorkload`, `PlainFeedChecker` | inserts, updates, deletions and batches |
+/// | `SerialFeedWorkload`, `SerialFeedChecker` | LWTs and transactions, each of which records its predecessor |
+/// | `FeedConsumer`, `Change` | polls a token range through any node, and resumes from its last position |
+/// | `FeedChecker` | checks what a consumer has received since it last started again |
+/// | `FeedFaults` | unsteady clocks, writes that a horizon overtakes, and coordinators that die after a decision |
+///
+/// # Invariants
+///
+/// - A consumer receives every acknowledged write once and as it was written, unless its snapshot has the write.
+/// - A write or a `TRUNCATE` that began after another one to its partition was acknowledged comes later.
+/// - The feed has exactly the LWTs and transactions that were applied, in their serial order, whatever the responses were.
+/// - A transaction's changes are adjacent, and no horizon falls between them.
+/// - Without faults, no write is fenced, and a poll returns every write that was acknowledged before it.
+/// - No hold remains in the end.
+@NullMarked
+package io.helenus.test.simulation.cluster.feed;
+
+import org.jspecify.annotations.NullMarked;
