@@ -131,8 +131,8 @@ final class KilledNodesTest {
                     "CREATE KEYSPACE late WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
             sessions.execute(0, "CREATE TABLE late.t (k int PRIMARY KEY, v int)");
             sessions.execute(0, "CREATE TABLE late.c (k int PRIMARY KEY, n counter)");
-            // Another test may just have restarted a node.
-            Waiting.until("connected", () -> failureOfWriteToAll(sessions));
+            // Another test may just have restarted a node, which must count as up.
+            Waiting.until("up", () -> failureOfWriteToAll(sessions));
             cluster.pause(1);
             cluster.pause(2);
             try {

@@ -9,7 +9,7 @@ public record RequestFailure(Reason reason, int code, String text) {
     public enum Reason {
         /// No answer in time. It may have been carried out, or may still be.
         TIMEOUT,
-        /// Not sent: too much waits for the node, or its time passed in the queue.
+        /// Not sent: the outbound queue is full.
         OVERLOADED,
         /// Not sent: there is no connection to the node, or it refuses this one.
         UNREACHABLE,
@@ -35,7 +35,9 @@ public record RequestFailure(Reason reason, int code, String text) {
     static RequestFailure of(MessageTransport.DropReason dropped, String text) {
         Reason reason =
                 switch (dropped) {
-                    case QUEUE_FULL, EXPIRED -> Reason.OVERLOADED;
+                    // The request's timer races with the queue's, so both must give one reason.
+                    case EXPIRED -> Reason.TIMEOUT;
+                    case QUEUE_FULL -> Reason.OVERLOADED;
                     case UNREACHABLE, REFUSED -> Reason.UNREACHABLE;
                     case CONNECTION_LOST -> Reason.CONNECTION_LOST;
                     case TOO_LARGE -> Reason.TOO_LARGE;

@@ -188,7 +188,7 @@ final class MessengerTest {
     @ParameterizedTest
     @CsvSource({
         "QUEUE_FULL, OVERLOADED, false",
-        "EXPIRED, OVERLOADED, false",
+        "EXPIRED, TIMEOUT, true",
         "UNREACHABLE, UNREACHABLE, false",
         "REFUSED, UNREACHABLE, false",
         "CONNECTION_LOST, CONNECTION_LOST, true",
