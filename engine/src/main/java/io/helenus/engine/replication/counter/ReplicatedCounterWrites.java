@@ -38,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -132,6 +133,7 @@ public final class ReplicatedCounterWrites {
         private final boolean hasOtherParts;
         private final int required;
         private final LocalWriteTask task;
+        private final AtomicInteger acknowledged = new AtomicInteger();
         private volatile boolean isDeclined;
 
         LocalPart(
@@ -147,7 +149,7 @@ public final class ReplicatedCounterWrites {
             this.hasOtherParts = hasOtherParts;
             required = part.table(0).replicas().required(whole.consistency());
             ReplicaAdmission admission = calls.admission();
-            // A tick later than the round, whose timeout says how many replicas have responded.
+            // A tick later than the round, whose error names the replicas that have failed.
             long timeoutNanos =
                     calls.timeouts().counterWrite().toNanos() + ReplicaBudget.TICK_NANOS;
             task =
@@ -178,6 +180,13 @@ public final class ReplicatedCounterWrites {
         }
 
         @Override
+        public void acknowledgedBy(ReplicaNode replica) {
+            if (replica.countsFor(consistency())) {
+                acknowledged.incrementAndGet();
+            }
+        }
+
+        @Override
         protected void written() {
             task.applied();
         }
@@ -193,7 +202,9 @@ public final class ReplicatedCounterWrites {
             ClientErrors answers = calls.failures();
             if (!(failure instanceof CqlException known)
                     || hasOtherParts && known.code() == ErrorCode.UNAVAILABLE) {
-                return answers.writeTimeout(consistency(), type(), 0, required);
+                // A round that began late is still running at this part's deadline.
+                int received = Math.min(acknowledged.get(), Math.max(0, required - 1));
+                return answers.writeTimeout(consistency(), type(), received, required);
             }
             boolean mayBeApplied =
                     known.code() == ErrorCode.WRITE_TIMEOUT

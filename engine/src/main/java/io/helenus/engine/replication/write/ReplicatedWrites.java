@@ -107,6 +107,11 @@ public final class ReplicatedWrites {
         }
 
         @Override
+        public void acknowledgedBy(ReplicaNode replica) {
+            end.acknowledgedBy(replica);
+        }
+
+        @Override
         public void declined() {
             end.declined();
         }

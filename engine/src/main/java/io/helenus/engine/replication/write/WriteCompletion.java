@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.write;
 
+import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.replica.PartitionLocks.Turn;
@@ -68,6 +69,9 @@ public abstract class WriteCompletion implements WriteCallback {
 
     /// The write is about to be sent to replicas. If it succeeds, [#settled] follows.
     public void replicating() {}
+
+    /// A replica has acknowledged the write, whether the consistency level counts it or not.
+    public void acknowledgedBy(ReplicaNode replica) {}
 
     /// Every replica has acknowledged or missed the write, perhaps within the call that began it.
     public void settled() {}

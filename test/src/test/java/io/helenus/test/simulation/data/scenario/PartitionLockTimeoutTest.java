@@ -14,6 +14,7 @@ import io.helenus.test.simulation.data.Reply;
 import io.helenus.test.simulation.data.harness.SilentNodes;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +63,22 @@ final class PartitionLockTimeoutTest implements Reply {
                 .as("only a request that got the lock in time may be applied")
                 .filteredOn(row -> row[0] == 1)
                 .hasSizeLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void anIncrementThatGotTheLockLateReportsItsAcknowledgements() {
+        Operator.Script counters =
+                new Operator.Script(1, 3, "CREATE TABLE t (k int PRIMARY KEY, n counter)");
+        Query increment = Query.of(QUORUM, "UPDATE t SET n = n + 1 WHERE k = 0");
+        counters.cluster.setLostWrites(1);
+        counters.cluster.ask(counters.node(0), increment, this);
+        counters.cluster.simulation.runFor(SECOND / 2);
+        counters.cluster.ask(counters.node(0), increment, this);
+        counters.cluster.simulation.runFor(12 * SECOND);
+
+        assertThat(failures)
+                .extracting(failure -> ((CqlException.Request) failure).received())
+                .containsExactly(1, 1);
     }
 
     @Override
