@@ -19,12 +19,14 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -148,6 +150,33 @@ final class PreparedMetadataTest {
                 assertThat(refuses(() -> write(node, id, request, whole))).isFalse();
                 assertThat(refuses(() -> writeInBatch(node, id, batch, whole))).isFalse();
             }
+        }
+    }
+
+    @Test
+    void aStaleValueIsRefusedOnceIfAnotherConnectionHasPreparedAgain() throws IOException {
+        String insert = "INSERT INTO ks.u (k, a) VALUES (1, ?)";
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
+        InstantSource time = now::get;
+        try (Helenus node =
+                Helenus.embedded()
+                        .dataDirectory(directory)
+                        .clock(time.withZone(ZoneOffset.UTC))
+                        .start()) {
+            withTable(node);
+            node.session().execute("CREATE TYPE ks.address (street text)");
+            node.session().execute("CREATE TABLE ks.u (k int PRIMARY KEY, a frozen<address>)");
+            byte[] id = prepare(node, insert).id();
+            byte[] first = new ByteWriter().writeInt(1).writeByte('a').toArray();
+            byte[] second = new ByteWriter().writeInt(1).writeByte('b').toArray();
+            node.session().execute("ALTER TYPE ks.address ADD town text");
+            Request other = new Request().reset(4, new ClientState("other"));
+            assertThat(refuses(() -> write(node, id, other, first))).isTrue();
+            prepare(node, insert);
+            now.set(time.instant().plusSeconds(2));
+
+            assertThat(refuses(() -> write(node, id, other, second))).isTrue();
+            assertThat(refuses(() -> write(node, id, other, second))).isFalse();
         }
     }
 

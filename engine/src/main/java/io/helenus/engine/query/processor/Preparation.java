@@ -158,6 +158,10 @@ final class Preparation {
     private void requirePreparedAnew(PreparedStatement statement, int change, ClientState client) {
         boolean preparedSince = statement.preparedAt() >= change;
         long nowMillis = wallMicros.getAsLong() / 1000;
+        if (statement.hasAlteredMarkers()) {
+            // The refusals can end without a PREPARE on this connection.
+            client.staleValueGuard().open(nowMillis);
+        }
         if (client.preparedAnew().refuses(statement.place(), change, preparedSince, nowMillis)) {
             throw new CqlException.Unprepared(statement.id());
         }

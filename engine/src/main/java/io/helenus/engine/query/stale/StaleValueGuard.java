@@ -16,7 +16,7 @@ public final class StaleValueGuard {
     private volatile @Nullable Set<Long> refused; // null outside the window
     private long openedAtMillis;
 
-    /// Starts the window: the client has just received new types for a statement's markers.
+    /// Starts the window: the client has just received, or is about to fetch, new types for a statement's markers.
     public synchronized void open(long nowMillis) {
         openedAtMillis = nowMillis;
         if (refused == null) {
