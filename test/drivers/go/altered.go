@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/gocql/gocql"
 )
@@ -10,6 +11,9 @@ import (
 // connections. So do these sessions, which were there before the change: each has to be told of it.
 
 const sessions, tries = 3, 20
+
+// For this long a node refuses a value that was encoded before its type gained a field.
+const staleValueWindow = 5 * time.Second
 
 func before(version int) []*gocql.Session {
 	all := []*gocql.Session{}
@@ -28,16 +32,27 @@ func closeAll(all []*gocql.Session) {
 func alteredTableHasItsValues(session *gocql.Session, keyspace string, version int) {
 	execute(session, "CREATE TABLE "+keyspace+".t (k int PRIMARY KEY, b int, d text)")
 	execute(session, "INSERT INTO "+keyspace+".t (k, b, d) VALUES (1, 2, 'four')")
-	all := before(version)
-	defer closeAll(all)
+	cached, uncached := before(version), before(version)
+	defer closeAll(cached)
+	defer closeAll(uncached)
+	text := "SELECT * FROM " + keyspace + ".t WHERE k = ?"
 	read := func(wanted map[string]interface{}) {
-		atOnce(sessions*tries, func(i int) error {
+		verify := func(query *gocql.Query) error {
 			row := map[string]interface{}{}
-			err := all[i%sessions].Query("SELECT * FROM "+keyspace+".t WHERE k = ?", 1).MapScan(row)
+			err := query.MapScan(row)
 			if err == nil && !same(row, wanted) {
 				err = fmt.Errorf("%v instead of %v", row, wanted)
 			}
 			return err
+		}
+		// By default gocql decodes with the columns that it had cached when the query began. Only the
+		// query that prepares again, and those that begin after it, are sure to have the new ones.
+		byDefault := func(i int) error { return verify(cached[i%sessions].Query(text, 1)) }
+		atOnce(sessions, byDefault)
+		atOnce(sessions*tries, byDefault)
+		// With the response's metadata, queries may overlap with the PREPARE.
+		atOnce(sessions*tries, func(i int) error {
+			return verify(uncached[i%sessions].Query(text, 1).NoSkipMetadata())
 		})
 	}
 	read(map[string]interface{}{"k": 1, "b": 2, "d": "four"})
@@ -55,7 +70,9 @@ func newFieldsAreWritten(session *gocql.Session, keyspace string, version int) {
 	defer closeAll(all)
 	home := map[string]interface{}{"street": "Main St", "town": "Troy"}
 	write := func(wanted string) {
+		took := make([]time.Duration, sessions*tries)
 		atOnce(sessions*tries, func(i int) error {
+			defer func(start time.Time) { took[i] = time.Since(start) }(time.Now())
 			insert := "INSERT INTO " + keyspace + ".t (k, a) VALUES (?, ?)"
 			if i%2 == 0 {
 				return all[i%sessions].Query(insert, i, home).Exec()
@@ -64,11 +81,15 @@ func newFieldsAreWritten(session *gocql.Session, keyspace string, version int) {
 			batch.Query(insert, i, home)
 			return all[i%sessions].ExecuteBatch(batch)
 		})
-		iter := session.Query("SELECT a." + wanted + " FROM " + keyspace + ".t").Iter()
+		iter := session.Query("SELECT k, a." + wanted + " FROM " + keyspace + ".t").Iter()
 		expect(iter.NumRows(), sessions*tries, "rows")
 		var found string
-		for iter.Scan(&found) {
-			expect(found, home[wanted], wanted)
+		var k int
+		for iter.Scan(&k, &found) {
+			mayBeNull := wanted == "town" && took[k] >= staleValueWindow
+			if found != "" || !mayBeNull {
+				expect(found, home[wanted], wanted)
+			}
 		}
 		must(iter.Close())
 	}
