@@ -5,6 +5,7 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.test.simulation.machine.Chance;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -41,6 +42,7 @@ public final class Plan {
     final Set<String> features = new LinkedHashSet<>();
     final List<Occurrence> occurrences = new ArrayList<>();
     private final Predicate<String> isOmitted;
+    private final Set<String> traits = new HashSet<>();
 
     /// @param omitted names of features, actions and occurrences
     public Plan(long seed, Set<String> omitted) {
@@ -98,9 +100,17 @@ public final class Plan {
         }
     }
 
-    /// Whether a feature or an action was drawn.
+    /// Names the outcome of another draw for `--needs`. A trait cannot be omitted, and is not in the coverage table.
+    public boolean trait(String name, boolean holds) {
+        if (holds) {
+            traits.add(name);
+        }
+        return holds;
+    }
+
+    /// Whether a feature, a trait or an action was drawn.
     public boolean has(String name) {
-        return features.contains(name) || actions().contains(name);
+        return features.contains(name) || traits.contains(name) || actions().contains(name);
     }
 
     public List<String> actions() {

@@ -54,6 +54,9 @@ public final class SimulatedCluster {
         sizes.forEach(
                 (name, size) -> factors.put(name, Math.min(size, chance.oneOf(1, 2, 3, 3, 3, 3))));
         replications.add(factors);
+        plan.trait("one-replica", total(factors) == 1);
+        plan.trait("three-replicas", factors.containsValue(3));
+        plan.trait("spare-nodes", nodes > total(factors));
         racks = plan.feature("racks", 0.3) ? plan.chance("rack count").oneOf(2, 3) : 1;
         boolean isTiny = plan.feature("tiny-buffers", 0.3);
         segmentBytes = isTiny ? 32 << 10 : 128 << 10;

@@ -15,6 +15,8 @@ public final class KnownBugs {
         all.addAll(SerialBugs.ALL);
         all.addAll(FeedBugs.ALL);
         all.addAll(SiblingBugs.ALL);
+        all.addAll(TopologyBugs.ALL);
+        all.addAll(RepairBugs.ALL);
         return all;
     }
 

@@ -4,15 +4,161 @@ import java.util.List;
 
 /// Bugs in reads, writes, hints, counters and batches.
 final class ReplicationBugs {
+    private static final String DIVERGENT =
+            "plain three-replicas lossy-writes no-hints !auto-repair";
+    private static final String NO_OUTAGE =
+            "!crash !power-loss !restart !long-outage !bootstrap !decommission !replication";
+
     static final List<KnownBug> ALL =
             List.of(
                     KnownBug.of(
                             "half of the replicas are a quorum",
                             1,
-                            "plain lost-messages",
+                            DIVERGENT + " hot-rows",
                             "cluster/placement/ReplicaCounts.java",
                             "case QUORUM, SERIAL -> total / 2 + 1;",
-                            "case QUORUM, SERIAL -> Math.max(1, total / 2);"));
+                            "case QUORUM, SERIAL -> Math.max(1, total / 2);"),
+                    KnownBug.of(
+                            "an acknowledgement counts twice",
+                            1,
+                            DIVERGENT + " hot-rows",
+                            "replication/write/WriteRound.java",
+                            "taken++;",
+                            "taken += 2;"),
+                    KnownBug.of(
+                            "a short read is not continued",
+                            1,
+                            DIVERGENT + " hot-rows",
+                            "replication/read/ReplicaReadMerger.java",
+                            "byte[] rest = answers.get(i).rest(section);",
+                            "byte[] rest = null;"),
+                    KnownBug.of(
+                            "a response cut at the limit is marked complete",
+                            1,
+                            DIVERGENT + " hot-rows",
+                            "replication/replica/protocol/ReadResponseWriter.java",
+                            "if (isWhole) {",
+                            "if (isWhole || rows >= rowsMax) {"),
+                    KnownBug.of(
+                            "the merge passes the end of a short read",
+                            1,
+                            DIVERGENT + " hot-rows many-deletions",
+                            "replication/read/ReplicaReadMerger.java",
+                            "return range.reversed ? order >= 0 : order < 0;",
+                            "return range.reversed ? order >= 0 : order <= 0;"),
+                    KnownBug.of(
+                            "a read repair goes to the wrong replica",
+                            1,
+                            DIVERGENT + " final-read-repair",
+                            "replication/read/ReplicaDiff.java",
+                            "new Side(result.from().get(i),",
+                            "new Side(result.from().getFirst(),"),
+                    KnownBug.of(
+                            "a read repair omits range tombstones",
+                            1,
+                            DIVERGENT + " final-read-repair many-deletions",
+                            "replication/read/ReplicaDiff.java",
+                            "if (!known.found.contains(deletion)) {",
+                            "if (known.found.size() > all.found.size()) {"),
+                    KnownBug.of(
+                            "a read does not wait for its read repair",
+                            1,
+                            DIVERGENT + " hot-rows",
+                            "replication/read/BlockingReadRepair.java",
+                            "awaitShares(); if (stored() < required) {",
+                            "if (required < 0) {"),
+                    KnownBug.of(
+                            "some failed writes leave no hint",
+                            1,
+                            NO_OUTAGE
+                                    + " plain three-replicas lossy-writes !no-hints !short-hint-window !short-grace",
+                            "replication/write/WriteRound.java",
+                            "needsHint(node, failure) && calls.keep(",
+                            "needsHint(node, failure) && failure != null && calls.keep("),
+                    KnownBug.of(
+                            "a hint outlives the truncation of its table",
+                            1,
+                            "batches three-replicas lossy-writes truncate !no-hints",
+                            "storage/incarnation/Incarnation.java",
+                            "least != 0",
+                            "least < 0"),
+                    KnownBug.of(
+                            "a counter update that timed out is sent again",
+                            1,
+                            "counters spare-nodes lost-messages",
+                            "replication/counter/ReplicatedCounterWrites.java",
+                            "ReplicaFailedException said = ReplicaFailedException.of(failure);",
+                            """
+                            ReplicaFailedException said = ReplicaFailedException.of(failure);
+                            if (said == null) {
+                                calls.add(leader, payload, this);
+                                return;
+                            }
+                            """),
+                    KnownBug.of(
+                            "a counter lock is released before the write",
+                            1,
+                            "counters synced-commit-log",
+                            "replication/counter/CounterLeader.java",
+                            "if (isDone) { turn.end();",
+                            "if (turn != null) { turn.end();"),
+                    KnownBug.of(
+                            "a counter is replicated before the leader stores it",
+                            1,
+                            "counters three-replicas full-disk",
+                            "replication/write/WriteRound.java",
+                            "} else if (type == WriteType.COUNTER) {",
+                            "} else if (type == WriteType.CAS) {"),
+                    KnownBug.of(
+                            "batchlog entries on disk are not replayed",
+                            1,
+                            "batches lossy-writes crash three-replicas",
+                            "replication/batchlog/Batchlog.java",
+                            "open.putIfAbsent(",
+                            "open.getOrDefault("),
+                    KnownBug.of(
+                            "a due batchlog entry does not start a replay",
+                            1,
+                            "batches lossy-writes three-replicas",
+                            "replication/batchlog/Batchlog.java",
+                            "&& (scanNanos - now <= 0 || hasDue(now))",
+                            "&& scanNanos - now <= 0"),
+                    KnownBug.of(
+                            "a failed batchlog deletion is not retried",
+                            1,
+                            "batches full-disk three-replicas lossy-writes !crash !power-loss",
+                            "replication/batchlog/Batchlog.java",
+                            "end = new Forgetting(callback);",
+                            "end = callback;"),
+                    KnownBug.of(
+                            "one full disk fails quorum reads",
+                            1,
+                            "plain hot-rows three-replicas full-disk !lossy-writes !lost-messages !late-messages",
+                            "replication/read/BlockingReadRepair.java",
+                            "substitutes.add(replicas.get(i));",
+                            ""),
+                    KnownBug.of(
+                            "one full disk fails counter updates",
+                            1,
+                            "counters three-replicas full-disk !lossy-writes !lost-messages !late-messages",
+                            "replication/write/WriteRound.java",
+                            "listener.declined();",
+                            ""),
+                    KnownBug.of(
+                            "one full disk fails logged batches",
+                            1,
+                            "batches three-replicas full-disk !lossy-writes !lost-messages !late-messages",
+                            "replication/batchlog/LoggedBatchWriter.java",
+                            "failure.reason() == RequestFailure.Reason.TIMEOUT ||",
+                            "failure.reason() != RequestFailure.Reason.UNREACHABLE && failure.reason() != RequestFailure.Reason.CONNECTION_LOST ||"),
+                    KnownBug.of(
+                            "writes fail when the forwarder of a remote data centre stops",
+                            1,
+                            NO_OUTAGE
+                                    + " plain data-centres three-replicas pause !lossy-writes !lost-messages !late-messages",
+                            "cluster/messaging/ForwardedRequest.java",
+                            "silent.add(i);",
+                            ""));
 
     private ReplicationBugs() {}
 }

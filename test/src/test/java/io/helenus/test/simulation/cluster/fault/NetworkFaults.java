@@ -10,6 +10,7 @@ import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Step;
 import io.helenus.test.simulation.cluster.model.Disturbance;
+import io.helenus.test.simulation.machine.Chance;
 import io.helenus.test.simulation.machine.Host;
 import io.helenus.test.simulation.machine.network.MessageFilter;
 import io.helenus.test.simulation.machine.network.Network;
@@ -35,6 +36,32 @@ public final class NetworkFaults implements Part {
                 3,
                 step -> filter(step, "late", () -> step.chance.spread(5 * MILLI, 5 * SECOND)));
         plan.action("reset", 0.1, 6, this::reset);
+        plan.feature("lossy-writes", 0.12);
+    }
+
+    /// Loses replica writes and hints from the first request on, so that every other step meets replicas that differ.
+    @Override
+    public void begin() {
+        if (!scenario.plan.has("lossy-writes")) {
+            return;
+        }
+        Chance chance = scenario.plan.chance("lost writes");
+        double share = chance.oneOf(0.3, 0.5);
+        MessageFilter filter =
+                frame ->
+                        frame.verb() == Verb.WRITE && !frame.isResponse() && chance.happens(share)
+                                ? MessageFilter.DROP
+                                : MessageFilter.DELIVER;
+        Disturbance disturbance = scenario.health.begin(Disturbance.Kind.NETWORK, null);
+        network.filters.add(filter);
+        scenario.start(
+                "lossy-writes",
+                () -> {
+                    scenario.world.sleep(scenario.plan.duration);
+                    network.filters.remove(filter);
+                    scenario.story.tell("writes and hints are no longer lost");
+                    disturbance.end();
+                });
     }
 
     /// Cuts off one node, a data centre or any subset, in one direction or both.

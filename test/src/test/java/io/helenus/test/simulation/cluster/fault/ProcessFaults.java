@@ -130,6 +130,8 @@ public final class ProcessFaults implements Part {
         for (SimulatedNode other : scenario.cluster.serving()) {
             scenario.admin.post(other, "/v1/flush");
             scenario.admin.post(other, "/v1/compact");
+            // The output of the first compaction must not count as verified.
+            scenario.admin.post(other, "/v1/compact");
         }
         startLater(step, node, MILLI, 10 * SECOND);
     }

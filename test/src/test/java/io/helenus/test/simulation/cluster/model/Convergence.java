@@ -3,70 +3,87 @@ package io.helenus.test.simulation.cluster.model;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.Part;
+import io.helenus.test.simulation.cluster.Plan;
 import io.helenus.test.simulation.cluster.Scenario;
-import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
-import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.client.AdminClient;
 import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.model.Disturbance.Kind;
 import io.helenus.test.simulation.machine.Chance;
-import io.helenus.test.simulation.machine.World;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Checks that replicas become equal: by hints where these must suffice, otherwise by read repair or by repair. Also checks
-/// that every replica has what `repairstatus` calls verified.
+/// Checks that replicas become equal: by hints where these must suffice, otherwise by read repair, by automatic repair or
+/// by an operator's repair. Also draws the [RepairChecks].
 public final class Convergence implements Part {
     private final Scenario scenario;
+    private final Replicas replicas;
+    private final RepairChecks repair;
+    private final boolean readsAtQuorum;
+    private final boolean readsAtAll;
+    private final boolean hasOutage;
+    private final boolean purges;
 
     public Convergence(Scenario scenario) {
         this.scenario = scenario;
+        replicas = new Replicas(scenario);
+        repair = new RepairChecks(scenario, replicas);
+        Plan plan = scenario.plan;
+        Chance chance = plan.chance("convergence");
+        readsAtQuorum = plan.trait("final-quorum-read", chance.happens(0.3));
+        readsAtAll = plan.trait("final-read-repair", chance.happens(0.3));
+        hasOutage =
+                plan.trait(
+                        "final-outage",
+                        chance.nextBoolean() && plan.has("auto-repair") && plan.has("no-hints"));
+        purges = plan.trait("final-purge", chance.nextBoolean() && plan.has("short-grace"));
     }
 
     @Override
-    public void settle() {
-        Chance chance = scenario.plan.chance("convergence");
-        scenario.workloads.forEach(this::checkRepairStatus);
-        scenario.world.sleep(
-                12 * SECOND); // until the last writes have timed out, and late messages have
-        // expired
+    public void settle() throws Exception {
+        scenario.workloads.forEach(repair::checkStatus);
+        // Until the last writes have timed out, and late messages have expired.
+        scenario.world.sleep(12 * SECOND);
         scenario.await("left-over hints or batches", this::pendingWrites);
-        if (doHintsSuffice()) {
-            scenario.workloads.stream()
-                    .filter(Workload::convergesByHints)
-                    .forEach(each -> requireEqual(each, "after hint replay"));
-        }
-        if (chance.happens(0.3)) {
-            scenario.workloads.forEach(each -> each.verifyNow(ConsistencyLevel.QUORUM));
-        }
-        if (chance.happens(0.3)) {
-            for (Workload each : scenario.workloads) {
-                each.verifyNow(ConsistencyLevel.ALL);
-                if (each.convergesByHints()) {
-                    requireEqual(each, "after a read at ALL");
-                }
+        scenario.workloads.forEach(this::checkWithoutOperator);
+        replicas.repair();
+        scenario.await("left-over hints or batches", this::pendingWrites);
+        scenario.workloads.forEach(each -> replicas.requireEqual(each, "after repair"));
+        for (Workload each : scenario.workloads) {
+            // The other workloads take no requests once they have settled.
+            if (hasOutage && each.name.equals("plain")) {
+                repair.checkMissedWrites(each);
+            }
+            if (purges && hasShortGrace(each) && !each.options.containsKey("cold_storage")) {
+                repair.checkPurge(each);
             }
         }
-        for (SimulatedNode node : scenario.cluster.nodes()) {
-            scenario.await(
-                    "repair fails",
-                    () ->
-                            scenario.admin
-                                    .post(node, "/v1/repair", Json.object().put("primary", true))
-                                    .error());
+    }
+
+    private void checkWithoutOperator(Workload workload) {
+        if (!hasShortGrace(workload)) {
+            workload.history.hintsAreReplayed();
         }
-        scenario.await("left-over hints or batches", this::pendingWrites);
-        scenario.workloads.forEach(each -> requireEqual(each, "after repair"));
+        if (doHintsSuffice() && workload.convergesByHints()) {
+            replicas.requireEqual(workload, "after hint replay");
+        }
+        if (readsAtQuorum) {
+            workload.verifyNow(ConsistencyLevel.QUORUM);
+        }
+        if (readsAtAll) {
+            workload.verifyNow(ConsistencyLevel.ALL);
+            if (workload.convergesByHints()) {
+                replicas.requireEqual(workload, "after a read at ALL");
+            }
+        } else if (scenario.plan.has("auto-repair") && hasShortGrace(workload)) {
+            repair.checkSchedule(workload);
+        }
+    }
+
+    private static boolean hasShortGrace(Workload workload) {
+        return workload.gracePeriod() < Scenario.DEADLINE;
     }
 
     private boolean doHintsSuffice() {
@@ -97,54 +114,5 @@ public final class Convergence implements Part {
             }
         }
         return null;
-    }
-
-    private void checkRepairStatus(Workload workload) {
-        long verified = scenario.world.now();
-        for (SimulatedNode node : scenario.cluster.nodes()) {
-            List<Json.Members> status =
-                    scenario.admin
-                            .get(
-                                    node,
-                                    "/v1/repair?keyspace=%s&tables=%s"
-                                            .formatted(SimulatedCluster.KEYSPACE, workload.name))
-                            .body()
-                            .objects("tables");
-            if (status.isEmpty() || status.getFirst().real("verified_fraction") < 1) {
-                return;
-            }
-            verified =
-                    Math.min(
-                            verified,
-                            World.timeOf(
-                                    Instant.ofEpochMilli(status.getFirst().whole("verified_at"))));
-        }
-        for (SimulatedNode node : scenario.cluster.nodes()) {
-            Access claim =
-                    Access.during(
-                            verified - scenario.health.clockError(),
-                            Long.MAX_VALUE,
-                            ConsistencyLevel.ALL,
-                            "what repairstatus calls verified on " + node);
-            workload.verify(new Observation(workload.table, ConsistencyLevel.ONE, node, claim));
-        }
-    }
-
-    /// A node that is a replica serves a read at `ONE` itself.
-    private void requireEqual(Workload workload, String when) {
-        for (int partition = 0; partition < workload.partitions(); partition++) {
-            Map<String, Object> contents = new TreeMap<>();
-            for (SimulatedNode node : scenario.cluster.nodes()) {
-                contents.put(node.host.name, workload.replicaContent(node, partition));
-            }
-            if (Set.copyOf(contents.values()).size() > 1) {
-                throw new Violation(
-                        "replicas differ " + when,
-                        "partition %d of %s".formatted(partition, workload)
-                                + contents.entrySet().stream()
-                                        .map(each -> "\n    " + each)
-                                        .collect(Collectors.joining()));
-            }
-        }
     }
 }

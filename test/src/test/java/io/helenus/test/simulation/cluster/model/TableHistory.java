@@ -40,9 +40,15 @@ public final class TableHistory {
 
     public final List<Wipe> wipes = new ArrayList<>();
     private final Scenario scenario;
+    private long hintsReplayedAt = Long.MAX_VALUE;
 
     public TableHistory(Scenario scenario) {
         this.scenario = scenario;
+    }
+
+    /// No hint is left and none has expired, so every write at `ANY` has reached a replica.
+    void hintsAreReplayed() {
+        hintsReplayedAt = scenario.world.now();
     }
 
     public Wipe beginWipe() {
@@ -80,7 +86,9 @@ public final class TableHistory {
 
     private boolean overlap(Access read, Access write) {
         if (write.level == ConsistencyLevel.ANY) {
-            return false;
+            return read.level == ConsistencyLevel.ALL
+                    && write.end() < hintsReplayedAt
+                    && hintsReplayedAt <= read.begin();
         }
         if (read.level == ConsistencyLevel.ALL
                 || write.level == ConsistencyLevel.ALL

@@ -8,7 +8,7 @@
 /// | `Health`, `Disturbance` | which requests must succeed |
 /// | `Workload` | a table with its clients, which applies these rules to its kind of data |
 /// | `Observation` | a table to verify: live, on one replica, or restored |
-/// | `Convergence`, `Leftovers` | the checks after the faults have stopped |
+/// | `Convergence`, `RepairChecks`, `Replicas`, `Leftovers` | the checks after the faults have stopped |
 @NullMarked
 package io.helenus.test.simulation.cluster.model;
 

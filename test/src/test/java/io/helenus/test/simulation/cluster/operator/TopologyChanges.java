@@ -43,6 +43,11 @@ public final class TopologyChanges implements Part {
         plan.action("move", 0.12, 2, moving(this::move));
         plan.action("replication", 0.18, 3, moving(this::changeReplication));
         plan.action(
+                "retire-data-centre",
+                plan.has("data-centres") ? 0.25 : 0,
+                1,
+                moving(this::retireDatacenter));
+        plan.action(
                 "abort",
                 Stream.of("bootstrap", "decommission", "replace", "remove", "move")
                                 .anyMatch(plan::has)
@@ -227,6 +232,20 @@ public final class TopologyChanges implements Part {
     private void changeReplication(Step step) {
         Map<String, Integer> factors = cluster.ringSizes();
         factors.replaceAll((_, size) -> Math.min(size, step.chance.oneOf(0, 1, 2, 3, 3)));
+        replicate(step, factors, step.chance.nextBoolean());
+    }
+
+    private void retireDatacenter(Step step) {
+        Map<String, Integer> factors = cluster.ringSizes();
+        String retired = step.chance.pick(List.copyOf(factors.keySet()));
+        factors.replaceAll((name, size) ->
+                name.equals(retired)
+                        ? 0
+                        : Math.min(size, cluster.replications.getLast().getOrDefault(name, 0)));
+        replicate(step, factors, true);
+    }
+
+    private void replicate(Step step, Map<String, Integer> factors, boolean decommissions) {
         if (SimulatedCluster.total(factors) < (scenario.losses.isEmpty() ? 1 : 2)) {
             return;
         }
@@ -242,7 +261,7 @@ public final class TopologyChanges implements Part {
                 staying().stream()
                         .filter(node -> factors.getOrDefault(node.datacenter, 0) == 0)
                         .toList();
-        if (!idle.isEmpty() && step.chance.nextBoolean()) {
+        if (!idle.isEmpty() && decommissions) {
             decommission(step, step.chance.pick(idle));
         }
     }

@@ -23,6 +23,7 @@ public final class BatchWorkload extends Workload {
 
     private record Batch(Access access, boolean isLogged) {}
 
+    private final boolean writesAtAny = feature("batches-at-any", 0.3);
     private final List<Batch> batches = new ArrayList<>();
 
     public BatchWorkload(Scenario scenario) {
@@ -47,10 +48,11 @@ public final class BatchWorkload extends Workload {
                         .boxed()
                         .flatMap(p -> Stream.of(p % PARTITIONS, batches.size()))
                         .toArray();
-        boolean isLogged = chance.happens(0.85);
+        boolean isAtAny = writesAtAny && chance.happens(0.7);
+        boolean isLogged = chance.happens(isAtAny ? 0.3 : 0.85);
         Query query =
                 new Query(
-                        level(chance),
+                        isAtAny ? ConsistencyLevel.ANY : level(chance),
                         (isLogged ? "BEGIN BATCH " : "BEGIN UNLOGGED BATCH ")
                                 + ("INSERT INTO " + table + " (p, c) VALUES (?, ?); ").repeat(PARTS)
                                 + "APPLY BATCH",

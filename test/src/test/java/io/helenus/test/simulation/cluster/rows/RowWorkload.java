@@ -58,8 +58,8 @@ public final class RowWorkload extends Workload {
         // With many partitions, most are never read or overwritten, so what a replica misses shows
         // at the end.
         partitions = chance.oneOf(2, 4, 24);
-        writeShare = partitions > 4 ? 0.9 : 0.5;
-        deletionShare = chance.oneOf(0.1, 0.4);
+        writeShare = scenario.plan.trait("hot-rows", partitions <= 4) ? 0.5 : 0.9;
+        deletionShare = scenario.plan.trait("many-deletions", chance.nextBoolean()) ? 0.4 : 0.1;
     }
 
     @Override

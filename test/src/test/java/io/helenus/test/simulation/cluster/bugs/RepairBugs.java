@@ -1,0 +1,79 @@
+package io.helenus.test.simulation.cluster.bugs;
+
+import java.util.List;
+
+/// Bugs in anti-entropy repair and in the purging of tombstones.
+final class RepairBugs {
+    private static final String DIVERGENT =
+            "plain three-replicas lossy-writes no-hints !final-read-repair";
+    private static final String OLD_TOMBSTONES =
+            "plain three-replicas !hot-rows many-deletions short-grace long-outage";
+
+    static final List<KnownBug> ALL =
+            List.of(
+                    KnownBug.of(
+                            "compaction purges unverified tombstones",
+                            1,
+                            OLD_TOMBSTONES + " no-hints",
+                            "compaction/Purge.java",
+                            "verified.verifiedBefore(RowKeys.token(key, keyOffset))",
+                            "Long.MAX_VALUE"),
+                    KnownBug.of(
+                            "a compaction's output counts as verified",
+                            1,
+                            OLD_TOMBSTONES + " auto-repair",
+                            "storage/lifecycle/Arrivals.java",
+                            "return new Arrivals(kept);",
+                            "return new Arrivals(List.of(new Entry(0, 0)));"),
+                    KnownBug.of(
+                            "a read does not ask for old tombstones",
+                            1,
+                            OLD_TOMBSTONES + " !auto-repair final-read-repair",
+                            "replication/read/ReplicaReads.java",
+                            "!result.question().grace().isEndless()",
+                            "false"),
+                    KnownBug.of(
+                            "repair does not copy old tombstones",
+                            1,
+                            OLD_TOMBSTONES + " !final-read-repair",
+                            "replication/sync/RowExchange.java",
+                            "GracePeriod.ENDLESS",
+                            "new GracePeriod(calls.nowSeconds(), 6)"),
+                    KnownBug.of(
+                            "hashes ignore values",
+                            1,
+                            DIVERGENT + " !hot-rows",
+                            "maintenance/repair/merkle/PageScanner.java",
+                            "hasher.ofValue(hash, value, offset, length)",
+                            "hash"),
+                    KnownBug.of(
+                            "the descent skips the last child",
+                            1,
+                            DIVERGENT + " !hot-rows",
+                            "maintenance/repair/merkle/TreeDescent.java",
+                            "for (int i = 0; i < RowTree.FANOUT; i++) {",
+                            "for (int i = 0; i < RowTree.FANOUT - 1; i++) {"),
+                    KnownBug.of(
+                            "incremental repair overlooks new SSTables",
+                            1,
+                            DIVERGENT + " !hot-rows auto-repair flush",
+                            "storage/verification/ChangedTokens.java",
+                            "range.lacks(sstable)",
+                            "false"),
+                    KnownBug.of(
+                            "missed writes cause no repair",
+                            1,
+                            "plain three-replicas final-outage !short-grace",
+                            "maintenance/repair/AutoRepair.java",
+                            "hasMissedWrites = true;",
+                            "hasMissedWrites = false;"),
+                    KnownBug.of(
+                            "verification never advances",
+                            1,
+                            "plain three-replicas final-purge",
+                            "storage/verification/TableVerification.java",
+                            "return new Mark(table.lastArrival(),",
+                            "return new Mark(0,"));
+
+    private RepairBugs() {}
+}

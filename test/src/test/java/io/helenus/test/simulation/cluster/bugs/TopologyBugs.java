@@ -1,0 +1,62 @@
+package io.helenus.test.simulation.cluster.bugs;
+
+import java.util.List;
+
+/// Bugs in bootstrap, decommission, moves, replacements and replication changes.
+final class TopologyBugs {
+    private static final String DIVERGENT = "batches lossy-writes no-hints !auto-repair";
+
+    static final List<KnownBug> ALL =
+            List.of(
+                    KnownBug.of(
+                            "a write does not wait for pending replicas",
+                            1,
+                            DIVERGENT + " one-replica bootstrap",
+                            "cluster/placement/ReplicaLayout.java",
+                            "return required + replicas.pending(level);",
+                            "return required;"),
+                    KnownBug.of(
+                            "ownership changes without streaming",
+                            1,
+                            "batches one-replica bootstrap",
+                            "cluster/MembershipChange.java",
+                            "return known != null && known.isStillOf(state)",
+                            "return known == null || known.isStillOf(state)"),
+                    KnownBug.of(
+                            "decommission does not hand over hints and batchlog",
+                            1,
+                            "batches batches-at-any one-replica spare-nodes lossy-writes decommission !no-hints !short-grace",
+                            "replication/DecommissionHandover.java",
+                            "batchlog.leave(); hints.leave(); look();",
+                            "boolean _ = end.complete(null);"),
+                    KnownBug.of(
+                            "nothing is streamed to new replicas of a keyspace",
+                            1,
+                            DIVERGENT + " three-replicas replication",
+                            "cluster/RelocationChange.java",
+                            "return Objects.equals(moved, layout(state)) ? advance()",
+                            "return Objects.equals(moved, layout(state)) || moved == null ? advance()"),
+                    KnownBug.of(
+                            "a node moves without streaming",
+                            1,
+                            "batches one-replica spare-nodes move",
+                            "cluster/MoveChange.java",
+                            "layout != null && layout.isStillOf(state)",
+                            "layout == null || layout.isStillOf(state)"),
+                    KnownBug.of(
+                            "a replacement is no pending replica",
+                            1,
+                            DIVERGENT + " three-replicas replace",
+                            "cluster/placement/ClusterReplicas.java",
+                            "members.add(replace.member());",
+                            ""),
+                    KnownBug.of(
+                            "a decommission overtakes a replication change and loses writes",
+                            1,
+                            "plain plain-mixed-levels !hot-rows lossy-writes no-hints !spare-nodes retire-data-centre",
+                            "cluster/MembershipChange.java",
+                            "wait != null && node.state() == NodeState.NORMAL",
+                            "false"));
+
+    private TopologyBugs() {}
+}
