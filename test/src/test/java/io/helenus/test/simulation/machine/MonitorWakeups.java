@@ -27,6 +27,9 @@ final class MonitorWakeups {
     private static final VarHandle NEXT;
     private static final Method TAKE_LIST;
     private static final Method UNBLOCK;
+    private static final Field CONTINUATION;
+    private static final List<Field> OF_CONTINUATION;
+    private static final List<Field> OF_THREAD = new ArrayList<>();
 
     static {
         try {
@@ -46,6 +49,17 @@ final class MonitorWakeups {
             NEXT = lookup.findVarHandle(virtual, "next", virtual);
             TAKE_LIST = opened(virtual.getDeclaredMethod("takeVirtualThreadListToUnblock"));
             UNBLOCK = opened(virtual.getDeclaredMethod("unblock"));
+            CONTINUATION = opened(virtual.getDeclaredField("cont"));
+            OF_CONTINUATION = fields(CONTINUATION.getType(), "target", "tail", "scopedValueCache");
+            OF_THREAD.addAll(fields(virtual, "scheduler", "timeoutTask", "termination"));
+            OF_THREAD.addAll(
+                    fields(
+                            Thread.class,
+                            "threadLocals",
+                            "parkBlocker",
+                            "uncaughtExceptionHandler",
+                            "scopedValueBindings",
+                            "container"));
 
         } catch (ReflectiveOperationException e) {
             throw otherJdk(e);
@@ -57,6 +71,28 @@ final class MonitorWakeups {
     private static <T extends AccessibleObject> T opened(T member) {
         member.setAccessible(true);
         return member;
+    }
+
+    private static List<Field> fields(Class<?> owner, String... names) throws NoSuchFieldException {
+        List<Field> fields = new ArrayList<>();
+        for (String name : names) {
+            fields.add(opened(owner.getDeclaredField(name)));
+        }
+        return fields;
+    }
+
+    /// Frees what a thread refers to that will never run again. The JVM keeps a thread that waits for a monitor.
+    static void abandon(Thread thread) {
+        try {
+            for (Field field : OF_CONTINUATION) {
+                field.set(CONTINUATION.get(thread), null);
+            }
+            for (Field field : OF_THREAD) {
+                field.set(thread, null);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw otherJdk(e);
+        }
     }
 
     private static LinkageError otherJdk(Throwable cause) {

@@ -27,6 +27,7 @@ public final class SimulatedJvm {
                     "-XX:hashCode=2", // the same identity hash code for all objects
                     "-XX:-OmitStackTraceInFastThrow",
                     "--add-opens=java.base/java.lang=ALL-UNNAMED",
+                    "--add-opens=java.base/jdk.internal.vm=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow",
                     "--enable-native-access=ALL-UNNAMED",
                     "-Djdk.trackAllThreads=false", // lets the collector free the threads of killed

@@ -36,6 +36,7 @@ public final class SimulatedProcess {
     SimulatedProcess(World world, Host host) {
         this.world = world;
         this.host = host;
+        world.processes.add(this);
         entropy = world.chance.split();
         scheduling = world.chance.split();
         builder =
@@ -148,7 +149,7 @@ public final class SimulatedProcess {
     /// Like `kill -9`. Does not return to a thread of this process.
     public void kill() {
         isAlive = false;
-        threads.clear();
+
         world.network.closeAll(this);
         if (world.process().equals(this)) {
             suspend(1);

@@ -6,7 +6,9 @@ import io.helenus.test.simulation.machine.network.Network;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -32,6 +34,7 @@ public final class World {
     public final SimulatedProcess outside;
 
     final Chance chance;
+    final List<SimulatedProcess> processes = new ArrayList<>();
     final Thread carrier = Thread.currentThread();
     private final Map<String, Disk> disks = new HashMap<>();
     private final EventQueue events = new EventQueue();
@@ -52,6 +55,10 @@ public final class World {
 
     /// Abandons the previous world with all its threads.
     public static World begin(long seed) {
+        if (current != null) {
+            current.processes.forEach(
+                    process -> process.threads().forEach(MonitorWakeups::abandon));
+        }
         current = new World(seed);
         return current;
     }

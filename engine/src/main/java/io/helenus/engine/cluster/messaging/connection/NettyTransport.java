@@ -66,6 +66,7 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
         }
         Bootstrap bootstrap =
                 new Bootstrap()
+                        .disableResolver() // endpoints are IP addresses
                         .channel(sockets.client())
                         .option(
                                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
