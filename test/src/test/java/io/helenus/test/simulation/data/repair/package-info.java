@@ -5,7 +5,6 @@
 /// |---|---|
 /// | `RepairScenario` | one run: load and faults, an outage longer than `gc_grace_seconds`, then the final checks |
 /// | `DeletingClients` | write and delete cells, rows, ranges and partitions, and know which results are allowed |
-/// | `RepairJobTest` | directed scenarios: restarts during a repair, older replicas, truncation, late tombstones |
 /// | `RepairSimulationTest` | runs seeds, and the injected bugs of this layer with their recorded seeds |
 ///
 /// # Invariants

@@ -1,0 +1,78 @@
+package io.helenus.test.simulation.cluster.directed.topology;
+
+import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
+import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
+import static io.helenus.test.simulation.machine.World.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.directed.Directed;
+import io.helenus.test.simulation.cluster.directed.Script;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Automatic cleanup deletes only data that other nodes have.
+@ExtendWith(Directed.class)
+final class AutomaticCleanupTest {
+    private static final int ROWS = 30;
+
+    @Test
+    void aKeyspaceWithoutReplicasKeepsItsData(Script script) {
+        script.start(3);
+        script.insert(script.node(0), ALL, ROWS);
+
+        script.define(
+                "ALTER KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 0}");
+        script.topology.awaitMovement();
+        script.sleep(30 * SECOND);
+        script.topology.alter(3);
+
+        assertThat(script.execute(ALL, "SELECT k FROM kv")).hasSize(ROWS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deletedRowsDoNotReturnWithARangeThatIsRegainedBeforeItsCleanup(
+            boolean restarts, Script script) {
+        script.start(3, "ALTER TABLE kv WITH gc_grace_seconds = 1");
+        script.insert(script.node(0), ALL, ROWS);
+        script.postAll("/v1/flush");
+        script.topology.beginAlter(1);
+        script.awaitMoment("the change ends", script.cluster::isStable);
+        for (int k = 1; k < ROWS; k++) {
+            script.execute(ALL, "DELETE FROM kv WHERE k = ?", k);
+        }
+        script.postAll("/v1/flush");
+        script.sleep(2 * SECOND);
+        script.postAll("/v1/compact");
+        if (restarts) {
+            script.nodes().forEach(SimulatedNode::kill);
+            script.startAll();
+        }
+        assertThat(script.nodes())
+                .as("nodes before their cleanup")
+                .allMatch(node -> !script.table(node, "kv").sstables().isEmpty());
+
+        script.topology.beginAlter(3);
+        List<Integer> expected = new ArrayList<>(List.of(0));
+        long epoch = script.cluster.state().epoch();
+        // Until reads switch, each write needs the pending replicas, also during their cleanup.
+        for (int k = ROWS; k < 3 * ROWS && script.cluster.state().epoch() == epoch; k++) {
+            script.execute(ONE, Script.INSERT, k, k);
+            expected.add(k);
+            script.sleep(SECOND / 5);
+        }
+        script.topology.awaitMovement();
+
+        for (SimulatedNode node : script.nodes()) {
+            assertThat(IntStream.range(0, 3 * ROWS).filter(k -> script.finds(node, ONE, k)))
+                    .as("the rows of %s", node)
+                    .isEqualTo(expected);
+        }
+    }
+}
