@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.cluster;
 
+import io.helenus.test.simulation.cluster.backup.RecoveryParts;
 import io.helenus.test.simulation.cluster.fault.DiskFaults;
 import io.helenus.test.simulation.cluster.fault.NetworkFaults;
 import io.helenus.test.simulation.cluster.fault.ProcessFaults;
@@ -57,6 +58,7 @@ final class Parts {
         all.addAll(scenario.workloads);
         all.add(new Convergence(scenario));
         all.add(new Leftovers(scenario));
+        all.addAll(RecoveryParts.all(scenario));
         return all;
     }
 }

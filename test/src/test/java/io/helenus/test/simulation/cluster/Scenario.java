@@ -149,7 +149,7 @@ public final class Scenario {
                 workload.name + " request",
                 () -> {
                     world.sleep(delay);
-                    workload.act(chance);
+                    workload.asClient(() -> workload.act(chance));
                 });
     }
 

@@ -96,12 +96,12 @@ public final class CqlClient {
         return response;
     }
 
-    /// The protocol has no other code for a schema change that lacks its majority or its disk.
+    /// The protocol has no other code for a schema change that lacks its majority or its disk, nor for a failed object store.
     private boolean isFailedAgreement(Query query, Response response) {
         return response.failure()
                         .message()
                         .matches(
-                                "(The schema was not changed|It is not known whether the schema was changed).*")
+                                "(The schema was not changed|It is not known whether the schema was changed|The archive cannot be read|RESTORE TABLE failed).*")
                 && scenario.health.had(
                         query.access.begin(), query.access.end(), Disturbance.Kind.values());
     }

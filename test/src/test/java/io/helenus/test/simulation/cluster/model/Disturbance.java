@@ -19,6 +19,8 @@ public final class Disturbance {
         NETWORK,
         /// Of the cluster: token ranges move.
         MOVEMENT,
+        /// Of the cluster: `backup_location` is slow or fails.
+        OBJECT_STORE,
         /// Of a workload: DDL, or anything else that may fail all its requests.
         TABLE
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Checks availability: a request succeeds if its coordinator and enough replicas were undisturbed.
 public final class Health {
     /// For the failure detector, reconnections and the check of free space.
-    private static final long RECOVERY_NANOS = 15 * SECOND;
+    public static final long RECOVERY_NANOS = 15 * SECOND;
 
     private final Scenario scenario;
     private final List<Disturbance> disturbances = new ArrayList<>();
@@ -45,6 +45,16 @@ public final class Health {
     public boolean hadRecently(SimulatedNode node, Kind kind) {
         return during(scenario.world.now(), Long.MAX_VALUE)
                 .anyMatch(each -> each.kind == kind && node.equals(each.subject));
+    }
+
+    /// How many nodes had, at some time of a period, been down for longer than `nanos`.
+    public long nodesDown(long begin, long end, long nanos) {
+        return disturbances.stream()
+                .filter(each ->
+                        each.kind == Kind.DOWN && each.begin < end - nanos && each.end >= begin)
+                .map(each -> each.subject)
+                .distinct()
+                .count();
     }
 
     public void setClockError(SimulatedNode node, long nanos) {

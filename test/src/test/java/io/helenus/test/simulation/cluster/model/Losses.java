@@ -30,6 +30,14 @@ public final class Losses {
         losses.add(new Loss(node, time, scenario.world.now(), false));
     }
 
+    /// The given time, or the earlier one from which a later power loss may have erased the commit log.
+    public long syncedBefore(long time) {
+        return losses.stream()
+                .filter(loss -> !loss.isNoticed() && loss.time() >= time)
+                .mapToLong(Loss::since)
+                .reduce(time, Math::min);
+    }
+
     public boolean isEmpty() {
         return losses.isEmpty();
     }

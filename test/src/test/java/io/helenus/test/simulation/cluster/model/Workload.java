@@ -11,6 +11,7 @@ import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.machine.Chance;
+import io.helenus.test.simulation.machine.SimulatedProcess;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,8 @@ public abstract class Workload implements Part {
     protected final Scenario scenario;
     private final double quorumShare;
     private boolean hasUnknownOutcomes;
+    private boolean areClientsStopped;
+    private int activeClients;
 
     /// @param name of the feature and the table
     /// @param probability that a scenario has it
@@ -68,6 +71,25 @@ public abstract class Workload implements Part {
 
     /// What one client does next. Calls overlap.
     public abstract void act(Chance chance);
+
+    /// Runs a task that uses the table, unless the operator has stopped its clients.
+    public final void asClient(SimulatedProcess.Task task) throws Exception {
+        if (!areClientsStopped) {
+            activeClients++;
+            task.run();
+            activeClients--;
+        }
+    }
+
+    /// Waits for the requests in flight.
+    public final void stopClients() {
+        areClientsStopped = true;
+        scenario.await("unfinished request", () -> activeClients == 0 ? null : this);
+    }
+
+    public final void resumeClients() {
+        areClientsStopped = false;
+    }
 
     /// Compares all rows with the model.
     public abstract void verify(Observation observation);

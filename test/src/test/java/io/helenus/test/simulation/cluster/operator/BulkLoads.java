@@ -41,7 +41,11 @@ public final class BulkLoads implements Part {
                         .map(RowWorkload.class::cast)
                         .findFirst()
                         .orElse(null);
-        scenario.plan.action("bulk-load", rows == null ? 0 : 0.2, 3, step -> load(step, rows));
+        scenario.plan.action(
+                "bulk-load",
+                rows == null ? 0 : 0.2,
+                3,
+                step -> rows.asClient(() -> load(step, rows)));
     }
 
     private void load(Step step, RowWorkload rows) throws InterruptedException {
