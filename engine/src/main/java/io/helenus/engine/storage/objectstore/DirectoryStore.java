@@ -248,14 +248,21 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public List<String> folders(String folder) throws IOException {
-        return named(
-                "list",
-                ObjectKeys.checkedPrefix(folder),
-                () ->
-                        names(folder).stream()
-                                .filter(name -> Files.isDirectory(root.resolve(folder + name)))
-                                .sorted()
-                                .toList());
+        return named("list", ObjectKeys.checkedPrefix(folder), () -> subfolders(folder));
+    }
+
+    /// `Files.isDirectory` would take an I/O error for a missing folder, and so hide a node's archive.
+    private List<String> subfolders(String folder) throws IOException {
+        List<String> folders = new ArrayList<>();
+        for (String name : names(folder)) {
+            if (attributes(root.resolve(folder + name))
+                    .filter(BasicFileAttributes::isDirectory)
+                    .isPresent()) {
+                folders.add(name);
+            }
+        }
+        folders.sort(Comparator.naturalOrder());
+        return folders;
     }
 
     private List<String> names(String folder) throws IOException {

@@ -74,4 +74,11 @@ final class DirectoryStoreTest extends ObjectStoreContract {
 
         assertThat(store.list("")).extracting(ObjectInfo::key).containsExactly("sstables/b");
     }
+
+    @Test
+    void aFolderThatCannotBeExaminedFailsTheListing() throws IOException {
+        Path loop = directory.resolve("store/archive");
+        Files.createSymbolicLink(loop, loop);
+        assertThatThrownBy(() -> store.folders("")).hasMessageContaining("Cannot list file://");
+    }
 }
