@@ -14,8 +14,10 @@ import io.helenus.test.simulation.cluster.model.Health;
 import io.helenus.test.simulation.cluster.model.Workload;
 import io.helenus.test.simulation.machine.World;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Destroys all nodes after the other checks, and restores a backup or the archive's latest moment into a new cluster.
@@ -26,6 +28,7 @@ final class ClusterLoss implements Part {
     private final Location location;
     private final Backups backups;
     private final Restorer restorer;
+    private final Map<Workload, UUID> firstIds = new HashMap<>();
     private @Nullable Step step;
     private @Nullable Source backup;
 
@@ -35,6 +38,11 @@ final class ClusterLoss implements Part {
         this.backups = backups;
         this.restorer = restorer;
         scenario.plan.action(NAME, location.exists ? 0.35 : 0, 1, this::prepareLoss);
+    }
+
+    @Override
+    public void begin() {
+        scenario.workloads.forEach(each -> firstIds.put(each, restorer.table(each.name).id()));
     }
 
     private void prepareLoss(Step drawn) {
@@ -100,7 +108,11 @@ final class ClusterLoss implements Part {
         // rows.
         if (backup != null
                 && backup.end() < source.begin()
-                && !Restorer.overlap(workload.history.wipes, backup.begin(), source.end())) {
+                && restorer.table(workload.name)
+                        .restore()
+                        .source()
+                        .id()
+                        .equals(firstIds.get(workload))) {
             restorer.restore(workload, backup, true, step.chance);
         }
         Restorer.verify(workload, workload.name, asOf);

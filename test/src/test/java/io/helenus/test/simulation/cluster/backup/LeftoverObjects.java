@@ -7,16 +7,18 @@ import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.machine.Chance;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Drops the keyspace and deletes all backups and snapshots. The store must then have only what the archive retains, and the
+/// Drops the keyspace and deletes all backups, snapshots and `lost+found`. The store must then have only what the archive retains, and the
 /// cold objects of nodes that have left. Before that, `backup verify` must find a damaged object.
 record LeftoverObjects(Scenario scenario, Location location, Backups backups) implements Part {
     @Override
-    public void check() {
+    public void check() throws IOException {
         if (!location.exists || scenario.plan.has(ClusterLoss.NAME)) {
             return;
         }
@@ -27,6 +29,11 @@ record LeftoverObjects(Scenario scenario, Location location, Backups backups) im
             damageBackups(chance);
         }
         for (SimulatedNode node : scenario.cluster.nodes()) {
+            for (Path file : node.disk.files()) {
+                if (file.getParent().endsWith("lost+found")) {
+                    Files.delete(file);
+                }
+            }
             scenario.await(
                     "left-over cold object",
                     () -> {

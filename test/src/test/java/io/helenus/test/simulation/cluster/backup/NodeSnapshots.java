@@ -80,7 +80,16 @@ final class NodeSnapshots implements Part {
                 scenario.story.tell("truncates %s, and imports the snapshots".formatted(workload));
                 scenario.cql.define("TRUNCATE " + workload.table);
                 scenario.cluster.nodes().forEach(node -> importOwn(node, workload));
-                workload.verify(new Observation(workload.table, ConsistencyLevel.ALL, null, taken));
+                // Below ALL, the model accepts a part of a transaction, as a snapshot may have.
+                Access asOf =
+                        now.options().isTransactional()
+                                ? Access.during(
+                                        taken.begin(),
+                                        taken.end(),
+                                        ConsistencyLevel.QUORUM,
+                                        "the snapshot")
+                                : taken;
+                workload.verify(new Observation(workload.table, ConsistencyLevel.ALL, null, asOf));
             }
         }
     }

@@ -17,6 +17,7 @@ public final class KnownBugs {
         all.addAll(SiblingBugs.ALL);
         all.addAll(TopologyBugs.ALL);
         all.addAll(RepairBugs.ALL);
+        all.addAll(BackupBugs.ALL);
         return all;
     }
 

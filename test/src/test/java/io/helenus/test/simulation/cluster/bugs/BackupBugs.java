@@ -1,0 +1,65 @@
+package io.helenus.test.simulation.cluster.bugs;
+
+import java.util.List;
+
+/// Bugs in restores, encryption and cold storage.
+final class BackupBugs {
+    static final List<KnownBug> ALL =
+            List.of(
+                    KnownBug.of(
+                            "merging an older backup revives truncated rows",
+                            1,
+                            "batches truncate archive cluster-loss",
+                            "backup/restore/RestoreAdmission.java",
+                            "earlier.source().moment().isAfter(source.moment())",
+                            "false",
+                            "backup/restore/RestoreAdmission.java",
+                            "target.isCounter() && hasRows(target)",
+                            "false"),
+                    KnownBug.of(
+                            "hints of a dropped table reach the restored one",
+                            1,
+                            "restore long-outage !no-hints !short-hint-window !short-grace",
+                            "schema/ddl/RestoreDdl.java",
+                            "context.newId(schema, null)",
+                            "schema.table(source.id()) == null ? source.id() : context.newId(schema, null)",
+                            "server/schema/SchemaService.java",
+                            "isIdFresh || state.featureLevel() < FeatureLevel.SIX",
+                            "true"),
+                    KnownBug.of(
+                            "a key that a restore needs is reported as unneeded",
+                            1,
+                            "separate-keys key-rotation archive !short-retention",
+                            "server/admin/routes/EncryptionRoutes.java",
+                            "|| !uses.isEmpty()",
+                            ""),
+                    KnownBug.of(
+                            "separate keys break a restore",
+                            1,
+                            "separate-keys archive",
+                            "storage/encryption/PeerKeys.java",
+                            "if (master == null) {",
+                            "if (master == null || request.length > 0) {"),
+                    KnownBug.of(
+                            "an unmounted location takes objects",
+                            1,
+                            "unmounted-store move-cold",
+                            "backup/location/LocationGuard.java",
+                            "marker.isDirectoryEmpty() ? whyUnmounted() : null",
+                            "null",
+                            "backup/location/LocationGuard.java",
+                            "var _ = marker.require(id == null ? establish() : id);",
+                            "if (marker.read() == null) { var _ = marker.create(ids.get().toString()); }"),
+                    KnownBug.of(
+                            "cold rows come back after an outage",
+                            1,
+                            "plain move-cold short-grace long-outage auto-repair",
+                            "maintenance/repair/merkle/ColdExclusion.java",
+                            "scanned.stream().mapToLong(verified::lowest).min().orElse(Long.MAX_VALUE)",
+                            "Long.MAX_VALUE",
+                            "replication/sync/RepairTopology.java",
+                            "&& table.options().coldStorage().isSet() && state.featureLevel() >= FeatureLevel.SIX",
+                            "&& false"));
+
+    private BackupBugs() {}
+}
