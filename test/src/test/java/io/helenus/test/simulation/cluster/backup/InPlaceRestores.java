@@ -88,7 +88,11 @@ final class InPlaceRestores implements Part {
             Restorer.verify(workload, workload.name, asOf);
             step.exercised(List.of(workload), "the restored table equals the model");
         }
-        workload.drop();
+        if (truncates) {
+            workload.drop();
+        } else {
+            scenario.cql.define("DROP TABLE IF EXISTS " + workload.table);
+        }
         workload.create(null);
         awaitSchemaAgreement();
         wipe.end();

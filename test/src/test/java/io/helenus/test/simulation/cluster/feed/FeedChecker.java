@@ -84,7 +84,8 @@ abstract class FeedChecker {
     private void acceptEvent(Access poll, Change event) {
         if (event.operation().equals("truncate") && !workload.history.wipes.isEmpty()) {
             truncations.add(received.size());
-        } else if (!event.isHeartbeat()) {
+        } else if (!event.isHeartbeat()
+                && !(event.operation().equals("load") && workload.mayHaveLoads())) {
             throw new Violation("invented change", event + " in " + poll);
         }
     }

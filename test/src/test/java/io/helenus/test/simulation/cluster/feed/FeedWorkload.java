@@ -36,9 +36,9 @@ abstract class FeedWorkload extends Workload {
     final TableHistory feeds = new TableHistory(scenario);
 
     /// Only `DROP` keeps a change out of the next feed for certain: a hint can outlast a disabled feed.
-final TableHistory drops = new TableHistory(scenario);
+    final TableHistory drops = new TableHistory(scenario);
 
-private final List<FeedConsumer> consumers = new ArrayList<>();
+    private final List<FeedConsumer> consumers = new ArrayList<>();
     private final Map<Integer, List<FeedChecker.Write>> writes = new HashMap<>();
     private long enabledAt;
 
@@ -77,14 +77,18 @@ private final List<FeedConsumer> consumers = new ArrayList<>();
 
     @Override
     public void create(@Nullable UUID id) {
-        super.create(id); if (enabledAt == Long.MAX_VALUE) { drops.wipes.getLast().end(); }
+        super.create(id);
+        if (enabledAt == Long.MAX_VALUE) {
+            drops.wipes.getLast().end();
+        }
         feedHasBegun();
     }
 
     @Override
     public void drop() {
         feedWillEnd();
-        drops.beginWipe(); super.drop();
+        drops.beginWipe();
+        super.drop();
     }
 
     final void feedWillEnd() {
@@ -111,6 +115,10 @@ private final List<FeedConsumer> consumers = new ArrayList<>();
         } else {
             write(chance, chance.nextInt(PARTITIONS));
         }
+    }
+
+    final boolean mayHaveLoads() {
+        return scenario.plan.has("merge");
     }
 
     final boolean wasCalm(long since) {

@@ -84,7 +84,7 @@ abstract class ListWorkload extends Workload {
                     name + " request",
                     () -> {
                         scenario.world.sleep(own.nextLong(length));
-                        request(own);
+                        asClient(() -> request(own));
                     });
         }
     }
