@@ -85,7 +85,9 @@ public final class SocketStream extends BlockingSocket {
             while (!condition.getAsBoolean() && !socket.isAtEnd()) {
                 if (!changes.tryAcquire(timeoutNanos, TimeUnit.NANOSECONDS)) {
                     close();
-                    throw new SocketTimeoutException("No response from " + socket.remote);
+                    throw socket.isConnected()
+                            ? new SocketTimeoutException("No response from " + socket.remote)
+                            : new ConnectException("Connection timed out");
                 }
             }
         } catch (InterruptedException e) {
