@@ -5,6 +5,7 @@ import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// The events in which a replica may lose acknowledged writes, and the writes that they excuse.
@@ -53,10 +54,22 @@ public final class Losses {
         return lost > 0
                 && scenario.cluster.replications.stream()
                         .anyMatch(factors ->
-                                lost
+                                lost + droppedCopies(write, factors)
                                         >= Math.min(
                                                 write.required(factors),
                                                 SimulatedCluster.total(factors)));
+    }
+
+    /// During a replication change, replicas that are about to give the range up still acknowledge writes.
+    private int droppedCopies(Access write, Map<String, Integer> factors) {
+        if (!scenario.health.had(write.begin(), write.end(), Disturbance.Kind.MOVEMENT)) {
+            return 0;
+        }
+        List<Map<String, Integer>> all = scenario.cluster.replications;
+        return all.subList(all.indexOf(factors), all.size()).stream()
+                .mapToInt(later -> SimulatedCluster.total(factors) - SimulatedCluster.total(later))
+                .max()
+                .orElseThrow();
     }
 
     private Stream<Loss> of(Access write, long time) {
