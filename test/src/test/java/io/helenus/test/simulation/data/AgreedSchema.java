@@ -55,7 +55,7 @@ public final class AgreedSchema {
         }
         hasColumn = !hasColumn;
         String change = hasColumn ? " ADD " + COLUMN + " int" : " DROP " + COLUMN;
-        apply("ALTER TABLE " + RowClients.NAME + change);
+        apply("ALTER TABLE rows" + change);
     }
 
     /// @throws io.helenus.engine.cluster.InvalidTransformationException if the cluster refuses it

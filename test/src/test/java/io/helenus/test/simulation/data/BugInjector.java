@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.data;
 
+import io.helenus.gossip.Location;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,38 +30,11 @@ public final class BugInjector extends ClassLoader {
     private static final JavaFileManager CLASS_PATH =
             COMPILER.getStandardFileManager(null, null, null);
 
-    /// A seed that fails with a bug and passes without it.
-    record Finding(long seed, String failure) {}
-
     private final Map<String, byte[]> compiled;
 
     private BugInjector(Map<String, byte[]> compiled) {
         super(BugInjector.class.getClassLoader());
         this.compiled = compiled;
-    }
-
-    /// Runs random scenarios with the bug injected until one fails, and checks that it passes without the bug.
-    ///
-    /// @return null if all pass
-    /// @throws AssertionError if a scenario fails without the bug, too
-    static @Nullable Finding find(InjectedBug bug, ScenarioKind kind, long firstSeed, long seeds)
-            throws IOException {
-        BugInjector copy = new BugInjector(compile(bug.className(), bug.source(root())));
-        Object found;
-        try {
-            found =
-                    copy.loadClass(BugSearch.class.getName())
-                            .getMethod("find", long.class, long.class, String.class)
-                            .invoke(null, firstSeed, seeds, kind.name());
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Cannot run the simulation with '" + bug + "'", e);
-        }
-        if (!(found instanceof Map.Entry<?, ?> entry)) {
-            return null;
-        }
-        long seed = (Long) entry.getKey();
-        new DataScenarios(ScenarioKind.ALL).run(seed, 1, _ -> {});
-        return new Finding(seed, (String) entry.getValue());
     }
 
     /// Runs one seed of a scenario with the bug injected.

@@ -285,7 +285,7 @@ public final class Faults {
                 node.disk.damage(each ->
                         each.startsWith(tables)
                                 && each.toString().endsWith(".sst")
-                                && !each.toString().contains(RegisterClients.NAME));
+                                && !each.toString().contains("registers"));
         if (file == null) {
             flush(node);
         } else {
