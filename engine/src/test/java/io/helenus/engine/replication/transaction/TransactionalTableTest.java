@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
+import io.helenus.engine.server.transport.Eventually;
 import io.helenus.engine.storage.Cql;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteOutcome;
@@ -14,6 +15,7 @@ import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowWriter;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -131,6 +133,25 @@ final class TransactionalTableTest {
         session.execute("UPDATE ks.old SET v = 3 WHERE k = 3 AND c = 1");
 
         assertThat(column("SELECT v FROM ks.old WHERE k IN (1, 2, 3)")).containsExactly(2, 3);
+    }
+
+    @Test
+    void aSingleNodeEnablesTransactionsOnAnExistingTable(@TempDir Path files) throws IOException {
+        try (Helenus single = Helenus.embedded().dataDirectory(files).start()) {
+            EmbeddedSession own = single.session();
+            own.execute(KEYSPACE);
+            own.execute("CREATE TABLE ks.t (k int PRIMARY KEY)");
+            own.execute("ALTER TABLE ks.t WITH transactional_mode = 'full'");
+
+            String select =
+                    "SELECT extensions['transactional_mode'] FROM system_schema.tables WHERE keyspace_name = 'ks'";
+            Eventually.until(
+                    "the mode is full",
+                    () ->
+                            StandardCharsets.UTF_8
+                                    .encode("full")
+                                    .equals(own.execute(select).rows().getFirst().get(0)));
+        }
     }
 
     @Test
