@@ -14,6 +14,7 @@ import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import io.helenus.engine.util.background.Backoff;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// the same time. Each method returns when its step is decided, or throws a [CqlException]. One thread.
 record Completion(TransactionServices services, RegisterSession session) {
     private static final Backoff BACKOFF = Backoff.ofMillis(2, 128);
+    private static final long BACKOFF_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+    private static final int TRIES_PER_BACKOFF_MAX = 16;
 
     /// A change of one register.
     ///
@@ -261,14 +264,17 @@ record Completion(TransactionServices services, RegisterSession session) {
     private void run(List<Step> steps) {
         CqlException failure = null;
         List<Step> left = steps;
+        long shortestTryNanos = Long.MAX_VALUE;
         for (int tries = 0; !left.isEmpty(); tries++) {
             if (tries > 0) {
-                session.backOff(BACKOFF.nanos(tries - 1));
+                session.backOff(backOffNanos(tries, shortestTryNanos));
             }
             if (session.nanosLeft() <= 0) {
                 throw services.timeout(tries);
             }
+            long begin = services.nanoTime();
             tryOnce(left);
+            shortestTryNanos = Math.min(shortestTryNanos, services.nanoTime() - begin);
             List<Step> contended = new ArrayList<>();
             for (Step step : left) {
                 RegisterRequest request = step.request();
@@ -286,6 +292,13 @@ record Completion(TransactionServices services, RegisterSession session) {
         if (failure != null) {
             throw failure;
         }
+    }
+
+    /// All replicas of a register may recover it at once. They preempt each other until they pause for several times the
+    /// length of a try, which is long between data centres.
+    private static long backOffNanos(int tries, long shortestTryNanos) {
+        int factor = Math.min((tries - 1) * (tries - 1), TRIES_PER_BACKOFF_MAX);
+        return Math.clamp(factor * shortestTryNanos, BACKOFF.nanos(tries - 1), BACKOFF_NANOS_MAX);
     }
 
     private void tryOnce(List<Step> steps) {
