@@ -7,6 +7,7 @@ import java.lang.instrument.UnmodifiableClassException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -74,6 +75,8 @@ public record KnownBug(String name, long seed, List<String> needs, List<Edit> ed
         List<String> arguments =
                 new ArrayList<>(
                         List.of(
+                                "-g",
+                                "-parameters",
                                 "-proc:none",
                                 "-nowarn",
                                 "-d",
@@ -103,9 +106,11 @@ public record KnownBug(String name, long seed, List<String> needs, List<Edit> ed
             for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
                 String className =
                         own.relativize(file).toString().replace(".class", "").replace('/', '.');
-                classes.put(
-                        className,
-                        isActive ? Files.readAllBytes(file) : SimulationAgent.classFile(className));
+                byte[] right = SimulationAgent.classFile(className);
+                byte[] wrong = Files.readAllBytes(file);
+                if (!Arrays.equals(right, wrong)) { // the JVM refuses to redefine some nested types
+                    classes.put(className, isActive ? wrong : right);
+                }
             }
         }
         SimulationAgent.redefine(classes);
