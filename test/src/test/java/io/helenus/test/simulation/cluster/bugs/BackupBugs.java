@@ -8,7 +8,7 @@ final class BackupBugs {
             List.of(
                     KnownBug.of(
                             "merging an older backup revives truncated rows",
-                            1,
+                            4237,
                             "batches truncate archive cluster-loss",
                             "backup/restore/RestoreAdmission.java",
                             "earlier.source().moment().isAfter(source.moment())",
@@ -18,7 +18,7 @@ final class BackupBugs {
                             "false"),
                     KnownBug.of(
                             "hints of a dropped table reach the restored one",
-                            1,
+                            9727,
                             "restore long-outage !no-hints !short-hint-window !short-grace",
                             "schema/ddl/RestoreDdl.java",
                             "context.newId(schema, null)",
@@ -28,21 +28,21 @@ final class BackupBugs {
                             "true"),
                     KnownBug.of(
                             "a key that a restore needs is reported as unneeded",
-                            1,
+                            5394,
                             "separate-keys key-rotation archive !short-retention",
                             "server/admin/routes/EncryptionRoutes.java",
                             "|| !uses.isEmpty()",
                             ""),
                     KnownBug.of(
                             "separate keys break a restore",
-                            1,
+                            235,
                             "separate-keys archive",
                             "storage/encryption/PeerKeys.java",
                             "if (master == null) {",
                             "if (master == null || request.length > 0) {"),
                     KnownBug.of(
                             "an unmounted location takes objects",
-                            1,
+                            189,
                             "unmounted-store move-cold",
                             "backup/location/LocationGuard.java",
                             "marker.isDirectoryEmpty() ? whyUnmounted() : null",
@@ -52,7 +52,7 @@ final class BackupBugs {
                             "if (marker.read() == null) { var _ = marker.create(ids.get().toString()); }"),
                     KnownBug.of(
                             "cold rows come back after an outage",
-                            1,
+                            7788,
                             "plain move-cold short-grace long-outage auto-repair",
                             "maintenance/repair/merkle/ColdExclusion.java",
                             "scanned.stream().mapToLong(verified::lowest).min().orElse(Long.MAX_VALUE)",

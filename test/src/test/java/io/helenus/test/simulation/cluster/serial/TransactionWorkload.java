@@ -275,7 +275,11 @@ public final class TransactionWorkload extends ListWorkload {
         Access asOf = observation.asOf();
         Map<ListRow, Version> content = main.decode(rowsOf(observation));
         lists.checkValues(asOf, content);
-        if (observation.level() == ConsistencyLevel.ONE) {
+        // A restore has whole transactions if it has all nodes, whose clocks were close enough.
+        boolean isRestored = asOf.end() != Long.MAX_VALUE;
+        if (isRestored
+                ? asOf.level != ConsistencyLevel.ALL || scenario.health.clockError() >= 10 * SECOND
+                : observation.level() == ConsistencyLevel.ONE) {
             // Under faults, an acknowledged transaction may have left its rows to a recovery after
             // the repair.
             lists.checkComplete(
