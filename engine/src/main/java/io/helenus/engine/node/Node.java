@@ -2,6 +2,7 @@ package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.clock.ClockWatch;
 import io.helenus.engine.cluster.gossip.GossipService;
+import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.config.Setting;
@@ -269,6 +270,12 @@ public final class Node implements AutoCloseable {
                 Preconditions.present(
                         peers.internode(), "Internode messaging is disabled (storage_port)");
         return internode.gossip();
+    }
+
+    /// Null until internode messaging has begun; for tests and tools in this process.
+    public @Nullable Messenger messenger() {
+        NodeInternode internode = peers.internode();
+        return internode == null ? null : internode.messenger();
     }
 
     /// Empty if the node does not archive; for tests and tools in this process.

@@ -512,6 +512,10 @@ final class NodeInternode implements Internode, AutoCloseable {
         return active().thenCompose(GossipService::nodes);
     }
 
+    @Nullable Messenger messenger() {
+        return messenger;
+    }
+
     /// Up to which another node has applied the metadata log, as far as is known here.
     long epochOf(Endpoint node) {
         Messenger messages = messenger;

@@ -1,7 +1,7 @@
 /// Deterministic simulation of the data path, on the virtual time and network of [io.helenus.test.simulation]. The
 /// product's code runs from the query processor down to the bytes on disk: coordinator, replicas, storage, commit log,
 /// hints, gossip, membership changes, streaming and messaging. Only disk, network, clocks, randomness and threads are
-/// simulated. [io.helenus.test.simulation.data.scenario] has directed scenarios.
+/// simulated. [io.helenus.test.simulation.cluster.directed] has directed scenarios.
 ///
 /// | class                | role                                                                                 |
 /// |----------------------|--------------------------------------------------------------------------------------|

@@ -107,6 +107,20 @@ public final class Script {
         }
     }
 
+    /// From the next start of each node.
+    public void disableHints() {
+        settings.put("hinted_handoff_enabled", "false");
+    }
+
+    /// From the next start of each node, a write times out after 500 ms and a read after 900 ms.
+    public void shortenTimeouts() {
+        settings.put("write_request_timeout", "500ms");
+        settings.put("counter_write_request_timeout", "700ms");
+        settings.put("cas_contention_timeout", "800ms");
+        settings.put("read_request_timeout", "900ms");
+        settings.put("range_request_timeout", "1500ms");
+    }
+
     /// Starts nodes in `dc1`.
     public void start(int nodes, String... schema) {
         start(Map.of("dc1", nodes), schema);
@@ -247,6 +261,12 @@ public final class Script {
         return attempt(new Query(level, text, values).via(node));
     }
 
+    /// Does not wait for the response.
+    public CompletableFuture<Response> send(
+            SimulatedNode node, ConsistencyLevel level, String text, Object... values) {
+        return fork(() -> attempt(node, level, text, values));
+    }
+
     /// Returns the rows of a request that must succeed.
     public List<List<Object>> execute(Query query) {
         Response response = attempt(query);
@@ -288,6 +308,25 @@ public final class Script {
         for (int k = 0; k < rows; k++) {
             execute(node, level, INSERT, k, k);
         }
+    }
+
+    /// The other replicas miss the write, until they get a hint.
+    public void writeOnlyTo(SimulatedNode replica, String text, Object... values) {
+        try (var _ = faults.drop(Verb.WRITE)) {
+            execute(replica, ConsistencyLevel.ONE, text, values);
+            sleep(20 * MILLI);
+        }
+    }
+
+    /// Waits until unacknowledged writes have timed out, and then until no node has hints or batchlog entries.
+    public void awaitReplay() {
+        sleep(3 * SECOND);
+        await("hint and batchlog replay", 300, () -> nodes().stream().allMatch(this::hasReplayed));
+    }
+
+    private boolean hasReplayed(SimulatedNode node) {
+        return execute(node, ConsistencyLevel.ONE, "SELECT id FROM system.batches").isEmpty()
+                && get(node, "/v1/hints").items("pending").isEmpty();
     }
 
     /// Whether a read finds a row of `kv`. At `ONE` a replica reads its own copy.

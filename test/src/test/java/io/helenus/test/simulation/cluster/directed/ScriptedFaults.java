@@ -11,6 +11,7 @@ import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.machine.World;
 import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// The network and disk faults of a [Script]. [SimulatedNode] has those of processes.
@@ -36,6 +37,14 @@ public final class ScriptedFaults {
 
     public Fault drop(Predicate<MessageFilter.Frame> isLost) {
         return filter(frame -> isLost.test(frame) ? MessageFilter.DROP : MessageFilter.DELIVER);
+    }
+
+    /// The observer sees each internode message when it is sent.
+    public void observe(Consumer<MessageFilter.Frame> observer) {
+        filter(frame -> {
+            observer.accept(frame);
+            return MessageFilter.DELIVER;
+        });
     }
 
     /// Drops all requests of a verb.

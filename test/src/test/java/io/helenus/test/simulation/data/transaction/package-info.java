@@ -8,13 +8,8 @@
 /// | `ListRow` | a row that holds one list |
 /// | `StepAmbush` | kills or pauses a node between two of its protocol messages |
 /// | `TransactionSimulationTest` | random scenarios, and the injected bugs that they must expose |
-/// | `CoordinatorDeathTest` | kills a coordinator after each message of a transaction in turn |
-/// | `TableLifecycleTest` | drops, truncates or alters one table of an unfinished transaction or logged batch |
-/// | `LifecycleClients` | do the same at random, in scenarios of their own |
-/// | `UndecodableRegisterTest` | corrupts a register in `system.paxos` |
-/// | `RangeMovementTest` | moves the ranges of an unfinished transaction |
+/// | `LifecycleClients` | drop, truncate or alter the tables of unfinished transactions, in scenarios of their own |
 /// | `ScriptedTransaction` | the transaction of the directed tests |
-/// | `ActivationTest` | switches `transactional_mode` on and off |
 ///
 /// # Invariants
 ///

@@ -41,7 +41,8 @@ public final class Disk {
     private final Inode mountPoint;
     private final Deque<JournalEntry> journal = new ArrayDeque<>();
     private long inodes;
-    private boolean isFull;
+    private @Nullable Path fullDirectory;
+    private long usableBytes = DiskStore.BYTES;
     private boolean losesAllUnsynced;
     private Predicate<Host> isUnmounted = _ -> false;
     private double failureProbability;
@@ -58,7 +59,17 @@ public final class Disk {
 
     /// A full disk refuses to create or extend files.
     public void setFull(boolean full) {
-        isFull = full;
+        fullDirectory = full ? path : null;
+    }
+
+    /// As if a directory were on a full disk of its own.
+    public void setFullBelow(Path directory) {
+        fullDirectory = directory;
+    }
+
+    /// The free space that it reports unless it is full. Writes do not reduce it.
+    public void setUsableBytes(long bytes) {
+        usableBytes = bytes;
     }
 
     /// These hosts see the empty directory below the mount.
@@ -140,8 +151,8 @@ public final class Disk {
         return new Inode(++inodes, isDirectory, world.now());
     }
 
-    boolean isFull() {
-        return isFull;
+    long usableBytes() {
+        return fullDirectory != null ? 0 : usableBytes;
     }
 
     boolean isMounted() {
@@ -191,8 +202,8 @@ public final class Disk {
         }
     }
 
-    void requireSpace() throws IOException {
-        if (isFull) {
+    void requireSpace(Path name) throws IOException {
+        if (fullDirectory != null && name.startsWith(fullDirectory)) {
             throw new IOException("No space left on device");
         }
     }
@@ -212,7 +223,7 @@ public final class Disk {
         if (find(name) != null) {
             throw new FileAlreadyExistsException(name.toString());
         }
-        requireSpace();
+        requireSpace(name);
         journal.add(new JournalEntry(world.now(), set(name, inode)));
     }
 

@@ -65,7 +65,7 @@ final class DiskChannel extends FileChannel {
         // segment.
         if (at + count > inode.size) {
             disk.access(path);
-            disk.requireSpace();
+            disk.requireSpace(path);
             requireOpen();
         } else if (!isOpen()) {
             throw new ClosedChannelException();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The free space and the identity of a disk.
 final class DiskStore extends FileStore {
-    private static final long BYTES = 1L << 40;
+    static final long BYTES = 1L << 40;
 
     private final @Nullable Disk disk;
 
@@ -38,7 +38,7 @@ final class DiskStore extends FileStore {
 
     @Override
     public long getUsableSpace() {
-        return disk != null && disk.isFull() ? 0 : BYTES;
+        return disk == null ? BYTES : disk.usableBytes();
     }
 
     @Override

@@ -1,0 +1,64 @@
+package io.helenus.test.simulation.cluster.directed.writes;
+
+import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
+import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
+import static io.helenus.test.simulation.machine.World.MILLI;
+import static io.helenus.test.simulation.machine.World.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.directed.Directed;
+import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.cluster.directed.ScriptedFaults;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Logged batches whose batchlog replicas fail.
+@ExtendWith(Directed.class)
+final class BatchlogTest {
+    private static final String BATCH =
+            "BEGIN BATCH INSERT INTO kv (k, v) VALUES (?, 1); INSERT INTO kv (k, v) VALUES (?, 1); APPLY BATCH";
+    private static final String SELECT = "SELECT v FROM kv WHERE k IN (?, ?)";
+    private static final int MOMENTS = 60;
+
+    /// All nodes reject writes for a while, as with full disks, from a later moment of each batch.
+    @Test
+    void rejectedWritesLeaveNoEntryAndNoPartialBatch(Script script) {
+        script.start(4);
+        for (int k = 1; k <= MOMENTS; k++) {
+            var _ = script.send(script.node(k % 4), ONE, BATCH, k, -k);
+            script.sleep(k * MILLI / 5);
+            var faults = script.nodes().stream().map(script.faults::rejectWrites).toList();
+            script.sleep(100 * MILLI);
+            faults.forEach(ScriptedFaults.Fault::close);
+            script.sleep(100 * MILLI);
+        }
+        script.sleep(30 * SECOND);
+
+        for (SimulatedNode node : script.nodes()) {
+            assertThat(script.execute(node, ONE, "SELECT id FROM system.batches"))
+                    .as("the batchlog of %s", node)
+                    .isEmpty();
+        }
+        assertThat(
+                        IntStream.rangeClosed(1, MOMENTS)
+                                .map(k -> script.execute(ONE, SELECT, k, -k).size()))
+                .containsOnly(0, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5})
+    void batchesSucceedBeforeAStoppedNodeIsSeenDown(int nodes, Script script) {
+        script.start(nodes);
+        script.nodes().getLast().kill();
+        for (int k = 1; k <= 4 * nodes; k++) {
+            SimulatedNode coordinator = script.node(k % (nodes - 1));
+            script.execute(coordinator, QUORUM, BATCH, k, -k);
+            assertThat(script.execute(coordinator, QUORUM, SELECT, k, -k))
+                    .hasToString("[[1], [1]]");
+        }
+    }
+}
