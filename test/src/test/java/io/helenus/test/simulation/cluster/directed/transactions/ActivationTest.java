@@ -8,7 +8,7 @@ import static io.helenus.test.simulation.cluster.directed.transactions.Interrupt
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.FULL;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.OFF;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.append;
-import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.create;
+import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.createTable;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.scan;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.transaction;
 import static io.helenus.test.simulation.machine.World.SECOND;
@@ -43,7 +43,7 @@ final class ActivationTest {
 
     private void start(Script script) {
         this.script = script;
-        script.start(4, create("x"), create("y") + FULL);
+        script.start(4, createTable("x"), createTable("y") + FULL);
         replicas = script.topology.replicas(0);
         outsider = script.topology.nonReplica(0);
     }

@@ -3,7 +3,7 @@ package io.helenus.test.simulation.cluster.directed.transactions;
 import static io.helenus.test.simulation.cluster.directed.transactions.Interruptions.isRecovered;
 import static io.helenus.test.simulation.cluster.directed.transactions.Interruptions.killAfter;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.FULL;
-import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.create;
+import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.createTable;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.scan;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.transaction;
 import static io.helenus.test.simulation.machine.World.SECOND;
@@ -25,7 +25,7 @@ final class CoordinatorDeathTest {
 
     @Test
     void theOtherNodesFinishOrAbortTheTransactionWithinSeconds(Script script) {
-        script.start(4, create("x") + FULL, create("y") + FULL);
+        script.start(4, createTable("x") + FULL, createTable("y") + FULL);
         List<Integer> results = new ArrayList<>();
         Interruptions.Outcome outcome;
         do {

@@ -13,7 +13,7 @@ final class ListTables {
 
     private ListTables() {}
 
-    static String create(String table) {
+    static String createTable(String table) {
         return "CREATE TABLE %s (p int, c int, l list<int>, last int, PRIMARY KEY (p, c))"
                 .formatted(table);
     }

@@ -4,7 +4,7 @@ import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.cluster.directed.transactions.Interruptions.awaitRecovery;
 import static io.helenus.test.simulation.cluster.directed.transactions.Interruptions.killAt;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.FULL;
-import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.create;
+import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.createTable;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.scan;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.transaction;
 import static io.helenus.test.simulation.machine.World.SECOND;
@@ -42,7 +42,7 @@ final class RangeMovementTest {
         script.shortenTimeouts();
         script.start(3);
         script.topology.alter(factor);
-        script.define(create("x") + FULL, create("y") + FULL);
+        script.define(createTable("x") + FULL, createTable("y") + FULL);
         // The only replica of the home could commit without a message.
         SimulatedNode home = script.topology.replicas(homePartition()).getFirst();
         SimulatedNode coordinator = script.node(home.equals(script.node(0)) ? 1 : 0);

@@ -6,7 +6,7 @@ import static io.helenus.test.simulation.cluster.directed.transactions.Interrupt
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.FULL;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.OFF;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.appends;
-import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.create;
+import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.createTable;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.scan;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.transaction;
 import static io.helenus.test.simulation.machine.World.SECOND;
@@ -111,7 +111,7 @@ final class TableLifecycleTest {
         tables.add(position, CHANGED);
         for (String table : tables.reversed()) {
             script.define(
-                    create(table)
+                    createTable(table)
                             + options
                             + " AND id = "
                             + new UUID(1, script.cluster.state().epoch()));

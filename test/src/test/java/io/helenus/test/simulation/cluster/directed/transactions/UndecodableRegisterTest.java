@@ -6,7 +6,7 @@ import static io.helenus.test.simulation.cluster.directed.transactions.Interrupt
 import static io.helenus.test.simulation.cluster.directed.transactions.Interruptions.killAt;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.FULL;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.append;
-import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.create;
+import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.createTable;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.scan;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.transaction;
 import static io.helenus.test.simulation.machine.World.MILLI;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Directed.class)
 final class UndecodableRegisterTest {
     private static void startCorrupt(Script script, int replicas) {
-        script.start(3, create("x") + FULL, create("y") + FULL);
+        script.start(3, createTable("x") + FULL, createTable("y") + FULL);
         script.execute(QUORUM, append("x", 0, 1));
         script.sleep(300 * MILLI);
         for (int i = 0; i < replicas; i++) {
