@@ -116,6 +116,7 @@ class Server:
     def __init__(self, cleanup: ExitStack, work: Path, address: str) -> None:
         self.address, self.data, self.output = address, work / address, work / f"{address}.out"
         self.process: Any = None
+        self.launcher = [HELENUS]
         cleanup.callback(self.kill)
 
     def arguments(self, *options: str) -> list[str]:
@@ -124,16 +125,17 @@ class Server:
     def spawn(self, *options: str, **variables: str) -> Self:
         """Returns before the node is ready."""
         with self.output.open("w") as output:
-            self.process = subprocess.Popen([HELENUS, *self.arguments(*options)], stdin=subprocess.DEVNULL,
-                                            stdout=output, stderr=output, env=os.environ | variables)
+            self.process = subprocess.Popen(self.launcher + self.arguments(*options), stdout=output,
+                                            stderr=output, stdin=subprocess.DEVNULL,
+                                            env=os.environ | variables)
         return self
 
-    def ready(self) -> Self:
+    def ready(self, seconds: int = DEADLINE_SECONDS) -> Self:
         def is_ready() -> bool:
             assert self.is_running(), f"{self.address} exited: {self.output.read_text()}"
             return "Helenus is ready" in self.output.read_text()
 
-        wait_until(f"{self.address} is ready", is_ready)
+        wait_until(f"{self.address} is ready", is_ready, seconds)
         return self
 
     def is_running(self) -> bool:
