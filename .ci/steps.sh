@@ -9,7 +9,7 @@ all_stages() {
   stage example 'lint releases'
   stage slow-tests packages
   # One lane has the steps that listen on 127.0.0.1. The others have addresses of their own; the longest come first.
-  local clusters='operations backup upgrade-1a5a83f upgrade-780edd56 resize secure-switch migration secure-clients
+  local clusters='soak operations backup upgrade-1a5a83f upgrade-780edd56 resize secure-switch migration secure-clients
     encryption old-backups cold changes transactions large-requests monitoring console load spring host-limits'
   stage "nine-nodes drivers tour manual $clusters" "$clusters"
   stage start
@@ -156,6 +156,9 @@ step_manual() {
     run_manual "$name"
   done
 }
+
+step soak 1800 'two minutes of all features under random operations and faults, seeded by the commit'
+step_soak() { test/cluster/soak.py --minutes 2 --seed $((16#$(git rev-parse HEAD | cut -c 1-8))); }
 
 step operations 1200 'every topology operation under load'
 step_operations() { test/cluster/operations.py --first-address 127.0.30.1; }
