@@ -20,7 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -175,8 +175,8 @@ public final class Disk {
         return inode;
     }
 
-    TreeMap<String, Inode> entriesOf(Path directory) throws IOException {
-        TreeMap<String, Inode> entries = get(directory).entries;
+    Map<String, Inode> entriesOf(Path directory) throws IOException {
+        Map<String, Inode> entries = get(directory).entries;
         if (entries == null) {
             throw new NotDirectoryException(directory.toString());
         }
@@ -259,7 +259,7 @@ public final class Disk {
 
     /// Returns how to undo it.
     private Runnable set(Path name, @Nullable Inode inode) throws IOException {
-        TreeMap<String, Inode> entries = entriesOf(name.getParent());
+        Map<String, Inode> entries = entriesOf(name.getParent());
         String key = name.getFileName().toString();
         Inode before = inode == null ? entries.remove(key) : entries.put(key, inode);
         get(name.getParent()).modified = world.now();

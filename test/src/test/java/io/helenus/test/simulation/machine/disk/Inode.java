@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ final class Inode {
     final long number;
 
     /// Null for a file.
-    final @Nullable TreeMap<String, Inode> entries;
+    final @Nullable Map<String, Inode> entries;
 
     byte[] bytes = new byte[0];
     int size;
