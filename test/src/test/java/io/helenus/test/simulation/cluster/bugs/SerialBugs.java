@@ -9,39 +9,42 @@ final class SerialBugs {
     private static final String COMPLETION = "replication/transaction/Completion.java";
     private static final String READ = "replication/transaction/OptimisticRead.java";
 
+    /// Other workloads only make the search slower.
+    private static final String ALONE = " !plain !counters !batches !lwt !serialfeed";
+
     static final List<KnownBug> ALL =
             List.of(
                     KnownBug.of(
                             "a Paxos promise is not stored",
-                            1,
+                            10,
                             "lwt",
                             ACCEPTOR,
                             "if (!answer.isGranted()) {",
                             "if (!answer.isGranted() || question.proposal() == null) {"),
                     KnownBug.of(
                             "an LWT is not later than the rows it read",
-                            1,
+                            123,
                             "lwt clock-step",
                             "query/write/BatchRun.java",
                             ": Math.max(Math.max(clock.next(), least), latest + 1);",
                             ": clock.next();"),
                     KnownBug.of(
                             "LWTs order list elements by their coordinators' clocks",
-                            1,
+                            123,
                             "lwt clock-step",
                             "query/modification/ModificationPlan.java",
                             "|| WriteTimes.isClockTime(timestamp, nowSeconds)",
                             ""),
                     KnownBug.of(
                             "truncated LWT rows come back",
-                            1,
+                            439,
                             "lwt truncate no-hints lost-messages !plain !batches !counters",
                             "storage/incarnation/Incarnation.java",
                             "least != 0",
                             "least < 0"),
                     KnownBug.of(
                             "a transaction's read ignores locks",
-                            1,
+                            2,
                             "transactions",
                             READ,
                             "|| state.isLocked()",
@@ -49,13 +52,13 @@ final class SerialBugs {
                     KnownBug.of(
                             "a transaction's read is not validated",
                             1,
-                            "transactions late-messages",
+                            "transactions slow-reader" + ALONE,
                             READ,
                             "before.equals(readCommitCounts(false))",
                             "before != null"),
                     KnownBug.of(
                             "a transaction's commit ignores the fence",
-                            1,
+                            12,
                             "transactions stop-proposer",
                             ATTEMPT,
                             "state.fence() >= id.number()",
@@ -69,7 +72,7 @@ final class SerialBugs {
                             "isRepeated(home, state)"),
                     KnownBug.of(
                             "a transaction in doubt is evaluated again",
-                            1,
+                            12,
                             "transactions stop-proposer",
                             ATTEMPT,
                             "state.hasCommitted(id)",
@@ -83,22 +86,23 @@ final class SerialBugs {
                             "receipt == null || receipt != null"),
                     KnownBug.of(
                             "recovery unlocks a committed transaction",
-                            1,
+                            12,
                             "transactions stop-proposer",
                             COMPLETION,
                             "finish(home, record);",
                             "record = null;"),
                     KnownBug.of(
                             "recovery removes a transaction's record without applying it",
-                            1,
+                            12,
                             "transactions stop-proposer",
                             COMPLETION,
                             "apply(record, true);",
                             ""),
                     KnownBug.of(
                             "DROP KEYSPACE leaves a transaction partial",
-                            1,
-                            "transactions drop-keyspace stop-proposer",
+                            1041,
+                            "transactions drop-keyspace stop-proposer !data-centres !long-outage !truncate !drop"
+                                    + ALONE,
                             "replication/transaction/TransactionPlan.java",
                             "homes = hasHomes ? homesOf(tables) : List.of();",
                             "homes = List.of();"));

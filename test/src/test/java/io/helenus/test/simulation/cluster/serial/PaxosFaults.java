@@ -5,6 +5,7 @@ import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.replication.transaction.TransactionStatistics;
 import io.helenus.test.simulation.cluster.Part;
 import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedNode;
@@ -39,7 +40,7 @@ public final class PaxosFaults implements Part {
                 8,
                 step -> {
                     step.chance.pick(workloads).race(step.chance);
-                    if (stopCoordinator(scenario, step)) {
+                    if (stopCoordinator(step)) {
                         step.exercised("a Paxos round is interrupted");
                     }
                 });
@@ -50,9 +51,8 @@ public final class PaxosFaults implements Part {
     /// Kills a node after one of its Paxos requests, or pauses it beyond the lease of its locks. Does not wait for its return.
     ///
     /// @return false if there were too few requests
-    static boolean stopCoordinator(Scenario scenario, Step step) {
+    private boolean stopCoordinator(Step step) {
         return afterMessage(
-                scenario,
                 step,
                 frame ->
                         !frame.isResponse()
@@ -77,12 +77,51 @@ public final class PaxosFaults implements Part {
                 });
     }
 
+    /// Kills a node while it applies the next transaction that it commits, after losing some of its requests.
+    static void killAfterCommit(Scenario scenario, Step step, SimulatedNode node) {
+        if (!node.isServing()) {
+            return;
+        }
+        TransactionStatistics statistics = node.node().transactions().statistics();
+        long committed = statistics.count(TransactionStatistics.Event.COMMITTED);
+
+        AtomicLong writesLeft = new AtomicLong(step.chance.spread(1, 6));
+        MessageFilter filter =
+                frame -> {
+                    if (!frame.from().equals(node.host)
+                            || frame.isResponse()
+                            || statistics.count(TransactionStatistics.Event.COMMITTED)
+                                    == committed) {
+                        return MessageFilter.DELIVER;
+                    }
+                    if (frame.verb() == Verb.WRITE && writesLeft.decrementAndGet() == 0) {
+                        later(
+                                scenario,
+                                MILLI,
+                                () ->
+                                        stop(
+                                                scenario,
+                                                step,
+                                                node,
+                                                false,
+                                                step.chance.spread(MILLI, 2 * SECOND)));
+                    }
+                    return frame.verb() == Verb.PAXOS && step.chance.happens(0.4)
+                            ? MessageFilter.DROP
+                            : MessageFilter.DELIVER;
+                };
+        Disturbance lossy = scenario.health.begin(Disturbance.Kind.UNRESPONSIVE, node);
+        scenario.world.network.filters.add(filter);
+        scenario.world.await(SECOND, () -> !node.isServing());
+        scenario.world.network.filters.remove(filter);
+        lossy.end();
+    }
+
     /// An acceptor loses power after a response, and then the coordinator dies. The other nodes must find the decision.
     private void stopAcceptor(Step step) {
         step.chance.pick(workloads).race(step.chance);
         boolean _ =
                 afterMessage(
-                        scenario,
                         step,
                         frame -> frame.isResponse() && frame.verb() == Verb.PAXOS,
                         frame -> {
@@ -106,8 +145,7 @@ public final class PaxosFaults implements Part {
                         });
     }
 
-    private static boolean afterMessage(
-            Scenario scenario,
+    private boolean afterMessage(
             Step step,
             Predicate<MessageFilter.Frame> counts,
             Consumer<MessageFilter.Frame> strike) {

@@ -3,6 +3,7 @@ package io.helenus.test.simulation.cluster.serial;
 import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.test.history.Operation.Outcome;
@@ -18,6 +19,7 @@ import io.helenus.test.simulation.cluster.model.Observation;
 import io.helenus.test.simulation.cluster.model.TableHistory;
 import io.helenus.test.simulation.machine.Chance;
 import io.helenus.test.simulation.machine.World;
+import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,6 +58,7 @@ public final class TransactionWorkload extends ListWorkload {
         double probability = features.isEmpty() ? 0 : 0.35;
         scenario.plan.action("enable-transactions", probability, 1, this::enable);
         scenario.plan.action("drop-keyspace", probability, 4, this::useOtherKeyspace);
+        scenario.plan.action("slow-reader", probability, 4, this::overtakeRead);
     }
 
     @Override
@@ -89,7 +92,7 @@ public final class TransactionWorkload extends ListWorkload {
                     "CREATE KEYSPACE IF NOT EXISTS %s WITH replication = {'class': 'SimpleStrategy', 'replication_factor': %d}"
                             .formatted(OTHER_KEYSPACE, factor));
             createTable(foreign, FULL);
-            while (step.chance.happens(0.4)) {
+            while (step.chance.happens(0.3)) {
                 wipeAmidTransactions(step, "TRUNCATE " + foreign.name());
             }
             wipeAmidTransactions(step, "DROP KEYSPACE IF EXISTS " + OTHER_KEYSPACE);
@@ -103,14 +106,49 @@ public final class TransactionWorkload extends ListWorkload {
 
     private void wipeAmidTransactions(Step step, String statement) {
         step.sleep(100 * MILLI, 3 * SECOND);
-        race(step.chance);
         if (scenario.plan.has(PaxosFaults.COORDINATOR)) {
-            PaxosFaults.stopCoordinator(scenario, step);
+            SimulatedNode node = scenario.cluster.anyNode(step.chance);
+            List<ListRow> rows =
+                    Stream.of(main, foreign)
+                            .flatMap(each -> acrossPartitions(anyRow(each, step.chance)).stream())
+                            .filter(row -> row.table().equals(foreign) || step.chance.nextBoolean())
+                            .toList();
+            Call call = statements.transaction(List.of(), rows, false, step.chance.happens(0.3));
+            scenario.start(name + " request", () -> asClient(() -> run(call, node, step.chance)));
+            PaxosFaults.killAfterCommit(scenario, step, node);
         }
+        race(step.chance);
         step.tell(statement);
         TableHistory.Wipe wipe = foreign.history().beginWipe();
         scenario.cql.define(statement);
         wipe.end();
+    }
+
+    /// Delays some Paxos requests of a read of many partitions, so that whole transactions fit between its parts.
+    private void overtakeRead(Step step) throws Exception {
+        SimulatedNode reader = scenario.cluster.anyNode(step.chance);
+        ListRow row = anyRow(main, step.chance);
+        Call read = statements.transaction(acrossPartitions(row), List.of(), false, false);
+        MessageFilter delay =
+                frame ->
+                        frame.from().equals(reader.host)
+                                        && frame.verb() == Verb.PAXOS
+                                        && !frame.isResponse()
+                                        && step.chance.happens(0.6)
+                                ? step.chance.spread(100 * MILLI, SECOND)
+                                : MessageFilter.DELIVER;
+        Disturbance slow = scenario.health.begin(Disturbance.Kind.UNRESPONSIVE, reader);
+        scenario.world.network.filters.add(delay);
+        step.exercised("some Paxos requests of " + reader + " are late");
+        scenario.start(name + " request", () -> asClient(() -> run(read, reader, step.chance)));
+        step.sleep(20 * MILLI, 60 * MILLI);
+        scenario.world.network.filters.remove(delay);
+        slow.end();
+        asClient(() ->
+                run(
+                        statements.batch(acrossPartitions(row)),
+                        scenario.cluster.anyNode(step.chance),
+                        step.chance));
     }
 
     private boolean isActive(SimulatedNode node) {
@@ -183,11 +221,13 @@ public final class TransactionWorkload extends ListWorkload {
     }
 
     private Call readAcrossPartitions(ListRow row) {
-        return statements.read(
-                ConsistencyLevel.QUORUM,
-                IntStream.range(0, partitions())
-                        .mapToObj(p -> new ListRow(row.table(), p, row.c()))
-                        .toList());
+        return statements.read(ConsistencyLevel.QUORUM, acrossPartitions(row));
+    }
+
+    private List<ListRow> acrossPartitions(ListRow row) {
+        return IntStream.range(0, partitions())
+                .mapToObj(p -> new ListRow(row.table(), p, row.c()))
+                .toList();
     }
 
     /// A row may occur twice.
@@ -219,10 +259,7 @@ public final class TransactionWorkload extends ListWorkload {
         List<ListRow> rows =
                 lists.writtenRows().stream().filter(row -> tables.contains(row.table())).toList();
         for (ListTable each : tables) {
-            List<ListRow> all =
-                    IntStream.range(0, partitions())
-                            .mapToObj(p -> new ListRow(each, p, 0))
-                            .toList();
+            List<ListRow> all = acrossPartitions(new ListRow(each, 0, 0));
             insist(chance ->
                     run(
                             statements.transaction(all, all, false, false),
