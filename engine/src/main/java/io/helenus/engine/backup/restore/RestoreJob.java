@@ -20,6 +20,7 @@ import io.helenus.engine.schema.TableRestore.Share;
 import io.helenus.engine.schema.TableRestore.Status;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.encryption.MissingKeyException;
+import io.helenus.engine.storage.files.ResourceShortage;
 import io.helenus.engine.storage.objectstore.ObjectNotFoundException;
 import io.helenus.engine.storage.objectstore.ObjectStoreException;
 import java.io.IOException;
@@ -204,7 +205,7 @@ final class RestoreJob {
                     ReplicaSyncException _,
                     CqlException _ ->
                     true;
-            default -> false;
+            default -> ResourceShortage.isCauseOf(failure);
         };
     }
 

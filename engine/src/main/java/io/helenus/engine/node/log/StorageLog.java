@@ -5,6 +5,7 @@ import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageListener;
 import io.helenus.engine.storage.TableName;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.files.ResourceShortage;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import io.helenus.engine.util.metrics.registry.MetricSource;
 import io.helenus.sstable.file.CorruptSSTableException;
@@ -23,10 +24,6 @@ import org.slf4j.LoggerFactory;
 public final class StorageLog implements StorageListener, MetricSource {
     private static final Logger LOG = LoggerFactory.getLogger(StorageLog.class);
 
-    private static final Pattern SHORTAGE =
-            Pattern.compile(
-                    "No space left|[Qq]uota exceeded|Too many open files|No file descriptors available"
-                            + "|Cannot allocate memory");
     private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_./+:@%,-]+");
     private static final long REPEAT_NANOS = 60_000_000_000L;
 
@@ -110,7 +107,7 @@ public final class StorageLog implements StorageListener, MetricSource {
                 damage);
         String text = "%s %s: %s".formatted(file, what, damage.getMessage());
         if (damage instanceof UncheckedIOException) {
-            if (!isShortage(damage)) {
+            if (!ResourceShortage.isCauseOf(damage)) {
                 guard.diskFailed(text);
             }
         } else {
@@ -152,21 +149,10 @@ public final class StorageLog implements StorageListener, MetricSource {
         if (isNews(String.valueOf(failure))) {
             LOG.error("Table {}: flushing failed; retrying every second", table, failure);
         }
-        if (!isShortage(failure)
+        if (!ResourceShortage.isCauseOf(failure)
                 && (failure instanceof IOException || failure instanceof UncheckedIOException)) {
             guard.diskFailed("flushing %s failed: %s".formatted(table, failure));
         }
-    }
-
-    /// Whether a resource ran out, which passes, so that `disk_failure_policy` does not apply. The JDK reports
-    /// `errno` only as text.
-    private static boolean isShortage(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (SHORTAGE.matcher(String.valueOf(cause.getMessage())).find()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /// The same again is told once a minute: a disk that is full must not be filled up with that.
