@@ -101,7 +101,7 @@ public final class CqlClient {
         return response.failure()
                         .message()
                         .matches(
-                                "(The schema was not changed|It is not known whether the schema was changed|The archive cannot be read|RESTORE TABLE failed).*")
+                                "(The schema was not changed|It is not known whether the schema was changed|The archive cannot be read|RESTORE TABLE failed|.*whether the restore has begun).*")
                 && scenario.health.had(
                         query.access.begin(), query.access.end(), Disturbance.Kind.values());
     }
