@@ -185,6 +185,15 @@ public final class SimulatedCluster {
         return counts;
     }
 
+    /// Whether some replica lacks restored rows, so that another may have their only copy.
+    public boolean isRestoring() {
+        return state().schema().keyspace(KEYSPACE).tables().values().stream()
+                .anyMatch(table ->
+                        table.isBeingRestored()
+                                || table.restore() != null
+                                        && !table.restore().parallel().lagging().isEmpty());
+    }
+
     /// The lowest total replication factor so far.
     public int leastReplicas() {
         return replications.stream().mapToInt(SimulatedCluster::total).min().orElseThrow();

@@ -55,9 +55,11 @@ final class InPlaceRestores implements Part {
         }
     }
 
-    /// The table has had all rows of the source, so its clients must notice nothing.
+    /// The table has had all rows of the source, so its clients must notice nothing. Not after corruption: a replica that
+    /// misses the merge could not heal the corrupt one.
     private boolean mergeIntoLiveTable(Step step, Workload workload, Source source) {
         if (restorer.table(workload.name).options().isTransactional()
+                || scenario.health.had(0, Long.MAX_VALUE, Disturbance.Kind.UNREADABLE)
                 || Restorer.overlap(workload.history.wipes, source.begin(), Long.MAX_VALUE)
                 || restorer.restore(workload, source, true, step.chance) == null) {
             return false;

@@ -62,6 +62,7 @@ public final class DiskFaults implements Part {
                                 file.getParent().getFileName().toString().startsWith(workload.name))
                         .toList();
         if (files.isEmpty()
+                || scenario.cluster.isRestoring()
                 || scenario.cluster.leastReplicas() < 2
                 || !node.equals(corrupted) && !scenario.losses.isEmpty()) {
             return;

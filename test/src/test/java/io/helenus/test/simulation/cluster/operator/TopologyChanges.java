@@ -164,6 +164,7 @@ public final class TopologyChanges implements Part {
     private void lose(Step step, boolean replaces) {
         List<SimulatedNode> staying = staying();
         if (staying.size() < 3
+                || cluster.isRestoring()
                 || cluster.state().members().size() < 3
                 || cluster.leastReplicas() < 2
                 || !scenario.losses.isEmpty()) {
