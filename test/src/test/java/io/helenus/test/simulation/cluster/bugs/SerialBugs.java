@@ -51,8 +51,9 @@ final class SerialBugs {
                             ""),
                     KnownBug.of(
                             "a transaction's read is not validated",
-                            1,
-                            "transactions slow-reader" + ALONE,
+                            1181,
+                            "transactions slow-reader !data-centres !stop-proposer !crash !long-outage"
+                                    + ALONE,
                             READ,
                             "before.equals(readCommitCounts(false))",
                             "before != null"),

@@ -58,7 +58,7 @@ public final class TransactionWorkload extends ListWorkload {
         double probability = features.isEmpty() ? 0 : 0.35;
         scenario.plan.action("enable-transactions", probability, 1, this::enable);
         scenario.plan.action("drop-keyspace", probability, 4, this::useOtherKeyspace);
-        scenario.plan.action("slow-reader", probability, 4, this::overtakeRead);
+        scenario.plan.action("slow-reader", probability, 8, this::overtakeRead);
     }
 
     @Override
@@ -127,15 +127,19 @@ public final class TransactionWorkload extends ListWorkload {
     /// Delays some Paxos requests of a read of many partitions, so that whole transactions fit between its parts.
     private void overtakeRead(Step step) throws Exception {
         SimulatedNode reader = scenario.cluster.anyNode(step.chance);
-        ListRow row = anyRow(main, step.chance);
-        Call read = statements.transaction(acrossPartitions(row), List.of(), false, false);
+        // A lock would restart the read, so it avoids the hot partitions and the burst of requests
+        // that begins a step.
+        List<ListRow> rows =
+                acrossPartitions(anyRow(main, step.chance)).subList(partitions() / 2, partitions());
+        step.sleep(SECOND, 3 * SECOND);
+        Call read = statements.transaction(rows, List.of(), false, false);
         MessageFilter delay =
                 frame ->
                         frame.from().equals(reader.host)
                                         && frame.verb() == Verb.PAXOS
                                         && !frame.isResponse()
                                         && step.chance.happens(0.6)
-                                ? step.chance.spread(100 * MILLI, SECOND)
+                                ? step.chance.spread(300 * MILLI, SECOND)
                                 : MessageFilter.DELIVER;
         Disturbance slow = scenario.health.begin(Disturbance.Kind.UNRESPONSIVE, reader);
         scenario.world.network.filters.add(delay);
@@ -145,10 +149,7 @@ public final class TransactionWorkload extends ListWorkload {
         scenario.world.network.filters.remove(delay);
         slow.end();
         asClient(() ->
-                run(
-                        statements.batch(acrossPartitions(row)),
-                        scenario.cluster.anyNode(step.chance),
-                        step.chance));
+                run(statements.batch(rows), scenario.cluster.anyNode(step.chance), step.chance));
     }
 
     private boolean isActive(SimulatedNode node) {
