@@ -52,6 +52,14 @@ public final class ScriptedFaults {
         return drop(frame -> frame.verb() == verb && !frame.isResponse());
     }
 
+    /// Fails requests at once.
+    public Fault fail(Predicate<MessageFilter.Frame> fails) {
+        return filter(frame ->
+                !frame.isResponse() && fails.test(frame)
+                        ? MessageFilter.FAIL
+                        : MessageFilter.DELIVER);
+    }
+
     /// Drops all messages between a node and its peers. Clients still reach it.
     public Fault isolate(SimulatedNode node) {
         return drop(frame -> frame.from().equals(node.host) || frame.to().equals(node.host));

@@ -64,6 +64,13 @@ final class FeedConsumer {
         isPolling = false;
     }
 
+    /// Only for a new consumer.
+    void startFromSnapshot() {
+        isPolling = true;
+        takeSnapshot();
+        isPolling = false;
+    }
+
     /// Reads the rest of the feed with one query, in a healthy cluster.
     void catchUp() {
         scenario.await(
@@ -86,7 +93,7 @@ final class FeedConsumer {
     private Query query(int limit) {
         return new Query(
                 level,
-                "SELECT %s, position(), change_micros() FROM CHANGES OF %s%s SINCE ? WITH HEARTBEAT LIMIT ?"
+                "SELECT %s, position() FROM CHANGES OF %s%s SINCE ? WITH HEARTBEAT LIMIT ?"
                         .formatted(Change.SELECTORS, workload.table, restriction),
                 position == null ? null : ByteBuffer.wrap(position),
                 limit);

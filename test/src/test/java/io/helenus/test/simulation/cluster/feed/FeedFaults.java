@@ -56,13 +56,7 @@ public final class FeedFaults implements Part {
                     if (frame.verb() == Verb.CHANGE_DRAIN
                             && !frame.isResponse()
                             && step.chance.happens(0.3)) {
-                        scenario.world.after(
-                                0,
-                                () ->
-                                        network.reset((from, to) ->
-                                                from.equals(frame.from())
-                                                        && to.equals(frame.to())));
-                        return MessageFilter.DROP;
+                        return MessageFilter.FAIL;
                     }
                     return isWrite(frame)
                             ? step.chance.spread(400 * MILLI, 1_800 * MILLI)
@@ -70,7 +64,7 @@ public final class FeedFaults implements Part {
                 };
         Disturbance disturbance = scenario.health.begin(Disturbance.Kind.NETWORK, null);
         network.filters.add(filter);
-        step.exercised("writes are late, and drains reset connections");
+        step.exercised("writes are late, and drains fail");
         step.sleep(3 * SECOND, 15 * SECOND);
         network.filters.remove(filter);
         step.tell("writes and drains are delivered again");
@@ -100,7 +94,7 @@ public final class FeedFaults implements Part {
         }
     }
 
-    private static boolean isWrite(MessageFilter.Frame frame) {
+    static boolean isWrite(MessageFilter.Frame frame) {
         return frame.verb() == Verb.WRITE && !frame.isResponse();
     }
 }

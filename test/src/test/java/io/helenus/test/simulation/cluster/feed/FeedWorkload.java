@@ -61,7 +61,8 @@ abstract class FeedWorkload extends Workload {
         return PARTITIONS;
     }
 
-    final void addConsumer(String restriction, IntPredicate selects, ConsistencyLevel level) {
+    final FeedConsumer addConsumer(
+            String restriction, IntPredicate selects, ConsistencyLevel level) {
         consumers.add(
                 new FeedConsumer(
                         scenario,
@@ -69,6 +70,7 @@ abstract class FeedWorkload extends Workload {
                         restriction,
                         IntStream.range(0, PARTITIONS).filter(selects).boxed().toList(),
                         level));
+        return consumers.getLast();
     }
 
     final List<FeedChecker.Write> writesOf(int p) {

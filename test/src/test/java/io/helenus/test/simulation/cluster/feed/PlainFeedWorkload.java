@@ -8,12 +8,15 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.transaction.Snapshot;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.test.simulation.cluster.Scenario;
+import io.helenus.test.simulation.cluster.Step;
 import io.helenus.test.simulation.cluster.client.Query;
+import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.cluster.model.Observation;
 import io.helenus.test.simulation.cluster.model.TableHistory;
 import io.helenus.test.simulation.cluster.rows.CellHistory;
 import io.helenus.test.simulation.machine.Chance;
 import io.helenus.test.simulation.machine.World;
+import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +39,8 @@ public final class PlainFeedWorkload extends FeedWorkload {
 
     public PlainFeedWorkload(Scenario scenario) {
         super(scenario, "feed", 0.15);
+        scenario.plan.action(
+                "enable-feed", scenario.plan.has(name) ? 0.4 : 0, 2, this::enableAgain);
         Chance chance = scenario.plan.chance("feed consumers");
         readsLocally = chance.nextBoolean() && scenario.plan.has("data-centres");
         ConsistencyLevel level =
@@ -69,15 +74,42 @@ public final class PlainFeedWorkload extends FeedWorkload {
         return new PlainFeedChecker(this, partitions, snapshot);
     }
 
-    @Override
-    public void alter(Chance chance) {
-        if (chance.nextBoolean()) {
+    /// Starts a consumer from a snapshot, while writes from before the feed are still in flight.
+    private void enableAgain(Step step) throws Exception {
+        definition.lock();
+        try {
+            Disturbance altered = scenario.health.begin(Disturbance.Kind.TABLE, this);
             feedWillEnd();
             scenario.cql.define("ALTER TABLE " + table + " WITH cdc = {'enabled': false}");
-            scenario.world.sleep(chance.spread(MILLI, 3 * SECOND));
+            step.tell("the feed is disabled");
+            step.sleep(MILLI, 3 * SECOND);
+            sendLateWrites(step);
             scenario.cql.define("ALTER TABLE " + table + " WITH cdc = {'enabled': true}");
             feedHasBegun();
+            step.exercised("the feed is enabled");
+            step.sleep(MILLI, 20 * MILLI);
+            asClient(addConsumer("", _ -> true, ConsistencyLevel.QUORUM)::startFromSnapshot);
+            altered.end();
+        } finally {
+            definition.unlock();
         }
+    }
+
+    private void sendLateWrites(Step step) {
+        MessageFilter late =
+                frame ->
+                        FeedFaults.isWrite(frame)
+                                ? step.chance.spread(200 * MILLI, 2 * SECOND)
+                                : MessageFilter.DELIVER;
+        Disturbance disturbance = scenario.health.begin(Disturbance.Kind.NETWORK, null);
+        scenario.world.network.filters.add(late);
+        for (int i = 0; i < partitions(); i++) {
+            Chance own = step.chance.split();
+            scenario.start("late write", () -> asClient(() -> act(own)));
+        }
+        step.sleep(10 * MILLI, 100 * MILLI);
+        scenario.world.network.filters.remove(late);
+        disturbance.end();
     }
 
     /// Some writes follow each other at once, before a poll can spread the time of the first.

@@ -24,7 +24,7 @@ public final class SerialFeedWorkload extends FeedWorkload {
     /// The partitions of each request, by its number.
     final List<Set<Integer>> requests = new ArrayList<>();
 
-    /// Empty until the clients have stopped. Null for a partition without a row.
+    /// Empty while clients write. Null for a partition without a row.
     final Map<Integer, @Nullable Object> finalValues = new TreeMap<>();
 
     private final boolean isTransactional = feature("feed-transactions", 0.5);
@@ -100,6 +100,7 @@ public final class SerialFeedWorkload extends FeedWorkload {
     private Response execute(Query query, Set<Integer> written) {
         int number = requests.size();
         requests.add(written);
+        finalValues.clear();
         written.forEach(p ->
                 writesOf(p)
                         .add(
@@ -125,6 +126,17 @@ public final class SerialFeedWorkload extends FeedWorkload {
     @Override
     public void settle() {
         super.settle();
+        readFinalValues();
+    }
+
+    /// Other parts may have run clients while they settled.
+    @Override
+    public void check() {
+        readFinalValues();
+        super.check();
+    }
+
+    private void readFinalValues() {
         for (int p = 0; p < partitions(); p++) {
             String select = "SELECT v FROM " + table + " WHERE p = " + p;
             var rows = scenario.cql.insist(() -> new Query(ConsistencyLevel.SERIAL, select)).rows();

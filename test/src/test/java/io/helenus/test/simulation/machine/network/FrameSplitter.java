@@ -17,6 +17,7 @@ final class FrameSplitter {
     private static final int FRAME_OVERHEAD = 48;
     private static final int VERB_AT = 8;
     private static final int KIND_AT = 10;
+    private static final int CHECKSUM_AT = 40;
     private static final int KIND_MASK = 7;
     private static final int RESPONSE = 3;
     private static final int NEWEST_VERSION_AT = 3;
@@ -43,6 +44,13 @@ final class FrameSplitter {
                 Verb.of(bytes.getChar(VERB_AT)),
                 (frame[KIND_AT] & KIND_MASK) >= RESPONSE,
                 bytes);
+    }
+
+    static byte[] withUnknownVerb(byte[] frame) {
+        ByteBuffer bytes = ByteBuffer.wrap(frame.clone()).putShort(VERB_AT, Short.MAX_VALUE);
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes.array(), 0, CHECKSUM_AT);
+        return bytes.putInt(CHECKSUM_AT, (int) checksum.getValue()).array();
     }
 
     void split(byte[] bytes, Consumer<byte[]> handshake, Consumer<byte[]> frames) {

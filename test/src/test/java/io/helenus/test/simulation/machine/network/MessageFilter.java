@@ -11,6 +11,9 @@ public interface MessageFilter {
     long DELIVER = 0;
     long DROP = Long.MAX_VALUE;
 
+    /// The request fails at once, without being served. A dropped one fails only at its timeout.
+    long FAIL = DROP - 1;
+
     /// @param bytes the whole frame
     record Frame(Host from, Host to, Verb verb, boolean isResponse, ByteBuffer bytes) {
         private static final int PLAIN_LENGTH_AT = 4;

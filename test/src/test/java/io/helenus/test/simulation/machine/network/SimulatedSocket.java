@@ -98,6 +98,8 @@ final class SimulatedSocket {
         }
         if (delay == MessageFilter.DELIVER) {
             transmit(frame);
+        } else if (delay == MessageFilter.FAIL) {
+            transmit(FrameSplitter.withUnknownVerb(frame));
         } else {
             network.world.after(delay, () -> transmit(frame));
         }
