@@ -40,7 +40,7 @@ public final class ChangeEvents {
         return result;
     }
 
-    /// Records that rows were loaded into a table. Blocks until a quorum of every bucket's replicas has the event.
+    /// Records that rows were loaded into a table. Blocks until a quorum of every token range has the event.
     public void recordLoad(UUID tableId) throws IOException {
         CompletableFuture<Void> result = new CompletableFuture<>();
         record(tableId, ChangeKind.LOAD, result);

@@ -1,5 +1,7 @@
 package io.helenus.engine.replication.changefeed.capture;
 
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.read.ReadCommand;
@@ -13,6 +15,9 @@ import io.helenus.engine.storage.changefeed.ChangeMark.Details;
 import io.helenus.engine.storage.changefeed.ChangeStreams;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -92,12 +97,11 @@ public final class ChangeCapture {
         }
     }
 
-    /// The mutations that record an event: one for each bucket, so that a consumer of any token range sees it. They have
-    /// the same index, so a consumer of several buckets sees it once. They name no column, so the incarnation serves as their epoch.
+    /// The mutations that record an event. They have the same index, so a consumer sees it once. They name no column, so the
+    /// incarnation serves as their epoch.
     public static MutationBatch event(ReplicatedTable table, ChangeKind kind) {
         MutationBatch batch = new MutationBatch();
-        for (int bucket = 0; bucket < ChangeStreams.BUCKETS; bucket++) {
-            long token = ChangeStreams.endOfBucket(bucket);
+        for (long token : eventTokens(table.replicas())) {
             byte[] key = ChangeStreams.partitionKey(token);
             ByteWriter mutation =
                     new MutationWriter(new ByteWriter())
@@ -107,5 +111,24 @@ public final class ChangeCapture {
             batch.add(table, mutation);
         }
         return batch;
+    }
+
+    /// One token in each bucket, so that a consumer of any token range sees the event, and one of each replica set, so that
+    /// the event is ordered with the writes of every partition whatever the clocks are.
+    private static Set<Long> eventTokens(KeyspaceReplicas keyspace) {
+        Set<Long> tokens = new TreeSet<>();
+        for (int bucket = 0; bucket < ChangeStreams.BUCKETS; bucket++) {
+            tokens.add(ChangeStreams.endOfBucket(bucket));
+        }
+        if (!keyspace.areHereOnly()) {
+            Set<ReplicaSet> reached = new HashSet<>(); // never iterated
+            tokens.forEach(token -> reached.add(keyspace.of(token)));
+            keyspace.segments((replicas, lastToken) -> {
+                if (reached.add(replicas)) {
+                    tokens.add(lastToken);
+                }
+            });
+        }
+        return tokens;
     }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.cluster.directed.Directed;
@@ -152,6 +153,28 @@ final class FeedRecoveryTest {
         values(script, script.node(1));
         script.sleep(2 * SECOND);
         assertThat(values(script, script.node(1))).containsExactly(7);
+    }
+
+    /// The owner of the partition has none of the tokens at which the 16 buckets end.
+    @Test
+    void aTruncateEventIsOrderedWithTheWritesOfEveryRange(Script script) {
+        long token = Murmur3Token.of(new byte[Integer.BYTES], 0, Integer.BYTES);
+        script.settings.put("num_tokens", "1");
+        script.settings.put("initial_token", Long.toString(token - 1));
+        script.start(1, TABLE);
+        script.settings.put("initial_token", Long.toString(token));
+        SimulatedNode owner = script.topology.beginBootstrap();
+        script.topology.awaitMovement();
+        script.awaitAllUp();
+        owner.host.setClockError(AHEAD / 2);
+        script.execute(owner, QUORUM, INSERT, 0, 1);
+        script.define("TRUNCATE fed");
+        script.node(0).host.setClockError(AHEAD);
+        script.define("TRUNCATE fed");
+        script.execute(owner, QUORUM, INSERT, 0, 2);
+        assertThat(script.execute(QUORUM, "SELECT operation() FROM CHANGES OF fed"))
+                .map(List::getFirst)
+                .containsExactly("insert", "truncate", "truncate", "insert");
     }
 
     private static void writeAhead(Script script) {
