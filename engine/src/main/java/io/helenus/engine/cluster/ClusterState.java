@@ -307,9 +307,10 @@ public final class ClusterState {
     /// The node that best makes the members more, or null if they are enough or nobody is left: a
     /// normal node, of a place where no member is if there is one.
     public @Nullable UUID suggestedMember() {
-        if (members.size() >= MEMBERS_TARGET) {
-            return null;
-        }
+        return members.size() >= MEMBERS_TARGET ? null : bestCandidate();
+    }
+
+    @Nullable UUID bestCandidate() {
         UUID best = null;
         int bestDistance = -1;
         for (ClusterNode node : nodes.values()) {

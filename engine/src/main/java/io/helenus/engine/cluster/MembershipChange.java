@@ -215,7 +215,7 @@ public final class MembershipChange implements StagedChange {
                     yield new Change(new ClusterTransformation.StartRemove(hostId, remover));
                 }
                 if (state.members().contains(hostId)) {
-                    yield change(ClusterPlans.startLeave(hostId).plan(state));
+                    yield giveUpVote(state);
                 }
                 requirePlaced(state, hasTables);
                 yield hasTables
@@ -224,6 +224,15 @@ public final class MembershipChange implements StagedChange {
             }
             case DEPARTED -> settle(state, node, new ClusterTransformation.Remove(hostId));
         };
+    }
+
+    /// A live member adds its successor first. If one of the other two has died unnoticed, they would have no majority.
+    private Step giveUpVote(ClusterState state) {
+        boolean isNeeded = remover == null && state.members().size() == ClusterState.MEMBERS_TARGET;
+        UUID successor = isNeeded ? state.bestCandidate() : null;
+        return successor == null
+                ? change(ClusterPlans.startLeave(hostId).plan(state))
+                : new Change(new ClusterTransformation.AddMember(successor));
     }
 
     private Step startLeave(ClusterState state, ClusterNode node, boolean hasTables) {

@@ -78,12 +78,18 @@ final class MembershipChangeTest {
                         new Register(node(4)),
                         new ClusterTransformation.FinishJoin(host(4)));
         walk(four, MembershipChange.leave(host(2)), steps);
-        assertThat(steps).containsExactly("StartLeave", "RemoveMember", "Remove");
+        assertThat(steps).containsExactly("StartLeave", "AddMember", "RemoveMember", "Remove");
         steps.clear();
         walk(withTable(four), MembershipChange.leave(host(2)), steps);
         assertThat(steps)
                 .containsExactly(
-                        "StartLeave", "RemoveMember", "move", "TakeOver", "settle", "Remove");
+                        "StartLeave",
+                        "AddMember",
+                        "RemoveMember",
+                        "move",
+                        "TakeOver",
+                        "settle",
+                        "Remove");
     }
 
     /// Whatever is acknowledged by one state is found by the next, and the other way round: some node that took the
@@ -145,7 +151,13 @@ final class MembershipChangeTest {
         ClusterState without = walk(stays, dead, steps).getLast();
         assertThat(steps)
                 .containsExactly(
-                        "StartLeave", "RemoveMember", "move", "TakeOver", "settle", "Remove");
+                        "StartLeave",
+                        "AddMember",
+                        "RemoveMember",
+                        "move",
+                        "TakeOver",
+                        "settle",
+                        "Remove");
         assertThat(walk(without, fourth, new ArrayList<>()).getLast().nodes()).hasSize(3);
     }
 
