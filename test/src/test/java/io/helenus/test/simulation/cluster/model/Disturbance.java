@@ -30,6 +30,9 @@ public final class Disturbance {
     final long begin = World.current().now();
     long end = Long.MAX_VALUE;
 
+    /// Of the metadata that a node had when its disk filled up.
+    long epoch;
+
     Disturbance(Kind kind, @Nullable Object subject) {
         this.kind = kind;
         this.subject = subject;

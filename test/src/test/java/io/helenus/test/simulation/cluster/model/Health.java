@@ -29,6 +29,9 @@ public final class Health {
     /// @param subject a node, a workload, or null for the cluster
     public Disturbance begin(Kind kind, @Nullable Object subject) {
         disturbances.add(new Disturbance(kind, subject));
+        if (kind == Kind.FULL_DISK && subject instanceof SimulatedNode node && node.isServing()) {
+            disturbances.getLast().epoch = node.node().cluster().epoch();
+        }
         return disturbances.getLast();
     }
 
@@ -80,8 +83,11 @@ public final class Health {
                 return false;
             }
             if (each.subject instanceof SimulatedNode node) {
-                if (each.kind != Kind.FULL_DISK
-                        && (dependsOnOneNode || request.coordinators.contains(node))) {
+                // A full disk also keeps a node from following a change of the metadata.
+                boolean respondsAtOnce =
+                        each.kind == Kind.FULL_DISK
+                                && each.epoch == scenario.cluster.state().epoch();
+                if (!respondsAtOnce && (dependsOnOneNode || request.coordinators.contains(node))) {
                     return false;
                 }
                 disturbed.add(node);
