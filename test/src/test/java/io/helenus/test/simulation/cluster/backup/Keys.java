@@ -55,7 +55,6 @@ final class Keys implements Part {
         if (ring.generation == 0 && (isShared || isSeparate)) {
             addKey(node, ring);
         }
-        // Each start reads new copies: the process may be killed while it writes them.
         List<String> files = new ArrayList<>();
         for (Path key : List.copyOf(ring.files)) {
             files.add(

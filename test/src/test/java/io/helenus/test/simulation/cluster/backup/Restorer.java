@@ -1,5 +1,7 @@
 package io.helenus.test.simulation.cluster.backup;
 
+import static io.helenus.test.simulation.machine.World.SECOND;
+
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.schema.TableRestore;
 import io.helenus.engine.schema.TableSchema;
@@ -13,6 +15,7 @@ import io.helenus.test.simulation.cluster.client.AdminClient;
 import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.model.Access;
+import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.cluster.model.Observation;
 import io.helenus.test.simulation.cluster.model.TableHistory;
 import io.helenus.test.simulation.cluster.model.Workload;
@@ -25,6 +28,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs restores. One may be refused during a fault; once it has begun, it must complete.
 final class Restorer {
+    private static final long REPEAT_AFTER = 60 * SECOND;
+
+    /// @param parameters of the admin request; empty for `RESTORE TABLE`
+    private record Request(Workload workload, Source source, long begin, Json.Members parameters) {
+        List<String> keys() {
+            return parameters.texts(AdminRequest.KEYS);
+        }
+    }
+
     private final Scenario scenario;
     private final Location location;
     private final Keys keys;
@@ -64,7 +76,7 @@ final class Restorer {
     ///
     /// @return the read whose result the copy must be; null if it was refused or has failed, and may have
     @Nullable Access copy(Workload workload, Source source, String name) {
-        long begin = scenario.world.now();
+        Request request = new Request(workload, source, scenario.world.now(), Json.object());
         scenario.story.tell("RESTORE TABLE %s from %s in %s".formatted(name, workload, source));
         Response response =
                 scenario.cql.execute(
@@ -77,9 +89,9 @@ final class Restorer {
                                                 workload.table,
                                                 source.parameters().get("at"))));
         if (!response.isOk()) {
-            refused(workload, source, begin, response.toString());
+            refused(request, response.toString());
         }
-        return table(name) == null ? null : await(workload, source, name, begin);
+        return table(name) == null ? null : await(request, name);
     }
 
     /// `backup restore --table`. Returns the same as [#copy].
@@ -93,21 +105,23 @@ final class Restorer {
         scenario.story.tell(
                 "%s %s %s from %s"
                         .formatted(node, merges ? "merges into" : "restores", workload, source));
-        AdminClient.Reply reply =
-                scenario.admin.post(
-                        node,
-                        "/v1/restores",
+        Request request =
+                new Request(
+                        workload,
+                        source,
+                        begin,
                         withKeys(source.toJson())
                                 .put("keyspace", SimulatedCluster.KEYSPACE)
                                 .put("table", workload.name)
                                 .put("merge", merges));
+        AdminClient.Reply reply = scenario.admin.post(node, "/v1/restores", request.parameters());
         if (!reply.isOk()) {
-            refused(workload, source, begin, reply.error());
+            refused(request, reply.error());
         }
         TableSchema table = table(workload.name);
         Access read =
                 reply.isOk() || table != null && table.isBeingRestored()
-                        ? await(workload, source, workload.name, begin)
+                        ? await(request, workload.name)
                         : null;
         return reply.isOk() ? read : null;
     }
@@ -116,14 +130,16 @@ final class Restorer {
         return request.putTexts(AdminRequest.KEYS, keys.orphaned());
     }
 
-    private void refused(Workload workload, Source source, long begin, String error) {
+    private void refused(Request request, String error) {
+        Source source = request.source();
         scenario.story.tell("the restore is refused: " + error);
         boolean mayLackTable =
-                source.isBackup() && overlap(workload.history.wipes, source.begin(), source.end());
-        if (location.isHealthySince(begin)
+                source.isBackup()
+                        && overlap(request.workload().history.wipes, source.begin(), source.end());
+        if (location.isHealthySince(request.begin())
                 && !location.mayHaveExpired(source)
                 && !mayLackTable
-                && !lacksOrphanedKey(error)
+                && !lacksOrphanedKey(request, error)
                 && !error.contains("Cannot merge into")) {
             throw new Violation("restore is refused", error);
         }
@@ -133,11 +149,25 @@ final class Restorer {
                         .formatted(SimulatedCluster.KEYSPACE, ++barriers));
     }
 
-    private boolean lacksOrphanedKey(String message) {
-        return message.matches(".*\\bkeys?\\b.*") && !keys.orphaned().isEmpty();
+    private boolean lacksOrphanedKey(Request request, String message) {
+        return message.matches(".*\\bkeys?\\b.*") && !request.keys().containsAll(keys.orphaned());
     }
 
-    private @Nullable Access await(Workload workload, Source source, String name, long begin) {
+    private @Nullable Access await(Request request, String name) {
+        Source source = request.source();
+        // Supplied keys are only in memory, so the manual says to repeat the command after
+        // restarts.
+        while (!request.keys().isEmpty()
+                && !scenario.world.await(REPEAT_AFTER, () -> !table(name).isBeingRestored())
+                && scenario.health.had(
+                        scenario.world.now() - REPEAT_AFTER,
+                        Long.MAX_VALUE,
+                        Disturbance.Kind.DOWN)) {
+            scenario.cluster
+                    .serving()
+                    .forEach(node ->
+                            scenario.admin.post(node, "/v1/restores", request.parameters()));
+        }
         scenario.await(
                 "restore does not end",
                 () -> table(name).isBeingRestored() ? table(name).restore() : null);
@@ -145,7 +175,7 @@ final class Restorer {
         String outcome =
                 "the restore of %s is %s %s".formatted(name, restore.status(), restore.message());
         scenario.story.tell(outcome);
-        boolean isExcused = location.mayHaveExpired(source) || lacksOrphanedKey(outcome);
+        boolean isExcused = location.mayHaveExpired(source) || lacksOrphanedKey(request, outcome);
         if (restore.status() == TableRestore.Status.FAILED) {
             if (!isExcused) {
                 throw new Violation("restore fails", outcome);
@@ -155,10 +185,10 @@ final class Restorer {
         if (!restore.parallel().damaged().isEmpty()
                 || outcome.contains("cannot be read")
                         && !isExcused
-                        && location.isHealthySince(begin)) {
+                        && location.isHealthySince(request.begin())) {
             throw new Violation("unreadable object", outcome + restore.parallel().damaged());
         }
-        return source.asRead(scenario, workload, restore.message());
+        return source.asRead(scenario, request.workload(), restore.message());
     }
 
     /// Reads at `ONE`: a replica that has missed the restore must not serve the table.
