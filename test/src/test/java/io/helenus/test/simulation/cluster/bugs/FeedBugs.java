@@ -8,7 +8,7 @@ final class FeedBugs {
             List.of(
                     KnownBug.of(
                             "a write is in neither the snapshot nor the feed",
-                            1,
+                            48,
                             "enable-feed",
                             "query/changefeed/ChangeQueries.java",
                             "reader.fence(plan.base(), request.consistency, horizon);",

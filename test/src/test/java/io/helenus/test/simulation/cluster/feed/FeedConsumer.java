@@ -1,5 +1,7 @@
 package io.helenus.test.simulation.cluster.feed;
 
+import static io.helenus.test.simulation.machine.World.MILLI;
+
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.Violation;
@@ -53,7 +55,7 @@ final class FeedConsumer {
             Response response =
                     scenario.cql.execute(isPaged ? query.pageSize(1 + chance.nextInt(12)) : query);
             if (response.isOk()) {
-                if (take(query.access, response) && workload.wasCalm(query.access.begin())) {
+                if (take(query.access, response) && mustReachPresent(query.access)) {
                     checker.checkComplete(query.access);
                 }
             } else if (!startsAgain(query, response)) {
@@ -62,6 +64,12 @@ final class FeedConsumer {
             }
         }
         isPolling = false;
+    }
+
+    /// Between data centres, an LWT can keep its hold for longer than a drain waits.
+    private boolean mustReachPresent(Access poll) {
+        return workload.wasCalm(poll.begin())
+                && (!scenario.plan.has("data-centres") || poll.end() - poll.begin() < 250 * MILLI);
     }
 
     /// Only for a new consumer.
