@@ -8,6 +8,7 @@ all_stages() {
   # The example reads the compiled classes, which the slow tests replace.
   stage example 'lint releases'
   stage slow-tests packages
+  stage simulation injected-bugs
   # One lane has the steps that listen on 127.0.0.1. The others have addresses of their own; the longest come first.
   local clusters='soak operations backup upgrade-1a5a83f upgrade-780edd56 resize secure-switch migration secure-clients
     encryption old-backups cold changes transactions large-requests monitoring console load spring host-limits'
@@ -102,8 +103,17 @@ step slow-tests 3000 'Error Prone, NullAway, formatting, and the tests that mvn 
 step_slow_tests() {
   # Error Prone runs long enough to repay the optimizing compiler, which .mvn/jvm.config turns off.
   MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" \
-    mvn verify -Pci -Dhelenus.slow-only=true "-Dhelenus.share=${HELENUS_CI_SHARE:?}"
+    mvn verify -Pci -Dhelenus.slow-only=true
 }
+
+# A count instead of a time, so that the same sources give the same result on any machine.
+step simulation 900 'about two minutes of simulated clusters, seeded by the commit'
+step_simulation() {
+  test/simulate.sh cluster --first-seed $((16#$(git rev-parse 'HEAD^{tree}' | cut -c 1-8))) --seeds 80
+}
+
+step injected-bugs 2400 'random seeds of the simulation find the injected bugs'
+step_injected_bugs() { test/simulate.sh cluster --bug all --share "${HELENUS_CI_SHARE:?}"; }
 
 step lint 900 'the linters of scripts, and the benchmark charts'
 step_lint() {

@@ -14,8 +14,6 @@
 
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
-    <!-- Virtual threads of simulated nodes that have crashed wait for ever, and are not to be kept. -->
-    <test.flags>-Djdk.trackAllThreads=false</test.flags>
   </properties>
 
   <dependencies>

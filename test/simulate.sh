@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Deterministic simulation of whole clusters under faults. A run is determined by its seed. The package-infos of
-# io.helenus.test.simulation and io.helenus.test.simulation.data describe what is simulated and checked.
+# Deterministic simulation of whole clusters under faults. A run is determined by its seed. test/SIMULATION.md and the
+# package-info of io.helenus.test.simulation describe what is simulated and checked.
 #
 # Metadata (agreement on schema and membership):
 #
@@ -22,6 +22,5 @@ if [ "${1:-}" = cluster ]; then
   shift
 fi
 exec "$java" @conf/jvm.options -Xmx512m -XX:-UseParallelGC -XX:+UseSerialGC -XX:MaxNewSize=256m -XX:TieredStopAtLevel=1 \
-  -Djdk.trackAllThreads=false \
   -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=ERROR \
   -cp "$class_path" "io.helenus.test.simulation.$program" "$@"

@@ -1,6 +1,6 @@
 /// Deterministic simulation of metadata agreement, gossip and Paxos: many nodes on one thread, in virtual time. The
 /// seed alone determines a run, so a failing seed reproduces its failure message by message.
-/// [io.helenus.test.simulation.data] simulates the data path on the same network and clock.
+/// [io.helenus.test.simulation.cluster] simulates whole nodes.
 ///
 /// | class               | role                                                                               |
 /// |---------------------|------------------------------------------------------------------------------------|
