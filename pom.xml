@@ -39,7 +39,6 @@
     <root.dir>${maven.multiModuleProjectDirectory}</root.dir>
     <test.heap>1g</test.heap>
     <test.forks>1</test.forks>
-    <test.flags/>
     <engine.tests.moved>${skipTests}</engine.tests.moved>
     <test.excluded>ci,thorough</test.excluded>
     <helenus.ci>false</helenus.ci>
@@ -435,7 +434,7 @@
           <!-- The launcher, the tests and the benchmarks read the same flags. Several JVMs share the cores here,
                so each collects with one thread. Every lost buffer is found; of its way, what retained and
                released it is told. -->
-          <argLine>@${root.dir}/conf/jvm.options -Xmx${test.heap} -XX:-UseParallelGC -XX:+UseSerialGC -XX:MetaspaceSize=128m ${test.compiler} ${test.flags} -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.acquireAndReleaseOnly=true</argLine>
+          <argLine>@${root.dir}/conf/jvm.options -Xmx${test.heap} -XX:-UseParallelGC -XX:+UseSerialGC -XX:MetaspaceSize=128m ${test.compiler} -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.acquireAndReleaseOnly=true</argLine>
           <forkCount>${test.forks}</forkCount>
           <trimStackTrace>false</trimStackTrace>
           <runOrder>alphabetical</runOrder>

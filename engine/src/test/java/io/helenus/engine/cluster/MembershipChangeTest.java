@@ -151,13 +151,7 @@ final class MembershipChangeTest {
         ClusterState without = walk(stays, dead, steps).getLast();
         assertThat(steps)
                 .containsExactly(
-                        "StartLeave",
-                        "AddMember",
-                        "RemoveMember",
-                        "move",
-                        "TakeOver",
-                        "settle",
-                        "Remove");
+                        "StartLeave", "RemoveMember", "move", "TakeOver", "settle", "Remove");
         assertThat(walk(without, fourth, new ArrayList<>()).getLast().nodes()).hasSize(3);
     }
 

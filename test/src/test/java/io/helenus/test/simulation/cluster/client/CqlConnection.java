@@ -31,6 +31,7 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /// Version 5 of the native protocol, with one request at a time.
+@SuppressWarnings("ByteBufferBackingArray") // every buffer wraps a whole array
 final class CqlConnection {
     private static final int PORT = 9042;
     private static final int VERSION = 5;

@@ -55,7 +55,8 @@ public final class Campaign {
         long start = System.nanoTime();
         return !options.listed.isEmpty()
                 ? options.listed
-                : Stream.iterate(
+                : () ->
+                        Stream.iterate(
                                         next(
                                                 options.firstSeed == null
                                                         ? first
@@ -67,7 +68,7 @@ public final class Campaign {
                                                 || System.nanoTime() - start
                                                         < options.minutes * 60 * SECOND)
                                 .limit(options.minutes == 0 ? options.seeds : Long.MAX_VALUE)
-                        ::iterator;
+                                .iterator();
     }
 
     private long next(long from, List<String> needed) {

@@ -140,7 +140,10 @@ public final class Network {
                         socket.end();
                     } else {
                         SimulatedSocket accepted =
-                                open(listener.process(), socket.remote, socket.local);
+                                open(
+                                        listener.process(),
+                                        /* local= */ socket.remote,
+                                        /* remote= */ socket.local);
                         accepted.connectTo(socket);
                         socket.connectTo(accepted);
                         listener.acceptor().accept(accepted);
