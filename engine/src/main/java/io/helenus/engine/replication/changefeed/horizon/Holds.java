@@ -3,11 +3,14 @@ package io.helenus.engine.replication.changefeed.horizon;
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,10 +24,11 @@ final class Holds {
     private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int RESOLVING_MAX = 64;
 
+    private record Subject(ChangeHold.Kind kind, ByteBuffer bytes) {}
+
     private static final class Held {
         final HoldEntry entry;
-        long dueNanos; // guarded by the holds, as the next
-        boolean isResolving;
+        long dueNanos; // guarded by the holds
 
         Held(HoldEntry entry, long dueNanos) {
             this.entry = entry;
@@ -39,7 +43,7 @@ final class Holds {
     private final Map<ChangeHold.Kind, ChangeHold.Resolver> resolvers =
             new EnumMap<>(ChangeHold.Kind.class); // guarded by this, as the rest
     private final Map<UUID, Held> held = new LinkedHashMap<>();
-    private int resolving;
+    private final Set<Subject> resolving = new HashSet<>();
     private boolean isSweeping;
 
     Holds(HorizonRows rows, CoordinatorEnvironment environment, HorizonStatistics statistics) {
@@ -119,15 +123,21 @@ final class Holds {
                 () -> resolver.resolve(entry.subject()), environment.queued());
     }
 
+    /// One resolution settles all overdue holds of a subject. Several at once would preempt each other's Paxos rounds, and
+    /// those of the clients, whose failures leave further holds.
     private void sweep() {
-        List<Held> due = new ArrayList<>();
+        Map<Subject, List<Held>> due = new LinkedHashMap<>();
         synchronized (this) {
             long now = environment.nanoTime().getAsLong();
             for (Held each : held.values()) {
-                if (!each.isResolving && each.dueNanos - now <= 0 && resolving < RESOLVING_MAX) {
-                    each.isResolving = true;
-                    resolving++;
-                    due.add(each);
+                if (each.dueNanos - now > 0) {
+                    continue;
+                }
+                Subject subject =
+                        new Subject(each.entry.kind(), ByteBuffer.wrap(each.entry.subject()));
+                if (due.containsKey(subject)
+                        || resolving.size() < RESOLVING_MAX && resolving.add(subject)) {
+                    due.computeIfAbsent(subject, _ -> new ArrayList<>()).add(each);
                 }
             }
             isSweeping = !held.isEmpty();
@@ -135,27 +145,31 @@ final class Holds {
                 environment.timer().after(SWEEP_NANOS, this::sweep);
             }
         }
-        for (Held each : due) {
-            Callbacks.whenComplete(
-                    resolve(each.entry),
-                    (_, failure) -> {
-                        ended(each);
-                        if (failure == null) {
+        due.forEach(this::resolveAll);
+    }
+
+    private void resolveAll(Subject subject, List<Held> holds) {
+        Callbacks.whenComplete(
+                resolve(holds.getFirst().entry),
+                (_, failure) -> {
+                    ended(subject, holds);
+                    if (failure == null) {
+                        for (Held each : holds) {
                             statistics.countResolvedHold();
                             release(each.entry.id());
-                        } else if (logged.permits("hold")) {
-                            LOG.warn(
-                                    "A change feed is held back by an unfinished LWT or transaction; retrying. Cause: {}",
-                                    Callbacks.cause(failure).getMessage());
                         }
-                    });
-        }
+                    } else if (logged.permits("hold")) {
+                        LOG.warn(
+                                "A change feed is held back by an unfinished LWT or transaction; retrying. Cause: {}",
+                                Callbacks.cause(failure).getMessage());
+                    }
+                });
     }
 
     /// A failed hold waits for a sweep, so that it does not starve those behind it.
-    private synchronized void ended(Held each) {
-        resolving--;
-        each.isResolving = false;
-        each.dueNanos = environment.nanoTime().getAsLong() + SWEEP_NANOS;
+    private synchronized void ended(Subject subject, List<Held> holds) {
+        resolving.remove(subject);
+        long dueNanos = environment.nanoTime().getAsLong() + SWEEP_NANOS;
+        holds.forEach(each -> each.dueNanos = dueNanos);
     }
 }
