@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ final class ClusterSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void scenariosPassAndRepeatExactly() throws Exception {
         assertThat(run(0, "--seeds 3 --twice"))
                 .contains("scenarios by feature", "3 scenarios", " 0 violations");

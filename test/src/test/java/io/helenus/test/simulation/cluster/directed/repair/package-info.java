@@ -1,4 +1,4 @@
-/// Directed tests of anti-entropy repair.
+/// Directed tests of anti-entropy repair: restarts during a job, older replicas, truncation and late tombstones.
 @NullMarked
 package io.helenus.test.simulation.cluster.directed.repair;
 
