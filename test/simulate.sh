@@ -23,4 +23,4 @@ if [ "${1:-}" = cluster ]; then
 fi
 exec "$java" @conf/jvm.options -Xmx512m -XX:-UseParallelGC -XX:+UseSerialGC -XX:MaxNewSize=256m -XX:TieredStopAtLevel=1 \
   -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=ERROR \
-  -cp "$class_path" "io.helenus.test.simulation.$program" "$@"
+  -cp "$class_path:tools/target/classes" "io.helenus.test.simulation.$program" "$@"

@@ -149,7 +149,8 @@ public final class Campaign {
             Violation violation = scenario(seed).run();
             if (violation != null) {
                 bug.inject(compiled, false);
-                if (scenario(seed).run() == null) {
+                Violation without = scenario(seed).run();
+                if (without == null) {
                     System.out.printf(
                             "found '%s' with seed %d, in scenario %d: %s%n",
                             bug,
@@ -158,7 +159,8 @@ public final class Campaign {
                             violation.getMessage().lines().findFirst().orElseThrow());
                     return true;
                 }
-                System.out.printf("seed %d also fails without the bug%n", seed);
+                System.out.printf(
+                        "seed %d also fails without the bug: %s%n", seed, Story.describe(without));
                 bug.inject(compiled, true);
             }
         }
