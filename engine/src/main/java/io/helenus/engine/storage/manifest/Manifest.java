@@ -75,7 +75,19 @@ public final class Manifest implements AutoCloseable {
         rewrittenBytes = bytes;
         mustRewrite = !read.isPresentVersion();
         boolean isTorn = read.validBytes() < content.length;
-        file = adoptIncarnation(initial) || isTorn ? rewrite(state) : files.openToAppend(path);
+        file = adoptIncarnation(initial) || isTorn ? rewrite(state) : openSynced();
+    }
+
+    /// A killed process may not have fsynced its last edit, and recovery deletes SSTables and commit log segments by it.
+    private BlockFile openSynced() throws IOException {
+        BlockFile opened = files.openToAppend(path);
+        try {
+            opened.force();
+        } catch (IOException e) {
+            closeQuietly(opened);
+            throw e;
+        }
+        return opened;
     }
 
     /// An operator may put a snapshot in the place of a table's directory. Its manifest, from [#writeCopy], has neither a
