@@ -31,7 +31,9 @@ public final class MembershipChange implements StagedChange {
     /// The epoch from which the operation is in the log, or about to be. An abort after it ends this change.
     private volatile long beginEpoch = Long.MAX_VALUE;
 
-    private volatile boolean wasRegistered;
+    /// An epoch at which the node was registered; 0 if there was none yet.
+    private volatile long registeredEpoch;
+
     private volatile boolean isForced = true;
 
     private MembershipChange(
@@ -112,7 +114,10 @@ public final class MembershipChange implements StagedChange {
             ClusterState state, @Nullable ClusterNode node, ClusterPlanner registration) {
         boolean hasTables = !state.userTables().isEmpty();
         if (node == null) {
-            if (wasRegistered) {
+            if (state.epoch() < registeredEpoch) { // planners see a state before it is durable here
+                return new Wait("this node has yet to store its registration");
+            }
+            if (registeredEpoch > 0) {
                 throw new InvalidTransformationException(
                         "The bootstrap was aborted; to begin again, start the node with an empty directory");
             }
@@ -120,7 +125,7 @@ public final class MembershipChange implements StagedChange {
             Step first = beforeRegistering(state, hasTables);
             return first == null ? change(registration.plan(state)) : first;
         }
-        wasRegistered = true;
+        registeredEpoch = state.epoch();
         if (state.operations().of(hostId) instanceof NodeOperation.Replacement(UUID dead)
                 && state.members().contains(dead)) {
             return new Change(new ClusterTransformation.RemoveMember(dead));

@@ -62,6 +62,15 @@ final class MembershipChangeTest {
     }
 
     @Test
+    void aStateFromBeforeTheRegistrationIsNoAbort() {
+        ClusterState before = members(2);
+        MembershipChange change = join(3);
+        var _ = change.next(apply(before, new Register(node(3))));
+
+        assertThat(change.next(before)).isInstanceOf(StagedChange.Wait.class);
+    }
+
+    @Test
     void rowsAreMovedWhereThereAreTables() {
         List<String> steps = new ArrayList<>();
         walk(members(2), join(3), steps);
