@@ -190,9 +190,9 @@ public final class Batchlog {
 
     /// The ids of the stored batches; null while a scan or replay is pending, which leaves them uncertain.
     public @Nullable Set<UUID> entries() {
-if (storage.table(BatchlogEntry.table()) == null) {
-return Set.of(); // a single node without views has no batchlog, so it never scans one
-}
+        if (storage.table(BatchlogEntry.table()) == null) {
+            return Set.of(); // a single node without views has no batchlog, so it never scans one
+        }
         Set<UUID> stored = Set.copyOf(open.keySet());
         boolean isSettled =
                 !isLooking.get()

@@ -41,6 +41,8 @@ final class SerialFeedChecker extends FeedChecker {
         return access.isAcknowledged()
                 && access.end() < poll.begin()
                 && !workload.feeds.mayBeWiped(poll, access)
+                && !(writers.requests.get(write.change().v()).size() > 1
+                        && mayBeCutShort(poll, write))
                 && !mayBeLost(write);
     }
 

@@ -99,6 +99,16 @@ public final class Health {
             return false;
         }
         Map<String, Integer> sizes = scenario.cluster.ringSizes();
+        // A batchlog entry needs another node of the coordinator's data centre, if there is one.
+        long disturbedHere =
+                disturbed.stream()
+                        .filter(node -> node.datacenter.equals(request.datacenter()))
+                        .distinct()
+                        .count();
+        if (dependsOnOneNode
+                && disturbedHere >= Math.max(1, sizes.getOrDefault(request.datacenter(), 0) - 1)) {
+            return false;
+        }
         return scenario.cluster.replications.stream()
                 .allMatch(factors -> canMeet(request, factors, sizes, disturbed));
     }

@@ -44,7 +44,7 @@ public final class LwtWorkload extends ListWorkload {
         boolean isLocal =
                 row.p() % 2 == 1
                         && scenario.cluster.replications.getFirst().get(LOCAL_DATACENTER) == 3
-                        && Stream.of("replication", "decommission", "remove")
+                        && Stream.of("replication", "retire-data-centre", "decommission", "remove")
                                 .noneMatch(scenario.plan::has);
         return isLocal ? ConsistencyLevel.LOCAL_SERIAL : ConsistencyLevel.SERIAL;
     }
