@@ -54,6 +54,12 @@ public final class Snappy {
     ///
     /// @throws DamagedException if the block does not have so many
     public static void decompress(byte[] from, int offset, int length, byte[] to, int plainBytes) {
+        decompress(from, offset, length, to, 0, plainBytes);
+    }
+
+    /// Fills exactly `plainBytes` of `to`, starting at `toAt`.
+    public static void decompress(
+            byte[] from, int offset, int length, byte[] to, int toAt, int plainBytes) {
         int end = offset + length;
         int at = offset;
         while (from[at] < 0) { // the length, which plainBytes has read
@@ -76,7 +82,7 @@ public final class Snappy {
                 if (count <= 0 || count > end - at || count > plainBytes - done) {
                     throw damaged("a literal is too long");
                 }
-                System.arraycopy(from, at, to, done, count);
+                System.arraycopy(from, at, to, toAt + done, count);
                 at += count;
             } else {
                 int bytes = kind == 3 ? Integer.BYTES : kind;
@@ -90,7 +96,7 @@ public final class Snappy {
                 if (distance <= 0 || distance > done || count > plainBytes - done) {
                     throw damaged("a copy reaches too far");
                 }
-                copy(to, done, distance, count);
+                copy(to, toAt + done, distance, count);
             }
             done += count;
         }

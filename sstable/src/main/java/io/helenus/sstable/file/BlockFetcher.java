@@ -3,15 +3,12 @@ package io.helenus.sstable.file;
 import io.helenus.sstable.cache.Block;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.cache.BlockKey;
-import io.helenus.sstable.codec.Snappy;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
-import net.jpountz.lz4.LZ4Exception;
-import net.jpountz.lz4.LZ4SafeDecompressor;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and verifies blocks from the cache or the disk, and keeps the last one. It owns its read buffers, so it is
@@ -28,7 +25,6 @@ final class BlockFetcher {
     private final CRC32C crc = new CRC32C();
     private final byte[] offsetBytes = new byte[Long.BYTES];
     private final ByteBuffer offsetBuffer = ByteBuffer.wrap(offsetBytes);
-    private @Nullable LZ4SafeDecompressor decompressor;
 
     /// For single blocks.
     private final ReadBuffer single;
@@ -198,20 +194,6 @@ final class BlockFetcher {
         }
     }
 
-    /// The most that a payload can decode to.
-    static long rawLengthMax(int codec, int payload) {
-        long lengthMax =
-                switch (codec) {
-                    case SSTableFormat.CODEC_LZ4 -> (long) payload * SSTableFormat.LZ4_RATIO_MAX;
-                    case SSTableFormat.CODEC_ZSTD -> SSTableFormat.BLOCK_BYTES_MAX;
-                    case SSTableFormat.CODEC_SNAPPY -> (long) payload * Snappy.RATIO_MAX;
-                    case SSTableFormat.CODEC_DEFLATE ->
-                            (long) payload * SSTableFormat.DEFLATE_RATIO_MAX;
-                    default -> payload;
-                };
-        return Math.min(lengthMax, SSTableFormat.BLOCK_BYTES_MAX);
-    }
-
     /// Checks the block that lies in `raw`, and decompresses it.
     private void unpack(SSTableReader reader, long offset, int fileLength, boolean fresh) {
         int start = rawAt;
@@ -220,7 +202,7 @@ final class BlockFetcher {
         verifyChecksum(reader, offset, payload);
         int rawLength = ByteWriter.getInt(raw, trailerAt);
         int codec = raw[trailerAt + Integer.BYTES];
-        if (rawLength < 0 || rawLength > rawLengthMax(codec, payload)) {
+        if (rawLength < 0 || rawLength > BlockDecompressor.rawLengthMax(codec, payload)) {
             throw new CorruptSSTableException(
                     reader.path(),
                     offset,
@@ -229,28 +211,8 @@ final class BlockFetcher {
         }
         reader.blockListener.accept(rawLength);
         byte[] target = target(rawLength, fresh);
-        switch (codec) {
-            case SSTableFormat.CODEC_NONE -> {
-                if (rawLength != payload) {
-                    throw new CorruptSSTableException(
-                            reader.path(), offset, "length", payload, rawLength);
-                }
-                System.arraycopy(raw, start, target, 0, payload);
-            }
-            case SSTableFormat.CODEC_LZ4 -> decompress(reader, offset, payload, target, rawLength);
-            case SSTableFormat.CODEC_ZSTD,
-                    SSTableFormat.CODEC_SNAPPY,
-                    SSTableFormat.CODEC_DEFLATE -> {
-                int got = Compression.decompress(codec, raw, start, payload, target, rawLength);
-                if (got != rawLength) {
-                    throw new CorruptSSTableException(
-                            reader.path(), offset, "decompressed length", got, rawLength);
-                }
-            }
-            default ->
-                    throw new CorruptSSTableException(
-                            reader.path(), offset, "codec %d is unknown".formatted(codec));
-        }
+        BlockDecompressor.decompress(
+                reader, offset, codec, raw, start, payload, target, 0, rawLength);
         bytes = target;
         length = rawLength;
         inScratch = !fresh;
@@ -264,28 +226,6 @@ final class BlockFetcher {
             scratch = new byte[rawLength + rawLength / 4];
         }
         return scratch;
-    }
-
-    private void decompress(
-            SSTableReader reader, long offset, int payload, byte[] target, int rawLength) {
-        LZ4SafeDecompressor lz4 = decompressor;
-        if (lz4 == null) {
-            lz4 = Compression.lz4Decompressor();
-            decompressor = lz4;
-        }
-        int got;
-        try {
-            got = lz4.decompress(raw, rawAt, payload, target, 0, rawLength);
-        } catch (LZ4Exception e) {
-            CorruptSSTableException corrupt =
-                    new CorruptSSTableException(reader.path(), offset, "LZ4 data");
-            corrupt.initCause(e);
-            throw corrupt;
-        }
-        if (got != rawLength) {
-            throw new CorruptSSTableException(
-                    reader.path(), offset, "decompressed length", got, rawLength);
-        }
     }
 
     /// Has these bytes of the file lie in `raw` from `rawAt` on.

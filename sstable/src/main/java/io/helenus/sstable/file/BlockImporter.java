@@ -43,7 +43,7 @@ public final class BlockImporter {
     }
 
     private void decode(int codec, byte[] source, int offset, int length, int rawLength) {
-        if (rawLength < 0 || rawLength > BlockFetcher.rawLengthMax(codec, length)) {
+        if (rawLength < 0 || rawLength > BlockDecompressor.rawLengthMax(codec, length)) {
             throw malformed(codec, length, rawLength);
         }
         if (raw.length < rawLength) {
@@ -57,7 +57,8 @@ public final class BlockImporter {
                     }
                     case SSTableFormat.CODEC_LZ4 -> lz4(source, offset, length, rawLength);
                     default ->
-                            Compression.decompress(codec, source, offset, length, raw, rawLength);
+                            Compression.decompress(
+                                    codec, source, offset, length, raw, 0, rawLength);
                 };
         if (decoded != rawLength) {
             throw malformed(codec, length, rawLength);

@@ -152,26 +152,32 @@ public final class Compression {
     ///
     /// @return how many bytes came out, or -1 if these are no such data that fit
     static int decompress(
-            int codec, byte[] source, int offset, int length, byte[] target, int rawLength) {
+            int codec,
+            byte[] source,
+            int offset,
+            int length,
+            byte[] target,
+            int targetAt,
+            int rawLength) {
         return switch (codec) {
             case SSTableFormat.CODEC_ZSTD ->
-                    decompressZstd(source, offset, length, target, rawLength);
+                    decompressZstd(source, offset, length, target, targetAt, rawLength);
             case SSTableFormat.CODEC_SNAPPY ->
-                    decompressSnappy(source, offset, length, target, rawLength);
+                    decompressSnappy(source, offset, length, target, targetAt, rawLength);
             case SSTableFormat.CODEC_DEFLATE ->
-                    decompressDeflate(source, offset, length, target, rawLength);
+                    decompressDeflate(source, offset, length, target, targetAt, rawLength);
             default -> throw new IllegalArgumentException("codec " + codec);
         };
     }
 
     /// @return how many bytes came out, or -1 if these are no Snappy block of that length
     public static int decompressSnappy(
-            byte[] source, int offset, int length, byte[] target, int rawLength) {
+            byte[] source, int offset, int length, byte[] target, int targetAt, int rawLength) {
         try {
             if (Snappy.plainBytes(source, offset, length) != rawLength) {
                 return -1;
             }
-            Snappy.decompress(source, offset, length, target, rawLength);
+            Snappy.decompress(source, offset, length, target, targetAt, rawLength);
             return rawLength;
         } catch (Snappy.DamagedException e) {
             return -1;
@@ -180,12 +186,12 @@ public final class Compression {
 
     /// @return how many bytes came out, or -1 if these are no Deflate data that fit
     public static int decompressDeflate(
-            byte[] source, int offset, int length, byte[] target, int rawLength) {
+            byte[] source, int offset, int length, byte[] target, int targetAt, int rawLength) {
         try (Inflater inflater = new Inflater()) {
             inflater.setInput(source, offset, length);
             int got = 0;
             while (got < rawLength) {
-                int more = inflater.inflate(target, got, rawLength - got);
+                int more = inflater.inflate(target, targetAt + got, rawLength - got);
                 if (more == 0) {
                     return -1;
                 }
@@ -201,7 +207,8 @@ public final class Compression {
     }
 
     /// @return how many bytes came out, or -1 if these are no Zstandard data that fit
-    static int decompressZstd(byte[] source, int offset, int length, byte[] target, int rawLength) {
+    static int decompressZstd(
+            byte[] source, int offset, int length, byte[] target, int targetAt, int rawLength) {
         try {
             ZstdLibrary.load();
         } catch (
@@ -210,7 +217,8 @@ public final class Compression {
             throw new IllegalStateException(e.getMessage(), e);
         }
         try {
-            long got = Zstd.decompressByteArray(target, 0, rawLength, source, offset, length);
+            long got =
+                    Zstd.decompressByteArray(target, targetAt, rawLength, source, offset, length);
             return Zstd.isError(got) ? -1 : (int) got;
         } catch (ZstdException e) {
             return -1;

@@ -61,7 +61,8 @@ class CompressionTest {
         int got =
                 compression.codec() == SSTableFormat.CODEC_LZ4
                         ? Compression.lz4Decompressor().decompress(from, 0, size, back, 0)
-                        : Compression.decompress(compression.codec(), from, 0, size, back, length);
+                        : Compression.decompress(
+                                compression.codec(), from, 0, size, back, 0, length);
         assertThat(got).isEqualTo(length);
         return back;
     }
@@ -121,18 +122,19 @@ class CompressionTest {
             int size = compressor.compress(raw, raw.length);
             byte[] made = compressor.array();
             byte[] back = new byte[raw.length + 1];
-            assertThat(Compression.decompress(codec, made, 0, size, back, raw.length))
+            assertThat(Compression.decompress(codec, made, 0, size, back, 0, raw.length))
                     .isEqualTo(raw.length);
             assertThat(Arrays.copyOf(back, raw.length)).isEqualTo(raw);
             for (int length : new int[] {0, 1, size / 2, size - 1}) {
-                assertThat(Compression.decompress(codec, made, 0, length, back, raw.length))
+                assertThat(Compression.decompress(codec, made, 0, length, back, 0, raw.length))
                         .isNotEqualTo(raw.length);
             }
-            assertThat(Compression.decompress(codec, made, 0, size, back, raw.length - 1))
+            assertThat(Compression.decompress(codec, made, 0, size, back, 0, raw.length - 1))
                     .isEqualTo(-1);
-            assertThat(Compression.decompress(codec, made, 0, size, back, raw.length + 1))
+            assertThat(Compression.decompress(codec, made, 0, size, back, 0, raw.length + 1))
                     .isNotEqualTo(raw.length + 1);
-            assertThat(Compression.decompress(codec, raw, 0, 100, back, raw.length)).isEqualTo(-1);
+            assertThat(Compression.decompress(codec, raw, 0, 100, back, 0, raw.length))
+                    .isEqualTo(-1);
         }
     }
 

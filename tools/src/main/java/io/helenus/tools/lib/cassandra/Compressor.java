@@ -54,10 +54,10 @@ enum Compressor {
             case LZ4 -> lz4(dictionary.toArray());
             case SNAPPY ->
                     (stored, length, raw, rawLength) ->
-                            Compression.decompressSnappy(stored, 0, length, raw, rawLength);
+                            Compression.decompressSnappy(stored, 0, length, raw, 0, rawLength);
             case DEFLATE ->
                     (stored, length, raw, rawLength) ->
-                            Compression.decompressDeflate(stored, 0, length, raw, rawLength);
+                            Compression.decompressDeflate(stored, 0, length, raw, 0, rawLength);
             case ZSTD -> {
                 ZstdLibrary.load();
                 yield new Zstandard(dictionary.toArray());
