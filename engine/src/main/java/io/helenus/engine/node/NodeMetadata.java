@@ -583,6 +583,10 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         }
     }
 
+    boolean isShuttingDown() {
+        return applier.isShutdown();
+    }
+
     @Override
     public void close() throws IOException {
         end();

@@ -135,7 +135,11 @@ record OpenedNode(
         SchemaService definitions =
                 SchemaService.open(
                         agreed,
-                        new StoredTables(engine, compacting, settings),
+                        new StoredTables(
+                                engine,
+                                compacting,
+                                settings,
+                                new ShortageRetry(nanoTime, agreed::isShuttingDown)),
                         wallMicros,
                         timeUuids,
                         ports::publish,

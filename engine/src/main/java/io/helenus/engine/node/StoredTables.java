@@ -52,11 +52,17 @@ final class StoredTables implements TableLifecycle {
     private final StorageEngine storage;
     private final NodeCompaction compaction;
     private final Settings settings;
+    private final ShortageRetry retry;
 
     /// Whose files the last process had not removed when it ended.
     private final List<TableSchema> halfDropped = new ArrayList<>();
 
-    StoredTables(StorageEngine storage, NodeCompaction compaction, Settings settings) {
+    StoredTables(
+            StorageEngine storage,
+            NodeCompaction compaction,
+            Settings settings,
+            ShortageRetry retry) {
+        this.retry = retry;
         this.storage = storage;
         this.compaction = compaction;
         this.settings = settings;
@@ -354,7 +360,7 @@ final class StoredTables implements TableLifecycle {
     public void prepare(Schema before, Schema after) {
         dropReplaced(before, after);
         RuntimeException failure = beginIncarnations(after);
-        createAndAlter(before, after);
+        retry.run(() -> createAndAlter(before, after));
         if (failure != null) {
             throw failure;
         }

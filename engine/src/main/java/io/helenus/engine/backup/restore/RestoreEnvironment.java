@@ -9,7 +9,6 @@ import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.server.schema.SchemaService;
 import io.helenus.engine.storage.files.StorageFiles;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,10 +60,12 @@ public record RestoreEnvironment(
         return live;
     }
 
-    ReplicatedTable stored(TableSchema table) throws IOException {
+    /// @throws TransientException if this node has yet to open the table
+    ReplicatedTable stored(TableSchema table) throws TransientException {
         ReplicatedTable stored = coordinator.environment().tables().apply(table.id());
         if (stored == null) {
-            throw new IOException("Table %s is not open on this node".formatted(table));
+            throw new TransientException(
+                    "Table %s is not open on this node".formatted(table), null);
         }
         return stored;
     }
