@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// | streaming | the old replicas | the new replicas | all nodes to apply the state, then streaming |
 /// | streamed | the new replicas | the old replicas | all nodes to apply the state |
 ///
+/// Streaming covers the writes from before the change. In both phases a later write waits for at least one new replica.
+///
 /// It waits for a ring change that has already begun; see [ReplicationChecks].
 public final class RelocationChange implements StagedChange {
     private static final Done DONE = new Done();

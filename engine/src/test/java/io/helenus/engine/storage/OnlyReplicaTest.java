@@ -117,9 +117,7 @@ final class OnlyReplicaTest {
     void oneIsNotAcknowledgedAfterAnotherNodeHasTakenItsRange() {
         write(1);
         Ring two = Ring.builder().add(SELF, new long[] {1}).add(member(2), new long[] {0}).build();
-        coordinator
-                .replicas()
-                .changed(two, List.of(), Map.of("ks", new Replication(REPLICATION, null)));
+        coordinator.replicas().changed(two, List.of(), Map.of("ks", new Replication(REPLICATION)));
 
         flushAfterAMinute();
 

@@ -53,10 +53,7 @@ public final class ClusterReplicas {
             Replication replication = replications.get(keyspace);
             known =
                     new KeyspaceReplicas(
-                            layout(
-                                    replication == null
-                                            ? new Replication(params, null)
-                                            : replication),
+                            layout(replication == null ? new Replication(params) : replication),
                             gate);
             keyspaces.put(keyspace, known);
         }
@@ -171,18 +168,32 @@ public final class ClusterReplicas {
             List<ReplicaNode> pending = nearestFirst(gaining);
             List<ReplicaNode> next =
                     reads.hasSloppyQuorum() ? following(last, natural, pending) : List.of();
+            List<ReplicaNode> outgoing =
+                    more == null
+                            ? List.of()
+                            : replication.hasMoved()
+                                    ? outgoing(more, placement, last)
+                                    : outgoing(placement, more, last);
             sets[i] =
                     pending.isEmpty()
                             ? known.computeIfAbsent(
-                                    List.of(natural, next),
-                                    _ -> new ReplicaSet(natural, List.of(), next))
-                            : new ReplicaSet(natural, pending, next);
+                                    List.of(natural, next, outgoing),
+                                    _ -> new ReplicaSet(natural, List.of(), next, outgoing))
+                            : new ReplicaSet(natural, pending, next, outgoing);
         }
         return ReplicaLayout.spread(
                 counts,
                 others == null ? null : new ReplicaCounts(others, location.dataCenter()),
                 placement,
                 sets);
+    }
+
+    /// The replicas that lose a token. Empty if the new replication has none, because no write can outlast that.
+    private List<ReplicaNode> outgoing(Placement before, Placement after, long token) {
+        Replicas remaining = after.writes(token);
+        return remaining.members().isEmpty()
+                ? List.of()
+                : nearestFirst(before.writes(token).minus(remaining));
     }
 
     /// Nodes of the data centres of some replicas, in the order of the ring, without these and without those who are

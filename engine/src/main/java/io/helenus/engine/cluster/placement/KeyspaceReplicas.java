@@ -244,6 +244,14 @@ public final class KeyspaceReplicas {
         if (alive < required) {
             throw unavailable(level, required, alive);
         }
+        if (replicas.areOnlyOutgoingAlive(standIns)) {
+            throw new Unavailable(
+                    level.code(),
+                    required,
+                    required - 1,
+                    "Cannot achieve consistency level %s: the keyspace's replication is changing, and all of the partition's new replicas are down"
+                            .formatted(level));
+        }
         return required;
     }
 

@@ -25,7 +25,10 @@ public final class PlacementUpdater {
         for (KeyspaceSchema keyspace : now.schema().keyspaces().values()) {
             keyspaces.put(
                     keyspace.name(),
-                    new Replication(now.readBy(keyspace), now.alsoWrittenBy(keyspace)));
+                    new Replication(
+                            now.readBy(keyspace),
+                            now.alsoWrittenBy(keyspace),
+                            now.readBy(keyspace).equals(keyspace.replication())));
         }
         replicas.changed(now.ring(), now.ringChanges(), keyspaces);
     }

@@ -13,12 +13,23 @@ public final class ReplicaSet {
     private final ReplicaNode[] natural;
     private final ReplicaNode[] pending;
     private final ReplicaNode[] others;
+    private final List<ReplicaNode> outgoing;
 
     /// @param natural have the keys: reads and writes go there
     /// @param pending are about to have them: writes go there as well
     /// @param others may stand in for those that are down, the first ones first
     public ReplicaSet(
             List<ReplicaNode> natural, List<ReplicaNode> pending, List<ReplicaNode> others) {
+        this(natural, pending, others, List.of());
+    }
+
+    /// @param outgoing the natural and pending replicas that lose the range when a replication change ends
+    ReplicaSet(
+            List<ReplicaNode> natural,
+            List<ReplicaNode> pending,
+            List<ReplicaNode> others,
+            List<ReplicaNode> outgoing) {
+        this.outgoing = outgoing;
         this.others = others.toArray(new ReplicaNode[0]);
         this.natural = natural.toArray(new ReplicaNode[0]);
         this.pending = pending.toArray(new ReplicaNode[0]);
@@ -30,6 +41,26 @@ public final class ReplicaSet {
 
     public ReplicaNode get(int index) {
         return natural[index];
+    }
+
+    /// Whether a replica loses the range when a replication change ends. Streaming may already have read its data, so a
+    /// write needs the acknowledgement of at least one replica that is not outgoing.
+    public boolean isOutgoing(ReplicaNode node) {
+        return !outgoing.isEmpty() && outgoing.contains(node);
+    }
+
+    /// Whether no replica that keeps the range after a replication change is up or has a substitute.
+    boolean areOnlyOutgoingAlive(SloppyQuorumSubstitutes substitutes) {
+        if (outgoing.isEmpty()) {
+            return false;
+        }
+        for (int i = 0; i < writes(); i++) {
+            ReplicaNode node = write(i);
+            if (!isOutgoing(node) && (node.isUp() || substitutes.of(node) != null)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     boolean hasStandIns() {

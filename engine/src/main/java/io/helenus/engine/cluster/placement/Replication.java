@@ -8,4 +8,11 @@ import org.jspecify.annotations.Nullable;
 /// @param reads determines the natural replicas
 /// @param others determines the additional targets of writes while data is streamed for a replication change; null if
 ///     there are none
-public record Replication(ReplicationParams reads, @Nullable ReplicationParams others) {}
+/// @param hasMoved whether streaming has finished, so that `reads` is the new replication and `others` the old one
+public record Replication(
+        ReplicationParams reads, @Nullable ReplicationParams others, boolean hasMoved) {
+    /// Without a replication change.
+    public Replication(ReplicationParams params) {
+        this(params, null, true);
+    }
+}

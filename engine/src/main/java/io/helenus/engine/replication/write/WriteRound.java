@@ -76,6 +76,7 @@ public final class WriteRound implements ResponseHandler {
     private int taken; // guarded by this, as what stands above and below
     private int open;
     private int openCounted; // of these, those that the level counts
+    private boolean hasLastingCopy; // on a replica that is not outgoing
     private boolean isOver;
     private boolean isWritten;
     private boolean isHintLost;
@@ -386,6 +387,7 @@ public final class WriteRound implements ResponseHandler {
         boolean isLast;
         synchronized (this) {
             isLast = --open == 0;
+            hasLastingCopy |= !replicas.isOutgoing(node);
             if (node.countsFor(level)) {
                 openCounted--;
                 taken++;
@@ -418,7 +420,7 @@ public final class WriteRound implements ResponseHandler {
 
     /// Guarded by the caller.
     private boolean isEnough() {
-        return quorums == null ? taken >= required : quorums.isEmpty();
+        return hasLastingCopy && (quorums == null ? taken >= required : quorums.isEmpty());
     }
 
     /// @param failure null if it said nothing

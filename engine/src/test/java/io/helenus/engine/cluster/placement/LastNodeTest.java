@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LastNodeTest {
     private static final Member SELF = member(1);
     private static final Member OTHER = member(2);
-    private static final Replication BOTH = new Replication(ReplicationParams.simple(2), null);
+    private static final Replication BOTH = new Replication(ReplicationParams.simple(2));
 
     private static Member member(int number) {
         return new Member(

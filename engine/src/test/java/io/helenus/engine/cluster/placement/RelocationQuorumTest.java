@@ -58,10 +58,10 @@ final class RelocationQuorumTest {
         ReplicationParams to = replication(random);
         List<Replication> states =
                 List.of(
-                        new Replication(from, null),
-                        new Replication(from, to),
-                        new Replication(to, from),
-                        new Replication(to, null));
+                        new Replication(from),
+                        new Replication(from, to, false),
+                        new Replication(to, from, true),
+                        new Replication(to));
         for (int i = 1; i < states.size(); i++) {
             for (ConsistencyLevel level : LEVELS) {
                 long token = random.nextLong();

@@ -6,17 +6,26 @@ import static io.helenus.test.simulation.machine.World.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.bugs.KnownBug;
+import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// A client reads and writes while the replication factor grows from 1 to 3.
+/// A client reads and writes while the replication factor changes.
 @ExtendWith(Directed.class)
 final class ReplicationChangeTest {
     private static final int OLD_ROWS = 20;
@@ -53,9 +62,67 @@ final class ReplicationChangeTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, ONE", "0, ANY", "1, ONE", "1, LOCAL_ONE", "1, LOCAL_QUORUM"})
+    void aWriteIsNotAcknowledgedByOutgoingReplicasAlone(
+            int nodesInRetiredDatacenter, ConsistencyLevel level, Script script) {
+        script.shortenTimeouts();
+        script.disableHints();
+        script.start(
+                nodesInRetiredDatacenter == 0
+                        ? Map.of("dc1", 3)
+                        : Map.of("dc0", nodesInRetiredDatacenter, "dc1", 2));
+        // Leaves time for writes after streaming.
+        script.faults.filter(frame ->
+                frame.verb() == Verb.WRITE
+                        ? script.chance.oneOf(MessageFilter.DROP, MessageFilter.DELIVER)
+                        : 100 * MILLI);
+        script.topology.beginAlter(1);
+        List<CompletableFuture<Response>> writes = new ArrayList<>();
+        while (!script.cluster.isStable()) {
+            writes.add(script.send(script.node(0), level, Script.INSERT, writes.size(), 0));
+            assertThat(writes).hasSizeLessThan(ROWS_MAX);
+            script.sleep(20 * MILLI);
+        }
+        script.topology.awaitMovement();
+
+        List<List<Object>> acknowledged =
+                IntStream.range(0, writes.size())
+                        .filter(key -> writes.get(key).join().isOk())
+                        .mapToObj(key -> List.<Object>of(key))
+                        .toList();
+        assertThat(acknowledged).isNotEmpty();
+        assertThat(script.execute(ALL, "SELECT k FROM kv"))
+                .as("acknowledged rows")
+                .containsAll(acknowledged);
+    }
+
+    @Test
+    void aWriteIsUnavailableWhileAllNewReplicasAreDown(Script script) {
+        script.start(Map.of("dc0", 2, "dc1", 1));
+        script.stop(script.node(2));
+        script.topology.beginAlter(1);
+
+        assertThat(script.failure(script.node(0), ONE, Script.INSERT, 0, 0).message())
+                .contains("new replicas are down");
+    }
+
     @Tag("ci")
     @Test
     void injectedBugsAreFound() throws IOException {
+        Directed.assertExposes(
+                KnownBug.of(
+                        "outgoing replicas alone acknowledge a write",
+                        0,
+                        "",
+                        "replication/write/WriteRound.java",
+                        "!replicas.isOutgoing(node)",
+                        "true"),
+                "acknowledged rows",
+                getClass(),
+                "aWriteIsNotAcknowledgedByOutgoingReplicasAlone",
+                0,
+                ONE);
         Directed.assertExposes(
                 KnownBug.of(
                         "new replicas of a keyspace are read before streaming",
