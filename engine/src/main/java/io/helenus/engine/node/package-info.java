@@ -1,5 +1,5 @@
 /// The wiring of a node: creates its components, injects their clocks, threads, files and randomness, starts them in
-/// order and closes them in reverse. Components take these through their constructors, so that the simulation can
+/// order and closes them in reverse. Components take these through their constructors, so that a test can
 /// replace them; the wiring takes them from `NodeEnvironment`. Called by `Helenus` and the command-line tools.
 ///
 /// To add a feature, see [io.helenus.engine.node.service].
@@ -11,7 +11,7 @@
 /// | `NodeEnvironment`, `NodeFiles` | clocks, randomness, executors, file systems and the object store |
 /// | `NodeOptions`, `ClusterOptions`,  `BroadcastAddresses` | configuration |
 /// | `DataDirectory`, `DirectoryParts` | the directory lock and the startup consistency check |
-/// | `NodeStorage`, `NodeCompaction`, `StoredTables` | storage, compaction and the life cycle of tables |
+/// | `NodeStorage`, `NodeCompaction`, `StoredTables`, `ShortageRetry` | storage, compaction and the life cycle of tables |
 /// | `NodeMetadata`, `NodeReplicas` | the metadata log, the node's identity, and replica placement |
 /// | `NodePeers`, `NodeInternode`, `NodeGossip`, `SeedDiscovery` | internode messaging, gossip, and finding the cluster |
 /// | `NodeHints`, `NodeStreams` | hinted handoff, and incoming SSTable streams |

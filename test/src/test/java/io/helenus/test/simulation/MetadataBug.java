@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A bug in one decision of the agreement.
 ///
-/// @param firstSeed from which it is looked for, so that `mvn verify` need not tell the hundreds of
+/// @param firstSeed from which it is looked for, so that `mvn verify` need not run the hundreds of
 ///     scenarios before that do not find it
 /// @param seedsMax within which it has to be found
 record MetadataBug(String name, long firstSeed, int seedsMax, AgreementRules rules) {

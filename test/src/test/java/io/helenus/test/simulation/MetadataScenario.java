@@ -325,7 +325,7 @@ final class MetadataScenario {
             throw simulation.failure("not every node can change the schema in fine weather");
         }
         ClusterState last = agreed();
-        await("gossip does not tell all of all", () -> everybodyHears(last.epoch()));
+        await("gossip does not converge", () -> everybodyHears(last.epoch()));
         cluster.checker.checkOperations(last);
     }
 

@@ -14,7 +14,7 @@ final class MetadataScenarios {
     private long hash;
 
     /// @param passed told each seed whose scenario has passed
-    /// @throws AssertionError if one does not; it tells how to see it again, and how it went
+    /// @throws AssertionError if one does not; its message has the trace and the command that repeats it
     void run(long firstSeed, long count, LongConsumer passed) {
         for (long seed = firstSeed; seed < firstSeed + count; seed++) {
             MetadataScenario scenario = new MetadataScenario(seed, MetadataBug.NONE, false);
@@ -44,7 +44,7 @@ final class MetadataScenarios {
             again.run();
         } catch (RuntimeException | AssertionError same) {
             return new AssertionError(
-                    ("Seed %d failed; -Dhelenus.seed=%d replays it, test/simulate.sh --seed %d tells"
+                    ("Seed %d failed; -Dhelenus.seed=%d replays it, test/simulate.sh --seed %d prints"
                                     + " all of it%n%s%n%s")
                             .formatted(seed, seed, seed, again.trace(), same),
                     same);

@@ -28,7 +28,7 @@ final class MetadataSimulationTest {
     @Test
     void allAgreeAfterEveryScenario() {
         if (ONE_SEED != null) {
-            tell(ONE_SEED);
+            printTrace(ONE_SEED);
             return;
         }
         MetadataScenarios scenarios = new MetadataScenarios();
@@ -76,7 +76,7 @@ final class MetadataSimulationTest {
                 .hasMessageContaining("others have");
     }
 
-    private static void tell(long seed) {
+    private static void printTrace(long seed) {
         MetadataScenario scenario = new MetadataScenario(seed, MetadataBug.NONE, true);
         try {
             scenario.run();

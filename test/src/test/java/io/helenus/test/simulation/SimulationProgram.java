@@ -8,7 +8,7 @@ import java.util.Locale;
 final class SimulationProgram {
     private static final String USAGE =
             """
-            test/simulate.sh --seed N                        tells one scenario in full
+            test/simulate.sh --seed N                        prints one scenario in full
             test/simulate.sh [--first-seed N] [--seeds N]    runs many, of 1 and 200 if not said otherwise
                              --bug WORDS                     with this mistake planted
             """;
@@ -60,12 +60,12 @@ final class SimulationProgram {
 
     private boolean run() {
         if (one) {
-            return tell();
+            return printTrace();
         }
         return bug.equals(MetadataBug.NONE) ? many() : find();
     }
 
-    private boolean tell() {
+    private boolean printTrace() {
         MetadataScenario scenario = new MetadataScenario(seed, bug, true);
         boolean good = false;
         try {

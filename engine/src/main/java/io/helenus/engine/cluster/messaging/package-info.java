@@ -3,8 +3,8 @@
 /// [io.helenus.engine.cluster.messaging.Verb] to its handler. All internode traffic uses a messenger, except SSTable streams, which
 /// have their own connections.
 ///
-/// In a real node the transport is [io.helenus.engine.cluster.messaging.connection.NettyTransport]. A simulation substitutes its own
-/// network and runs the layers above unchanged.
+/// In a real node the transport is [io.helenus.engine.cluster.messaging.connection.NettyTransport]. The cluster simulation runs
+/// it over simulated sockets; the metadata simulation substitutes its own transport.
 ///
 /// To add a verb, add a `Verb` constant with an unused number, and register its handler before the node listens.
 ///

@@ -9,7 +9,8 @@ import java.time.Instant;
 import java.util.function.LongSupplier;
 
 /// What a node takes from the machine, so that a test can replace it. The sockets with their event loops, the commit
-/// log's threads and the shared pools of [NodeThreads] are not included: they are always the machine's.
+/// log's threads and the shared pools of [NodeThreads] are not included: the cluster simulation replaces those
+/// with a Java agent.
 ///
 /// @param clock the time of writes and of expiry
 /// @param nanoTime monotonic

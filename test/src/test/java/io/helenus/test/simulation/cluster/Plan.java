@@ -117,6 +117,12 @@ public final class Plan {
         return occurrences.stream().map(Occurrence::kind).distinct().toList();
     }
 
+    /// Each drawn feature with each drawn action.
+    public Stream<List<String>> pairs() {
+        return actions().stream()
+                .flatMap(action -> features.stream().map(feature -> List.of(feature, action)));
+    }
+
     /// The names that a shrinker may omit.
     public List<String> elements() {
         return Stream.concat(occurrences.stream().map(Occurrence::name), features.stream())

@@ -29,7 +29,7 @@ public final class Scenario {
 
     public final World world;
     public final Plan plan;
-    public final Story story;
+    public final EventLog events;
     public final SimulatedCluster cluster;
     public final Health health;
     public final Losses losses;
@@ -46,7 +46,7 @@ public final class Scenario {
 
     /// Makes all draws.
     ///
-    /// @param trace see [Story]
+    /// @param trace see [EventLog]
     public Scenario(Plan plan, @Nullable Consumer<String> trace) {
         this(plan, trace, Parts::all);
     }
@@ -60,7 +60,7 @@ public final class Scenario {
             Plan plan, @Nullable Consumer<String> trace, Function<Scenario, List<Part>> partsOf) {
         this.plan = plan;
         world = World.begin(plan.seed);
-        story = new Story(world, trace);
+        events = new EventLog(world, trace);
         cluster = new SimulatedCluster(this);
         health = new Health(this);
         losses = new Losses(this);
@@ -83,12 +83,12 @@ public final class Scenario {
                                 "uncaught " + failure.getClass().getSimpleName(),
                                 String.valueOf(failure.getMessage()),
                                 failure);
-        story.tell(Story.describe(violation));
+        events.add(EventLog.describe(violation));
         return violation;
     }
 
     private void play() throws Exception {
-        story.tell("features: " + String.join(", ", plan.features));
+        events.add("features: " + String.join(", ", plan.features));
         for (Part part : parts) {
             part.prepare();
         }
@@ -101,7 +101,7 @@ public final class Scenario {
         workloads.forEach(each -> start(each.name + " clients", () -> runClients(each)));
         world.sleep(plan.duration);
         await("unfinished step", () -> running.isEmpty() ? null : running);
-        story.tell("faults and clients have stopped");
+        events.add("faults and clients have stopped");
         for (Part part : parts) {
             part.settle();
         }

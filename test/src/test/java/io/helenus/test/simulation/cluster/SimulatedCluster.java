@@ -77,7 +77,7 @@ public final class SimulatedCluster {
         found(sizes);
         scenario.cql.define(
                 "CREATE KEYSPACE " + KEYSPACE + replicationClause(replications.getFirst()));
-        scenario.story.tell("nodes %s, replication %s".formatted(sizes, replications.getFirst()));
+        scenario.events.add("nodes %s, replication %s".formatted(sizes, replications.getFirst()));
     }
 
     /// Starts a new cluster with these numbers of nodes by data centre. Earlier nodes must have been retired.

@@ -117,8 +117,8 @@ public final class SimulatedNode {
         }
         hostId = node.cluster().hostId();
         hasServed = true;
-        scenario.story.trace(
-                () -> this + " serves after " + Story.time(scenario.world.now() - begin) + " s");
+        scenario.events.trace(
+                () -> this + " serves after " + EventLog.time(scenario.world.now() - begin) + " s");
         endOutage();
     }
 
@@ -163,7 +163,7 @@ public final class SimulatedNode {
             scenario.world.fail(new Violation("node exit", this + ": " + reason, cause));
         }
         if (!reason.equals(lastExit)) {
-            scenario.story.tell(this + " exits: " + reason);
+            scenario.events.add(this + " exits: " + reason);
         }
         lastExit = reason;
         scenario.world.after(RESTART_NANOS, this::start);

@@ -18,9 +18,9 @@ public final class Step {
         chance = scenario.plan.chance(occurrence.name());
     }
 
-    /// Adds a line to the story.
-    public void tell(String what) {
-        scenario.story.tell(occurrence.name() + ": " + what);
+    /// Adds a line to the event log.
+    public void log(String what) {
+        scenario.events.add(occurrence.name() + ": " + what);
     }
 
     /// Also counts the action as exercised with all features of the scenario. Call it only once it has had an effect.
@@ -30,7 +30,7 @@ public final class Step {
 
     /// The same for an action that affects only some tables.
     public void exercised(List<? extends Workload> affected, String what) {
-        tell(what);
+        log(what);
         Set<String> features = new LinkedHashSet<>(scenario.plan.features);
         scenario.workloads.forEach(each -> features.removeAll(each.features));
         affected.forEach(each -> features.addAll(each.features));

@@ -7,7 +7,7 @@
 /// | `Plan`, `Step` | what the seed has drawn; one operation or fault |
 /// | `Part`, `Parts` | everything that can be drawn or checked |
 /// | `SimulatedCluster`, `SimulatedNode` | hosts, disks and processes |
-/// | `Story`, `Violation` | the report |
+/// | `EventLog`, `Violation` | the report |
 ///
 /// A new `NodeService` runs here without any change. To exercise it, add a `Part` to `Parts`: it draws its features and
 /// actions from the `Plan`, and sets what it needs in `configure`. A new kind of table is a `Workload`, which every

@@ -4,10 +4,10 @@ import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.engine.util.json.Json;
+import io.helenus.test.simulation.cluster.EventLog;
 import io.helenus.test.simulation.cluster.Part;
 import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.Step;
-import io.helenus.test.simulation.cluster.Story;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.client.AdminClient;
 import io.helenus.test.simulation.machine.Chance;
@@ -43,7 +43,7 @@ final class Backups implements Part {
         requireIntact(backup, step.chance);
         if (step.chance.happens(0.3)) {
             step.sleep(MILLI, 10 * SECOND);
-            step.tell("deletes %s: %s".formatted(backup, delete(backup.toString(), step.chance)));
+            step.log("deletes %s: %s".formatted(backup, delete(backup.toString(), step.chance)));
         } else {
             complete.add(backup);
         }
@@ -73,10 +73,10 @@ final class Backups implements Part {
                     "%s since %s: %s%s"
                             .formatted(
                                     name,
-                                    Story.time(begin),
+                                    EventLog.time(begin),
                                     reply,
                                     missing.isEmpty() ? "" : " without " + missing);
-            step.tell(outcome);
+            step.log(outcome);
             if ((!reply.isOk() || !missing.isEmpty()) && location.isHealthySince(begin)) {
                 throw new Violation("backup fails", outcome);
             }

@@ -60,7 +60,7 @@ final class ClusterLoss implements Part {
         scenario.workloads.forEach(Workload::stopClients);
         long lostAt = scenario.world.now();
         int size = 1 + step.chance.nextInt(3);
-        step.tell("all nodes are destroyed; the new cluster has " + size);
+        step.log("all nodes are destroyed; the new cluster has " + size);
         scenario.cluster.nodes().forEach(SimulatedNode::retire);
         scenario.cluster.found(Map.of("dc1", size));
         scenario.cql.define(

@@ -56,7 +56,7 @@ final class ColdTables implements Part {
             if (step.chance.happens(0.2)) {
                 recall(step, step.chance.pick(tables));
             } else if (step.chance.happens(0.3)) {
-                step.tell("garbagecollect");
+                step.log("garbagecollect");
                 onAllNodes("/v1/garbagecollect", Json.object());
             }
         }
@@ -65,7 +65,7 @@ final class ColdTables implements Part {
     private void recall(Step step, Workload workload) {
         workload.definition.lock();
         try {
-            step.tell("recalls " + workload);
+            step.log("recalls " + workload);
             scenario.cql.define("ALTER TABLE " + workload.table + " WITH cold_storage = {}");
             step.sleep(SECOND, 15 * SECOND);
             scenario.cql.define(

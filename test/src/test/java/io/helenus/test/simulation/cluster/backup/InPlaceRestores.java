@@ -75,7 +75,7 @@ final class InPlaceRestores implements Part {
         TableHistory.Wipe wipe = restorer.beginReplacement(workload);
         // A merge does not bring a dropped column back.
         boolean truncates = merges && restorer.table(workload.name).dropped().isEmpty();
-        step.tell((truncates ? "truncates " : "drops ") + workload);
+        step.log((truncates ? "truncates " : "drops ") + workload);
         if (truncates) {
             scenario.cql.define("TRUNCATE " + workload.table);
         } else {

@@ -109,7 +109,7 @@ final class Keys implements Part {
         }
         restart(step, node, ring);
         step.sleep(MILLI, 10 * SECOND);
-        step.tell("reencrypt: " + scenario.admin.post(node, "/v1/encryption/reencrypt"));
+        step.log("reencrypt: " + scenario.admin.post(node, "/v1/encryption/reencrypt"));
         step.sleep(scenario.plan.has("short-retention") ? 60 * SECOND : MILLI, 150 * SECOND);
         List<Path> unneeded =
                 scenario.admin.get(node, "/v1/encryption").body().objects("keys").stream()

@@ -23,7 +23,7 @@ record LeftoverObjects(Scenario scenario, Location location, Backups backups) im
             return;
         }
         Chance chance = scenario.plan.chance("left-over objects");
-        scenario.story.tell("drops the keyspace, and deletes all backups and snapshots");
+        scenario.events.add("drops the keyspace, and deletes all backups and snapshots");
         scenario.cql.define("DROP KEYSPACE IF EXISTS " + SimulatedCluster.KEYSPACE);
         if (!backups.complete.isEmpty()) {
             damageBackups(chance);

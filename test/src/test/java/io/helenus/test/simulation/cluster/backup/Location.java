@@ -103,7 +103,7 @@ final class Location implements Part {
         coldTables.forEach(table -> all.add(scenario.health.begin(Disturbance.Kind.TABLE, table)));
         step.exercised("the store " + how);
         step.sleep(2 * SECOND, 60 * SECOND);
-        step.tell("ends");
+        step.log("ends");
         all.forEach(Disturbance::end);
     }
 

@@ -3,12 +3,12 @@ package io.helenus.test.simulation.cluster.backup;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.util.json.Json;
+import io.helenus.test.simulation.cluster.EventLog;
 import io.helenus.test.simulation.cluster.Part;
 import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Step;
-import io.helenus.test.simulation.cluster.Story;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.client.AdminClient;
 import io.helenus.test.simulation.cluster.model.Access;
@@ -55,7 +55,7 @@ final class NodeSnapshots implements Part {
             }
         }
         taken = Access.during(begin, scenario.world.now(), ConsistencyLevel.ALL, "the snapshot");
-        step.exercised("all nodes have taken it since " + Story.time(begin));
+        step.exercised("all nodes have taken it since " + EventLog.time(begin));
     }
 
     /// `import` needs an unchanged ring. A corrupt SSTable is corrupt in the snapshot too.
@@ -77,7 +77,7 @@ final class NodeSnapshots implements Part {
                     && then.dropped().isEmpty()
                     && now.dropped().isEmpty()
                     && !Restorer.overlap(workload.history.wipes, taken.begin(), taken.end())) {
-                scenario.story.tell("truncates %s, and imports the snapshots".formatted(workload));
+                scenario.events.add("truncates %s, and imports the snapshots".formatted(workload));
                 scenario.cql.define("TRUNCATE " + workload.table);
                 scenario.cluster.nodes().forEach(node -> importOwn(node, workload));
                 // Below ALL, the model accepts a part of a transaction, as a snapshot may have.

@@ -77,7 +77,7 @@ final class Restorer {
     /// @return the read whose result the copy must be; null if it was refused or has failed, and may have
     @Nullable Access copy(Workload workload, Source source, String name) {
         Request request = new Request(workload, source, scenario.world.now(), Json.object());
-        scenario.story.tell("RESTORE TABLE %s from %s in %s".formatted(name, workload, source));
+        scenario.events.add("RESTORE TABLE %s from %s in %s".formatted(name, workload, source));
         Response response =
                 scenario.cql.execute(
                         new Query(
@@ -102,7 +102,7 @@ final class Restorer {
         scenario.await(
                 "lost metadata",
                 () -> node.isServing() && node.node().cluster().epoch() < epoch ? node : null);
-        scenario.story.tell(
+        scenario.events.add(
                 "%s %s %s from %s"
                         .formatted(node, merges ? "merges into" : "restores", workload, source));
         Request request =
@@ -132,7 +132,7 @@ final class Restorer {
 
     private void refused(Request request, String error) {
         Source source = request.source();
-        scenario.story.tell("the restore is refused: " + error);
+        scenario.events.add("the restore is refused: " + error);
         boolean mayLackTable =
                 source.isBackup()
                         && overlap(request.workload().history.wipes, source.begin(), source.end());
@@ -174,7 +174,7 @@ final class Restorer {
         TableRestore restore = table(name).restore();
         String outcome =
                 "the restore of %s is %s %s".formatted(name, restore.status(), restore.message());
-        scenario.story.tell(outcome);
+        scenario.events.add(outcome);
         boolean isExcused = location.mayHaveExpired(source) || lacksOrphanedKey(request, outcome);
         if (restore.status() == TableRestore.Status.FAILED) {
             if (!isExcused) {

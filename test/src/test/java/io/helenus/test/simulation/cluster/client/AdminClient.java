@@ -57,7 +57,7 @@ public final class AdminClient {
                         "%s %s HTTP/1.1\r\nHost: %s:%d\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
                                 .formatted(
                                         method, path, node.address(), PORT, body.length(), body));
-        scenario.story.trace(() ->
+        scenario.events.trace(() ->
                 "admin %s %s %s %s -> %d %s"
                         .formatted(node, method, path, body, reply.status(), reply.body()));
         return reply;

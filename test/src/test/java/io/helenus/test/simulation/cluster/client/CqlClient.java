@@ -87,7 +87,7 @@ public final class CqlClient {
                 response.isOk()
                         ? Access.Outcome.ACKNOWLEDGED
                         : isRefused ? Access.Outcome.REFUSED : Access.Outcome.UNKNOWN);
-        scenario.story.trace(() -> "request " + query.access + " -> " + response);
+        scenario.events.trace(() -> "request " + query.access + " -> " + response);
         if (!response.isOk()
                 && NEVER.contains(response.failure().code())
                 && !isFailedAgreement(query, response)) {

@@ -1,6 +1,6 @@
 package io.helenus.test.simulation.cluster.directed;
 
-import io.helenus.test.simulation.cluster.Story;
+import io.helenus.test.simulation.cluster.EventLog;
 import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.machine.Watchdog;
 import java.io.EOFException;
@@ -46,7 +46,7 @@ public final class DirectedRunner {
         } catch (EOFException e) {
             Runtime.getRuntime().halt(0);
         } catch (Exception | Error e) {
-            System.out.println(Story.describe(e));
+            System.out.println(EventLog.describe(e));
             Runtime.getRuntime().halt(1);
         }
     }
@@ -92,8 +92,8 @@ public final class DirectedRunner {
                 ? ""
                 : "%s%nafter %s s%n%s"
                         .formatted(
-                                Story.describe(failure),
-                                Story.time(script.world.now()),
-                                script.scenario.story);
+                                EventLog.describe(failure),
+                                EventLog.time(script.world.now()),
+                                script.scenario.events);
     }
 }

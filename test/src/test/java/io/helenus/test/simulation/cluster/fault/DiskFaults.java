@@ -36,7 +36,7 @@ public final class DiskFaults implements Part {
         step.exercised("the disk of " + node + " is full");
         step.sleep(SECOND, 40 * SECOND);
         node.disk.setFull(false);
-        step.tell("the disk of " + node + " has space again");
+        step.log("the disk of " + node + " has space again");
         full.end();
     }
 
@@ -47,7 +47,7 @@ public final class DiskFaults implements Part {
         step.exercised("the disk of " + node + " is slow");
         step.sleep(SECOND, 30 * SECOND);
         node.disk.setLatency(0);
-        step.tell("the disk of " + node + " is fast again");
+        step.log("the disk of " + node + " is fast again");
         slow.end();
     }
 

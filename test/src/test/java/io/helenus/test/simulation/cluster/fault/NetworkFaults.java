@@ -59,7 +59,7 @@ public final class NetworkFaults implements Part {
                 () -> {
                     scenario.world.sleep(scenario.plan.duration);
                     network.filters.remove(filter);
-                    scenario.story.tell("writes and hints are no longer lost");
+                    scenario.events.add("writes and hints are no longer lost");
                     disturbance.end();
                 });
     }
@@ -94,7 +94,7 @@ public final class NetworkFaults implements Part {
         step.exercised(inside + " cannot " + direction);
         step.sleep(200 * MILLI, 40 * SECOND);
         network.partitions.remove(cut);
-        step.tell("the partition heals");
+        step.log("the partition heals");
         disturbance.end();
     }
 
@@ -120,7 +120,7 @@ public final class NetworkFaults implements Part {
                                 Math.round(100 * share), onlyWrites ? "writes" : "messages", fate));
         step.sleep(3 * SECOND, 40 * SECOND);
         network.filters.remove(filter);
-        step.tell("messages are no longer " + fate);
+        step.log("messages are no longer " + fate);
         disturbance.end();
     }
 

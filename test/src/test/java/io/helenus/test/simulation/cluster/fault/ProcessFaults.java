@@ -4,12 +4,12 @@ import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.test.simulation.cluster.EventLog;
 import io.helenus.test.simulation.cluster.Part;
 import io.helenus.test.simulation.cluster.Plan;
 import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Step;
-import io.helenus.test.simulation.cluster.Story;
 import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.machine.World;
 import io.helenus.test.simulation.machine.network.MessageFilter;
@@ -106,7 +106,7 @@ public final class ProcessFaults implements Part {
 
     private void startLater(Step step, SimulatedNode node, long from, long to) {
         step.sleep(from, to);
-        step.tell(node + " may start again");
+        step.log(node + " may start again");
         node.release();
     }
 
@@ -142,7 +142,7 @@ public final class ProcessFaults implements Part {
         if (node.process() != null) {
             Disturbance paused = scenario.health.begin(Disturbance.Kind.UNRESPONSIVE, node);
             node.process().pause(nanos);
-            step.exercised("%s is paused for %s s".formatted(node, Story.time(nanos)));
+            step.exercised("%s is paused for %s s".formatted(node, EventLog.time(nanos)));
             scenario.world.sleep(nanos);
             paused.end();
         }
@@ -153,10 +153,10 @@ public final class ProcessFaults implements Part {
         long error = step.chance.spread(20 * MILLI, 30 * SECOND) * step.chance.oneOf(-1, 1);
         Disturbance wrong = scenario.health.begin(Disturbance.Kind.WRONG_CLOCK, node);
         scenario.health.setClockError(node, error);
-        step.exercised("the clock of %s is off by %s s".formatted(node, Story.time(error)));
+        step.exercised("the clock of %s is off by %s s".formatted(node, EventLog.time(error)));
         step.sleep(SECOND, 30 * SECOND);
         scenario.health.setClockError(node, 0);
-        step.tell("the clock of " + node + " is corrected");
+        step.log("the clock of " + node + " is corrected");
         scenario.world.sleep(Math.abs(error));
         wrong.end();
     }

@@ -1,6 +1,6 @@
 package io.helenus.test.simulation.cluster.feed;
 
-import io.helenus.test.simulation.cluster.Story;
+import io.helenus.test.simulation.cluster.EventLog;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.model.Access;
 import io.helenus.test.simulation.cluster.model.TableHistory;
@@ -111,7 +111,7 @@ abstract class FeedChecker {
                 throw new Violation(
                         "misplaced truncate event",
                         "none of those after %s writes fits the TRUNCATE at %s, in %s"
-                                .formatted(truncations, Story.time(wipe.begin), poll));
+                                .formatted(truncations, EventLog.time(wipe.begin), poll));
             }
         }
     }

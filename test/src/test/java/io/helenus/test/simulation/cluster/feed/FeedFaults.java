@@ -44,7 +44,7 @@ public final class FeedFaults implements Part {
             step.sleep(20 * MILLI, 500 * MILLI);
         }
         nodes.forEach(node -> scenario.health.setClockError(node, 0));
-        step.tell("the clocks are corrected");
+        step.log("the clocks are corrected");
         scenario.world.sleep(leadMax);
         wrong.forEach(Disturbance::end);
     }
@@ -67,7 +67,7 @@ public final class FeedFaults implements Part {
         step.exercised("writes are late, and drains fail");
         step.sleep(3 * SECOND, 15 * SECOND);
         network.filters.remove(filter);
-        step.tell("writes and drains are delivered again");
+        step.log("writes and drains are delivered again");
         disturbance.end();
     }
 
@@ -89,7 +89,7 @@ public final class FeedFaults implements Part {
         network.filters.remove(filter);
         if (hasStruck) {
             step.sleep(100 * MILLI, 20 * SECOND);
-            step.tell(victim.get() + " may start again");
+            step.log(victim.get() + " may start again");
             victim.get().release();
         }
     }

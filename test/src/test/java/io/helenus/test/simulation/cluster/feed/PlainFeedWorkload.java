@@ -81,7 +81,7 @@ public final class PlainFeedWorkload extends FeedWorkload {
             Disturbance altered = scenario.health.begin(Disturbance.Kind.TABLE, this);
             feedWillEnd();
             scenario.cql.define("ALTER TABLE " + table + " WITH cdc = {'enabled': false}");
-            step.tell("the feed is disabled");
+            step.log("the feed is disabled");
             step.sleep(MILLI, 3 * SECOND);
             sendLateWrites(step);
             scenario.cql.define("ALTER TABLE " + table + " WITH cdc = {'enabled': true}");

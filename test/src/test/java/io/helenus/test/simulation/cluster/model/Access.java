@@ -1,9 +1,9 @@
 package io.helenus.test.simulation.cluster.model;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.test.simulation.cluster.EventLog;
 import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
-import io.helenus.test.simulation.cluster.Story;
 import io.helenus.test.simulation.machine.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,8 +106,8 @@ public final class Access {
                         description.get(),
                         level,
                         coordinators.stream().distinct().toList(),
-                        Story.time(begin),
-                        Story.time(end),
+                        EventLog.time(begin),
+                        EventLog.time(end),
                         outcome);
     }
 }

@@ -61,7 +61,7 @@ record RepairChecks(Scenario scenario, Replicas replicas) {
     void checkMissedWrites(Workload workload) throws Exception {
         Chance chance = scenario.plan.chance("missed writes");
         SimulatedNode node = scenario.cluster.anyNode(chance);
-        scenario.story.tell(node + " is killed, misses writes and starts again");
+        scenario.events.add(node + " is killed, misses writes and starts again");
         node.kill();
         for (int i = 0; i < OUTAGE_REQUESTS; i++) {
             workload.act(chance);
@@ -86,7 +86,7 @@ record RepairChecks(Scenario scenario, Replicas replicas) {
                 Json.object()
                         .put("keyspace", SimulatedCluster.KEYSPACE)
                         .putTexts("tables", List.of(workload.name));
-        scenario.story.tell("all nodes flush, clean up, repair and compact " + workload);
+        scenario.events.add("all nodes flush, clean up, repair and compact " + workload);
         for (String command : List.of("flush", "cleanup", "repair", "compact")) {
             replicas.run(command, table);
         }

@@ -79,7 +79,7 @@ public final class BulkLoads implements Part {
             if (!scenario.health.had(load.begin(), load.end(), Disturbance.Kind.values())) {
                 throw new Violation("bulk load fails", load.toString(), e);
             }
-            step.tell(e.getMessage());
+            step.log(e.getMessage());
         }
     }
 

@@ -4,12 +4,12 @@ import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.engine.util.json.Json;
+import io.helenus.test.simulation.cluster.EventLog;
 import io.helenus.test.simulation.cluster.Part;
 import io.helenus.test.simulation.cluster.Plan;
 import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Step;
-import io.helenus.test.simulation.cluster.Story;
 import io.helenus.test.simulation.cluster.client.AdminClient;
 
 /// The commands that must change no query's result.
@@ -57,11 +57,11 @@ public final class Maintenance implements Part {
         AdminClient.Reply reply = scenario.admin.post(node, path, parameters);
         String what =
                 "%s %s on %s since %s: %s"
-                        .formatted(path, parameters, node, Story.time(begin), reply);
+                        .formatted(path, parameters, node, EventLog.time(begin), reply);
         if (reply.isOk()) {
             step.exercised(what);
         } else {
-            step.tell(what);
+            step.log(what);
         }
     }
 
@@ -72,8 +72,7 @@ public final class Maintenance implements Part {
                     "abortrebuild",
                     () -> {
                         step.sleep(MILLI, SECOND);
-                        step.tell(
-                                "abortrebuild: " + scenario.admin.post(node, "/v1/rebuild/abort"));
+                        step.log("abortrebuild: " + scenario.admin.post(node, "/v1/rebuild/abort"));
                     });
         }
         run(step, node, "/v1/rebuild", Json.object());

@@ -33,7 +33,7 @@ public final class SchemaChanges implements Part {
         workload.definition.lock();
         try {
             Disturbance disturbance = scenario.health.begin(Disturbance.Kind.TABLE, workload);
-            step.tell("begins on " + workload);
+            step.log("begins on " + workload);
             change.accept(workload);
             step.exercised(List.of(workload), "has ended on " + workload);
             disturbance.end();
@@ -70,7 +70,7 @@ public final class SchemaChanges implements Part {
         TableHistory.Wipe wipe = workload.history.beginWipe();
         workload.drop();
         step.sleep(MILLI, 3 * SECOND);
-        step.tell("creates the table with " + (id == null ? "a new id" : "its old id"));
+        step.log("creates the table with " + (id == null ? "a new id" : "its old id"));
         workload.create(id);
         wipe.end();
     }

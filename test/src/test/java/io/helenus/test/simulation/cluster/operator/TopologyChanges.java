@@ -4,6 +4,7 @@ import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.NodeOperation;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.Part;
@@ -86,7 +87,7 @@ public final class TopologyChanges implements Part {
             if (node.hostId() == null
                     ? node.lastExit().matches(".*(was removed|aborted|is not in cluster).*")
                     : !node.isMember()) {
-                scenario.story.tell(node + " is not in the ring, and is switched off");
+                scenario.events.add(node + " is not in the ring, and is switched off");
                 cluster.forget(node);
             }
         }
@@ -110,7 +111,7 @@ public final class TopologyChanges implements Part {
                             step.chance.happens(0.15)
                                     ? "dc2"
                                     : cluster.anyNode(step.chance).datacenter);
-            step.tell(node + " starts in " + node.datacenter);
+            step.log(node + " starts in " + node.datacenter);
             join(step, node);
         }
     }
@@ -151,12 +152,12 @@ public final class TopologyChanges implements Part {
     }
 
     private void command(Step step, SimulatedNode node, String path, Json.Members parameters) {
-        step.tell("%s %s on %s".formatted(path, parameters, node));
+        step.log("%s %s on %s".formatted(path, parameters, node));
         AdminClient.Reply reply = scenario.admin.post(node, path, parameters);
         if (reply.isOk()) {
             step.exercised("done");
         } else {
-            step.tell(reply.toString());
+            step.log(reply.toString());
         }
     }
 
@@ -173,12 +174,13 @@ public final class TopologyChanges implements Part {
         SimulatedNode dead = step.chance.pick(staying);
         hasLostNode = true;
         scenario.losses.anyWrite(dead);
-        step.tell(dead + " is destroyed");
+        step.log(dead + " is destroyed");
         if (step.chance.nextBoolean()) {
             dead.host.powerOff();
         }
         dead.retire();
         step.sleep(100 * MILLI, 30 * SECOND);
+        scenario.start("abortmove", () -> abortMoveOf(dead, step));
         scenario.await(
                 "dead node stays in the ring",
                 () -> {
@@ -186,7 +188,7 @@ public final class TopologyChanges implements Part {
                     if (dead.isMember() && replaces) {
                         SimulatedNode node =
                                 cluster.addReplacement(dead, step.chance.nextBoolean());
-                        step.tell(
+                        step.log(
                                 "%s starts at %s to replace %s"
                                         .formatted(node, node.address(), dead));
                         join(step, node);
@@ -204,6 +206,23 @@ public final class TopologyChanges implements Part {
                 });
         step.exercised(dead + " has left the ring");
         cluster.forget(dead);
+    }
+
+    /// A node cannot be replaced or removed during its own move, whose proposal may be committed after its death.
+    private void abortMoveOf(SimulatedNode dead, Step step) {
+        while (dead.isMember()) {
+            if (cluster.state().operations().of(dead.hostId()) instanceof NodeOperation.Move) {
+                step.log(
+                        "abortmove: "
+                                + scenario.admin.post(
+                                        cluster.anyNode(step.chance),
+                                        "/v1/operations/abort",
+                                        Json.object()
+                                                .put("operation", "move")
+                                                .put("node", dead.hostId().toString())));
+            }
+            scenario.world.sleep(5 * SECOND);
+        }
     }
 
     private void abort(Step step) {
@@ -254,7 +273,7 @@ public final class TopologyChanges implements Part {
         Response response =
                 scenario.cql.execute(new Query(ConsistencyLevel.QUORUM, alterKeyspace(factors)));
         if (!response.isOk()) {
-            step.tell(factors + ": " + response);
+            step.log(factors + ": " + response);
             return;
         }
         step.exercised("the replication becomes " + factors);
@@ -290,7 +309,7 @@ public final class TopologyChanges implements Part {
             sizes.replaceAll(
                     (datacenter, size) -> Math.min(size, current.getOrDefault(datacenter, 0)));
             cluster.replications.add(sizes);
-            scenario.story.tell("the replication becomes " + sizes);
+            scenario.events.add("the replication becomes " + sizes);
             scenario.cql.define(alterKeyspace(sizes));
             awaitStable();
         }

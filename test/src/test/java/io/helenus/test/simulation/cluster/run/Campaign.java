@@ -2,9 +2,9 @@ package io.helenus.test.simulation.cluster.run;
 
 import static io.helenus.test.simulation.machine.World.SECOND;
 
+import io.helenus.test.simulation.cluster.EventLog;
 import io.helenus.test.simulation.cluster.Plan;
 import io.helenus.test.simulation.cluster.Scenario;
-import io.helenus.test.simulation.cluster.Story;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.machine.Watchdog;
@@ -21,7 +21,13 @@ import picocli.CommandLine;
 public final class Campaign {
     private static final long SKIPPED_SEEDS_MAX = 1_000_000;
 
+    /// After this many scenarios, every second one is chosen for the empty cells of the coverage table.
+    private static final int UNGUIDED_SCENARIOS = 50;
+
+    private static final int CANDIDATES = 300;
+
     private final Options options;
+    private final Coverage coverage = new Coverage();
 
     private Campaign(Options options) {
         this.options = options;
@@ -62,31 +68,52 @@ public final class Campaign {
                                                         ? first
                                                         : options.firstSeed,
                                                 needed),
-                                        seed -> next(seed + 1, needed))
+                                        seed -> after(seed, needed))
                                 .takeWhile(_ ->
                                         options.minutes == 0
                                                 || System.nanoTime() - start
                                                         < options.minutes * 60 * SECOND)
-                                .limit(options.minutes == 0 ? options.seeds : Long.MAX_VALUE)
+                                .limit(options.minutes == 0 ? options.scenarios() : Long.MAX_VALUE)
                                 .iterator();
     }
 
     private long next(long from, List<String> needed) {
         for (long seed = from; seed < from + SKIPPED_SEEDS_MAX; seed++) {
-            Scenario drawn = scenario(seed);
-            if (!drawn.workloads.isEmpty()
-                    && Stream.concat(needed.stream(), options.needed.stream())
-                            .allMatch(name ->
-                                    drawn.plan.has(name.replace("!", ""))
-                                            != name.startsWith("!"))) {
+            if (qualifies(scenario(seed), needed)) {
                 return seed;
             }
         }
         throw new IllegalArgumentException("No seed draws all of " + needed + options.needed);
     }
 
+    /// Two rare draws seldom meet by chance. Seeds are skipped, not altered, so each still repeats on its own.
+    private long after(long previous, List<String> needed) {
+        long best = next(previous + 1, needed);
+        if (coverage.scenarios() < UNGUIDED_SCENARIOS
+                || coverage.scenarios() % 2 == 1
+                || !coverage.hasEmptyCells()) {
+            return best;
+        }
+        double bestGain = 0;
+        for (long seed = best, end = best + CANDIDATES; seed < end; seed++) {
+            Scenario drawn = scenario(seed);
+            double gain = qualifies(drawn, needed) ? coverage.gain(drawn.plan) : 0;
+            if (gain > bestGain) {
+                best = seed;
+                bestGain = gain;
+            }
+        }
+        return best;
+    }
+
+    private boolean qualifies(Scenario drawn, List<String> needed) {
+        return !drawn.workloads.isEmpty()
+                && Stream.concat(needed.stream(), options.needed.stream())
+                        .allMatch(name ->
+                                drawn.plan.has(name.replace("!", "")) != name.startsWith("!"));
+    }
+
     private boolean runSeeds() {
-        Coverage coverage = new Coverage();
         int violations = 0;
         for (long seed : seeds(1, List.of())) {
             Scenario scenario = scenario(seed);
@@ -109,7 +136,7 @@ public final class Campaign {
             } else if (!options.listed.isEmpty() && !options.keepsGoing) {
                 System.out.printf(
                         "seed %d, trace %016x%n%s%n",
-                        seed, scenario.world.traceHash(), scenario.story);
+                        seed, scenario.world.traceHash(), scenario.events);
             }
         }
         if (options.listed.isEmpty()) {
@@ -132,8 +159,8 @@ public final class Campaign {
                         new Violation(
                                 "not repeatable",
                                 "at "
-                                        + Story.time(second.world.now())
-                                        + Story.describe(
+                                        + EventLog.time(second.world.now())
+                                        + EventLog.describe(
                                                 new Throwable(Thread.currentThread().getName()))));
             }
         });
@@ -160,7 +187,8 @@ public final class Campaign {
                     return true;
                 }
                 System.out.printf(
-                        "seed %d also fails without the bug: %s%n", seed, Story.describe(without));
+                        "seed %d also fails without the bug: %s%n",
+                        seed, EventLog.describe(without));
                 bug.inject(compiled, true);
             }
         }

@@ -2,6 +2,7 @@ package io.helenus.test.simulation.cluster.run;
 
 import static io.helenus.test.simulation.machine.World.SECOND;
 
+import io.helenus.test.simulation.cluster.Plan;
 import io.helenus.test.simulation.cluster.Scenario;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +17,7 @@ final class Coverage {
     private final Set<String> actions = new LinkedHashSet<>();
     private final Set<List<String>> refused = new HashSet<>();
     private final Map<List<String>, Integer> counts = new HashMap<>();
+    private final Map<List<String>, Integer> drawn = new HashMap<>();
     private long scenarios;
     private long lastSeed;
     private long requests;
@@ -26,10 +28,33 @@ final class Coverage {
         actions.addAll(scenario.plan.knownActions);
         refused.addAll(scenario.plan.refused);
         scenario.exercised.forEach(pair -> counts.merge(pair, 1, Integer::sum));
+        scenario.plan.pairs().forEach(pair -> drawn.merge(pair, 1, Integer::sum));
         scenarios++;
         lastSeed = scenario.plan.seed;
         requests += scenario.cql.requests();
         nanos += scenario.world.now();
+    }
+
+    long scenarios() {
+        return scenarios;
+    }
+
+    boolean hasEmptyCells() {
+        return features.stream()
+                .anyMatch(feature ->
+                        actions.stream().anyMatch(action -> isEmpty(List.of(feature, action))));
+    }
+
+    private boolean isEmpty(List<String> pair) {
+        return !counts.containsKey(pair) && !refused.contains(pair);
+    }
+
+    /// The empty cells that a plan may fill. A cell counts less each time that it was drawn without effect.
+    double gain(Plan plan) {
+        return plan.pairs()
+                .filter(this::isEmpty)
+                .mapToDouble(pair -> 1.0 / (1 + drawn.getOrDefault(pair, 0)))
+                .sum();
     }
 
     String table() {

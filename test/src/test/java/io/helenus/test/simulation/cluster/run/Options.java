@@ -4,6 +4,7 @@ import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.cluster.bugs.KnownBugs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ final class Options {
             names = "--seed",
             split = ",",
             paramLabel = "N",
-            description = "Run these seeds, and print their stories.")
+            description = "Run these seeds, and print their events.")
     List<Long> listed = new ArrayList<>();
 
     @Option(
@@ -33,8 +34,9 @@ final class Options {
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description = "The number of scenarios (default: 100).")
-    long seeds = 100;
+            description =
+                    "The number of scenarios (default: 100; for each injected bug at most 1000).")
+    @Nullable Long seeds;
 
     @Option(names = "--minutes", paramLabel = "N", description = "Run for this time instead.")
     double minutes;
@@ -83,6 +85,10 @@ final class Options {
 
     @Option(names = "--help", usageHelp = true, description = "Print this text.")
     boolean showsHelp;
+
+    long scenarios() {
+        return Objects.requireNonNullElse(seeds, bugs == null ? 100L : 1000L);
+    }
 
     List<KnownBug> selectedBugs() {
         List<KnownBug> all = bugs == null ? List.of() : KnownBugs.matching(bugs);

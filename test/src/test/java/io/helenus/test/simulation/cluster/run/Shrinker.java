@@ -13,12 +13,12 @@ final class Shrinker {
 
     private Shrinker() {}
 
-    /// Returns the story of the smallest failure, and the command that repeats it.
+    /// Returns the event log of the smallest failure, and the command that repeats it.
     static String shrink(Scenario failed, Violation violation, Set<String> omittedBefore) {
         long seed = failed.plan.seed;
         Set<String> omitted = new TreeSet<>(omittedBefore);
         List<String> left = failed.plan.elements();
-        String story = failed.story.toString();
+        String events = failed.events.toString();
         int runs = 0;
         for (int chunk = Math.max(1, left.size() / 3); chunk > 0; chunk /= 2) {
             for (int from = 0; from < left.size() && runs < RUNS_MAX; runs++) {
@@ -29,7 +29,7 @@ final class Shrinker {
                 if (found != null && found.kind.equals(violation.kind)) {
                     omitted = more;
                     left = smaller.plan.elements();
-                    story = smaller.story.toString();
+                    events = smaller.events.toString();
                 } else {
                     from += chunk;
                 }
@@ -37,7 +37,7 @@ final class Shrinker {
         }
         return "%s%nRepeat it with: test/simulate.sh cluster --trace --seed %d%s%n"
                 .formatted(
-                        story,
+                        events,
                         seed,
                         omitted.isEmpty() ? "" : " --without " + String.join(",", omitted));
     }

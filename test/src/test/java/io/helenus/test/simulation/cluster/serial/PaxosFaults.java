@@ -6,11 +6,11 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.replication.transaction.TransactionStatistics;
+import io.helenus.test.simulation.cluster.EventLog;
 import io.helenus.test.simulation.cluster.Part;
 import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Step;
-import io.helenus.test.simulation.cluster.Story;
 import io.helenus.test.simulation.cluster.fault.ProcessFaults;
 import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.machine.World;
@@ -63,7 +63,7 @@ public final class PaxosFaults implements Part {
                         long nanos = step.chance.spread(SECOND, 4 * SECOND);
                         Disturbance paused =
                                 scenario.health.begin(Disturbance.Kind.UNRESPONSIVE, node);
-                        step.tell("%s is paused for %s s".formatted(node, Story.time(nanos)));
+                        step.log("%s is paused for %s s".formatted(node, EventLog.time(nanos)));
                         node.process().pause(nanos);
                         later(scenario, nanos, paused::end);
                     } else {
@@ -170,7 +170,7 @@ public final class PaxosFaults implements Part {
     private static void stop(
             Scenario scenario, Step step, SimulatedNode node, boolean losesPower, long nanos) {
         node.hold();
-        step.tell(node + (losesPower ? " loses power" : " is killed"));
+        step.log(node + (losesPower ? " loses power" : " is killed"));
         ProcessFaults.stop(scenario, node, losesPower);
         later(scenario, nanos, node::release);
     }

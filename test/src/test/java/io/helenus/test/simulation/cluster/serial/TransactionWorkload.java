@@ -118,7 +118,7 @@ public final class TransactionWorkload extends ListWorkload {
             PaxosFaults.killAfterCommit(scenario, step, node);
         }
         race(step.chance);
-        step.tell(statement);
+        step.log(statement);
         TableHistory.Wipe wipe = foreign.history().beginWipe();
         scenario.cql.define(statement);
         wipe.end();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /// What happened in a scenario, for people. Also watches the nodes' logs for programming errors.
-public final class Story {
+public final class EventLog {
     private static final List<Class<? extends Throwable>> PROGRAMMING_ERRORS =
             List.of(
                     Error.class,
@@ -39,8 +39,8 @@ public final class Story {
     private final @Nullable Consumer<String> trace;
     private final List<String> lines = new ArrayList<>();
 
-    /// @param trace receives the story, the requests, the internode messages and the nodes' logs
-    Story(World world, @Nullable Consumer<String> trace) {
+    /// @param trace receives the event log, the requests, the internode messages and the nodes' logs
+    EventLog(World world, @Nullable Consumer<String> trace) {
         this.world = world;
         this.trace = trace;
         LoggerContext logging = (LoggerContext) LoggerFactory.getILoggerFactory();
@@ -120,7 +120,7 @@ public final class Story {
                 : String.format(Locale.ROOT, "%.4f", (double) nanos / SECOND);
     }
 
-    public void tell(String line) {
+    public void add(String line) {
         lines.add("%9s  %s".formatted(time(world.now()), line));
         trace(() -> "* " + line);
     }
