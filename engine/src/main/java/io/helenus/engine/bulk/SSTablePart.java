@@ -81,7 +81,6 @@ public record SSTablePart(BulkEnvironment environment, TableSchema table, TokenR
     }
 
     private SSTableReader open(Path source) throws IOException {
-        return SSTableReader.open(
-                environment.files(), source, new BlockCache(CACHE_BYTES, Runnable::run));
+        return SSTableReader.open(environment.files(), source, new BlockCache(CACHE_BYTES));
     }
 }

@@ -58,7 +58,7 @@ public final class SSTableRenumbering {
     /// @return the new files; range and partition deletions, which name no columns, are in the first
     /// @throws IOException if the file has columns that the table does not have
     public List<BulkSummary.File> run(Path source, Path directory) throws IOException {
-        BlockCache cache = new BlockCache(CACHE_BYTES, Runnable::run);
+        BlockCache cache = new BlockCache(CACHE_BYTES);
         try (SSTableReader reader = SSTableReader.open(environment.files(), source, cache)) {
             numbers = numbers(source, SchemaHeader.decode(reader.schemaHeader()));
             BulkTasks tasks = new BulkTasks(environment.executor(), directory);

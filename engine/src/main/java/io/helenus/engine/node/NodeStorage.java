@@ -79,9 +79,7 @@ final class NodeStorage {
             LongSupplier wallMicros,
             StorageListener events) {
         NodeFiles files = environment.files();
-        // Housekeeping takes about a microsecond for each new block; another thread would cost
-        // more.
-        BlockCache cache = new BlockCache(options.settings().blockCacheBytes(), Runnable::run);
+        BlockCache cache = new BlockCache(options.settings().blockCacheBytes());
         StorageFiles inTurns =
                 files.cold() == null // whose layer has the turns below it
                         ? DiskReadLimiter.of(files.storage(), options.settings().concurrentReads())

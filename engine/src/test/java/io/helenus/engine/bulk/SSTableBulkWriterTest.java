@@ -166,7 +166,7 @@ class SSTableBulkWriterTest {
         byte[] last = {};
         long rows = 0;
         for (BulkSummary.File file : summary.files()) {
-            BlockCache cache = new BlockCache(1 << 20, Runnable::run);
+            BlockCache cache = new BlockCache(1 << 20);
             try (SSTableReader reader =
                     SSTableReader.open(new ChannelFiles(), file.path(), cache)) {
                 byte[] first = reader.metadata().firstKey();

@@ -88,7 +88,7 @@ class SSTablePartTest {
 
     private static List<Long> tokens(BulkEnvironment environment, Path file) throws IOException {
         List<Long> found = new ArrayList<>();
-        BlockCache cache = new BlockCache(1 << 20, Runnable::run);
+        BlockCache cache = new BlockCache(1 << 20);
         try (SSTableReader reader = SSTableReader.open(environment.files(), file, cache);
                 SSTableCursor cursor = new SSTableCursor().openAll(reader, false, ReadMode.SCAN)) {
             while (cursor.next() != Kind.END) {

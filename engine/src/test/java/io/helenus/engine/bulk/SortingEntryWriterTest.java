@@ -101,8 +101,7 @@ final class SortingEntryWriterTest {
 
     private void read(Path file, List<String> rows, long[][] covered) throws IOException {
         try (SSTableReader reader =
-                        SSTableReader.open(
-                                environment.files(), file, new BlockCache(1 << 20, Runnable::run));
+                        SSTableReader.open(environment.files(), file, new BlockCache(1 << 20));
                 SSTableCursor cursor = new SSTableCursor().openAll(reader, false, ReadMode.SCAN)) {
             while (cursor.next() != RowCursor.Kind.END) {
                 byte[] key = cursor.keyArray();

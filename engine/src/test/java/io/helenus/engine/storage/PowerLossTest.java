@@ -269,7 +269,7 @@ class PowerLossTest {
             for (String file : files) {
                 if (file.endsWith(".sst")) {
                     sstables++;
-                    BlockCache cache = new BlockCache(0, Runnable::run);
+                    BlockCache cache = new BlockCache(0);
                     Path path = snapshot.directory().resolve(file);
                     try (SSTableReader reader = SSTableReader.open(t.disk, path, cache)) {
                         assertThat(new SSTableVerifier(reader).verify().damage()).isEmpty();

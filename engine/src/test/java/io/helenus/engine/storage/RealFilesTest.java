@@ -73,7 +73,7 @@ class RealFilesTest {
                     new StorageEngine(
                             new StorageOptions(directory.resolve("data"), MEMTABLE_BYTES, 16 << 20),
                             environment,
-                            new BlockCache(1 << 20, executor));
+                            new BlockCache(1 << 20));
             table = engine.openTable(NAME, TestNode.smallBlocks());
             log =
                     CommitLog.open(

@@ -97,7 +97,7 @@ public final class TestNode implements AutoCloseable {
                 new StorageEngine(
                         new StorageOptions(root.resolve("data"), memtableBytesMax, 16 << 20),
                         environment,
-                        new BlockCache(cacheBytes, Runnable::run));
+                        new BlockCache(cacheBytes));
         engine = opened;
         for (Map.Entry<TableName, TableSettings> table : schema.entrySet()) {
             opened.openTable(table.getKey(), table.getValue());

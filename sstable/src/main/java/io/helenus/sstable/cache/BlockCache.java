@@ -1,216 +1,236 @@
 package io.helenus.sstable.cache;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.Policy;
-import com.github.benmanes.caffeine.cache.RemovalCause;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// The node's block cache. Thread-safe; the package documentation has the rules.
+/// The node's block cache. Thread-safe; the package documentation has the design. It allocates nothing before its first
+/// block.
 ///
-/// The cache deliberately does not load blocks. After a miss, a caller that may do I/O reads the block outside any lock
-/// of the cache and then calls [#put]. Two threads that miss the same block both read it, and the first copy is kept.
-/// That costs less than making readers of other blocks wait.
+/// The cache does not load blocks: after a miss, the caller reads the block and offers it. Neither a lookup nor an offer
+/// waits. An offer that finds the lock taken is dropped, as a hot block is soon offered again.
 public final class BlockCache {
-
-    /// What happened so far.
-    ///
     /// @param hits lookups that found their block
     /// @param misses lookups that did not
-    /// @param evictions blocks dropped for room
+    /// @param evictions blocks dropped for lack of space
     /// @param blocks blocks held
-    /// @param bytes memory held, keys and bookkeeping included
+    /// @param bytes of these blocks and their keys
     /// @param bytesMax limit of `bytes`
     public record Statistics(
             long hits, long misses, long evictions, long blocks, long bytes, long bytesMax) {}
 
-    private static final int ORDINARY_BYTES = 16 << 10;
-    private static final int PLACES_MIN = 64;
-    private static final int PLACES_MAX = 1 << 19;
+    /// When a full cache admits a block.
+    public enum Admission {
+        /// For filters and index pages.
+        ALWAYS,
+        /// For a data block that was read from the disk.
+        SECOND_MISS,
+        /// For a data block from the page cache, which is cheaper to read again than to insert.
+        FREQUENT_MISSES
+    }
 
-    /// One hit in so many is recorded in the eviction policy, which costs several times as much as the hit. The policy
-    /// needs fewer samples while the cache is less than half full.
-    private static final int SAMPLE_PERIOD = 4;
+    private static final int SLAB_BYTES_MIN = 1 << 10;
+    private static final int CACHE_BYTES_PER_MISS = 16 << 10;
+    private static final int FREQUENT_MISSES = 8;
 
-    private static final int SAMPLE_PERIOD_SPARSE = 16;
-
-    /// A full cache admits a block at one in so many of its repeated misses. Each admitted block is garbage in the old
-    /// generation later, and a hot block is missed often enough.
-    private static final int ADMISSION_PERIOD = 8;
-
-    private static final int SLOTS_PER_BLOCK = 4;
-    private static final int SLOTS_MAX = 1 << 26;
-
-    private final Cache<BlockKey, Block> blocks;
-    private final Policy<BlockKey, Block> policy;
-    private final Policy.Eviction<BlockKey, Block> eviction;
+    private final long initialBytesMax;
+    private final int slabBytes;
     private final LongAdder hits = new LongAdder();
     private final LongAdder misses = new LongAdder();
-    private final LongAdder evictions = new LongAdder();
     private final AtomicLong lastReaderId = new AtomicLong();
+    private final ReentrantLock lock = new ReentrantLock();
 
-    /// Blocks that were missed of late, by a hash; a place is taken by whoever comes. Written without
-    /// order: a mark that gets lost makes a block wait for its next miss.
-    private final int[] missed;
+    // Written under the lock.
+    private volatile @Nullable BlockIndex index;
+    private volatile @Nullable LargeBlocks large;
+    private volatile boolean isFull;
+    private @Nullable SlabRing ring;
+    private long bytesMax;
+    private long largeBytes;
+    private long agedAtBytes;
 
-    /// A direct-mapped table of blocks that were hit, which takes two memory accesses where Caffeine's map takes five. It
-    /// grows with the cache. Slots are written without synchronization: a block is immutable and has its own key, so a
-    /// race at worst costs a lookup in the map, or retains an evicted block until its slot is reused.
-    private volatile @Nullable Block[] shortcuts = new Block[PLACES_MIN];
+    /// Hashes of recent misses. A mark that a race loses only delays an admission.
+    private volatile int[] missed = {0};
 
-    /// Counted here because Caffeine takes a lock to report its size.
-    private final AtomicLong heldBytes = new AtomicLong();
-
-    private volatile long halfBytes;
-    private volatile boolean full;
-
-    /// @param bytesMax limit of all blocks and their bookkeeping together; 0 caches nothing
-    /// @param maintenance runs the cache's housekeeping; `Runnable::run` does it on the caller
-    public BlockCache(long bytesMax, Executor maintenance) {
+    /// @param bytesMax 0 caches nothing; the index takes another 0.8 %
+    public BlockCache(long bytesMax) {
         if (bytesMax < 0) {
             throw new IllegalArgumentException("Block cache of %d bytes".formatted(bytesMax));
         }
-        blocks =
-                Caffeine.newBuilder()
-                        .maximumWeight(bytesMax)
-                        .weigher((BlockKey _, Block block) -> block.weight())
-                        .executor(maintenance)
-                        .evictionListener(
-                                (@Nullable BlockKey _, @Nullable Block block, RemovalCause _) ->
-                                        noteEviction(block))
-                        .build();
-        int places = Math.clamp(bytesMax / ORDINARY_BYTES, PLACES_MIN, PLACES_MAX);
-        missed = new int[2 * Integer.highestOneBit(places)];
-        halfBytes = bytesMax / 2;
-        policy = blocks.policy();
-        eviction = policy.eviction().orElseThrow();
+        initialBytesMax = bytesMax;
+        this.bytesMax = bytesMax;
+        slabBytes = SlabSize.forBudget(bytesMax, SLAB_BYTES_MIN);
     }
 
-    private void noteEviction(@Nullable Block block) {
-        if (block != null) {
-            noteRemoval(block);
-        }
-        evictions.increment();
-        if (!full) {
-            full = true;
-        }
-    }
-
-    private void noteRemoval(Block block) {
-        heldBytes.addAndGet(-block.weight());
-        @Nullable Block[] table = shortcuts;
-        table[block.key().hashCode() & table.length - 1] = null;
-    }
-
-    /// Whether a block that was missed is worth a place: while there is room, and sometimes if it was missed
-    /// before and not long ago. Of what is read once in a long while only the marks are kept, so reads of more
-    /// than fits the cache neither allocate blocks nor keep the policy busy.
-    public boolean admits(BlockKey missing) {
-        if (!full) {
-            return true;
-        }
-        int mark = missing.hashCode();
-        int place = mark & (missed.length - 1);
-        if (missed[place] == mark) {
-            return missing.isSampled(ADMISSION_PERIOD);
-        }
-        missed[place] = mark;
-        return false;
-    }
-
-    /// A number for a reader that nobody else of this cache has or had.
+    /// A number that no other reader of this cache has or had.
     public long nextReaderId() {
         return lastReaderId.incrementAndGet();
     }
 
-    /// Looks a block up. Tells the policy that it was wanted, but only for a sample of the calls: that
-    /// is enough to tell hot from cold, and moving a block in the policy's lists costs more than finding
-    /// it. Allocates nothing.
-    public @Nullable Block get(BlockKey probe) {
-        Block block = getIfCached(probe);
-        if (block == null) {
-            misses.increment();
-        }
-        return block;
+    /// Looks a block up, and pins it in the handle.
+    public boolean get(BlockHandle handle) {
+        boolean isHit = find(handle, true);
+        (isHit ? hits : misses).increment();
+        return isHit;
     }
 
     /// As [#get], but counts no miss: for a caller that does not read the block if it is absent.
-    public @Nullable Block getIfCached(BlockKey probe) {
-        @Nullable Block[] table = shortcuts;
-        int slot = probe.hashCode() & table.length - 1;
-        Block block = table[slot];
-        boolean isSampled =
-                probe.isSampled(heldBytes.get() < halfBytes ? SAMPLE_PERIOD_SPARSE : SAMPLE_PERIOD);
-        if (isSampled || block == null || !block.has(probe)) {
-            Block found = isSampled ? blocks.getIfPresent(probe) : peek(probe);
-            // Blocks that share a slot replace each other only when sampled, to keep its memory
-            // page clean.
-            if (found != null && (block == null || isSampled && !block.has(probe))) {
-                table[slot] = found;
-            }
-            block = found;
-        }
-        if (block != null) {
+    public boolean getIfCached(BlockHandle handle) {
+        boolean isHit = find(handle, true);
+        if (isHit) {
             hits.increment();
         }
-        return block;
+        return isHit;
     }
 
-    /// The block that a lookup will examine first, which may be another one: for prefetching.
-    public @Nullable Block guess(BlockKey probe) {
-        @Nullable Block[] table = shortcuts;
-        return table[probe.hashCode() & table.length - 1];
+    /// As [#get], without a trace in frequencies or statistics: for scans.
+    public boolean peek(BlockHandle handle) {
+        return find(handle, false);
     }
 
-    /// Looks a block up without a trace in policy or statistics: for scans.
-    public @Nullable Block peek(BlockKey probe) {
-        Block block = guess(probe);
-        return block != null && block.has(probe) ? block : policy.getIfPresentQuietly(probe);
-    }
-
-    /// Adds a block; if another thread was faster, its block stays.
-    public void put(Block block) {
-        if (blocks.asMap().putIfAbsent(block.key(), block) == null) {
-            heldBytes.addAndGet(block.weight());
+    private boolean find(BlockHandle handle, boolean isUse) {
+        BlockIndex inSlabs = index;
+        if (inSlabs != null && inSlabs.find(handle, isUse)) {
+            return true;
         }
-        int slots = shortcuts.length;
-        if (slots < SLOTS_MAX && slots < SLOTS_PER_BLOCK * blocks.estimatedSize()) {
-            shortcuts = new Block[2 * slots];
-        }
+        LargeBlocks others = large;
+        return others != null && others.find(handle, isUse);
     }
 
-    /// Forgets the blocks of a reader. Walks the whole cache: for threads that may take their time.
-    public void invalidate(long readerId) {
-        for (Block block : blocks.asMap().values()) {
-            if (block.readerId() == readerId && blocks.asMap().remove(block.key(), block)) {
-                noteRemoval(block);
-                full = false;
+    /// Loads the first cache line that a lookup needs, for prefetching.
+    public int loadEntry(BlockHandle key) {
+        BlockIndex known = index;
+        return known == null ? 0 : known.loadEntry(key.hash);
+    }
+
+    /// Loads the second.
+    public int loadTrailer(BlockHandle key) {
+        BlockIndex known = index;
+        return known == null ? 0 : known.loadTrailer(key.hash);
+    }
+
+    /// Copies a block into the cache, if it is admitted.
+    public void offer(BlockHandle key, byte[] source, int length, Admission admission) {
+        if (initialBytesMax == 0 || !admits(key, admission) || !lock.tryLock()) {
+            return;
+        }
+        try {
+            SlabRing slabs = ring();
+            if (length > slabBytes / 4) {
+                LargeBlocks others = large == null ? new LargeBlocks() : large;
+                large = others;
+                others.limit(bytesMax / 2);
+                others.add(key, source, length);
+                divideBudget();
+                return;
             }
+            slabs.add(key, source, length);
+            if (large != null && slabs.drainedBytes - agedAtBytes > bytesMax) {
+                agedAtBytes = slabs.drainedBytes;
+                large.age();
+                divideBudget();
+            }
+            noteFreeSpace(slabs);
+        } finally {
+            lock.unlock();
         }
     }
 
-    /// Changes the limit; what is too much is evicted.
-    public void resize(long bytesMax) {
-        eviction.setMaximum(bytesMax);
-        halfBytes = bytesMax / 2;
-        full = false;
+    private boolean admits(BlockHandle key, Admission admission) {
+        if (!isFull || admission == Admission.ALWAYS) {
+            return true;
+        }
+        // Sampling comes first, so that most misses write no shared memory.
+        if (admission == Admission.FREQUENT_MISSES && !key.isSampled(FREQUENT_MISSES)) {
+            return false;
+        }
+        int[] marks = missed;
+        int slot = (int) key.hash & marks.length - 1;
+        int before = marks[slot];
+        int mark = (int) (key.hash >>> Integer.SIZE);
+        marks[slot] = mark;
+        return before == mark;
     }
 
-    /// Does the pending housekeeping now: after it the cache is within its limit.
-    public void cleanUp() {
-        blocks.cleanUp();
+    private SlabRing ring() {
+        SlabRing slabs = ring;
+        if (slabs == null) {
+            BlockIndex created = new BlockIndex(initialBytesMax, slabsIn(initialBytesMax));
+            missed =
+                    new int
+                            [Integer.highestOneBit(
+                                    Math.clamp(
+                                            initialBytesMax / CACHE_BYTES_PER_MISS, 128, 1 << 20))];
+            slabs = new SlabRing(created, slabBytes - SlabSize.HEADER_BYTES);
+            ring = slabs;
+            index = created;
+            divideBudget();
+        }
+        return slabs;
+    }
+
+    private int slabsIn(long bytes) {
+        return Math.clamp(bytes / slabBytes, 0, BlockIndex.SLABS_MAX);
+    }
+
+    /// Large blocks may take half, and the slabs get the rest.
+    private void divideBudget() {
+        if (large != null) {
+            large.limit(bytesMax / 2);
+            largeBytes = large.bytes();
+        }
+        if (ring != null) {
+            ring.limit(slabsIn(bytesMax - largeBytes));
+            noteFreeSpace(ring);
+        }
+    }
+
+    private void noteFreeSpace(SlabRing slabs) {
+        if (isFull == slabs.hasFreeSpace()) {
+            isFull = !slabs.hasFreeSpace();
+        }
+    }
+
+    /// Gives up the blocks of a reader that will make no more lookups or offers.
+    public void invalidate(long readerId) {
+        lock.lock();
+        try {
+            if (ring != null) {
+                ring.invalidate(readerId);
+            }
+            if (large != null) {
+                large.invalidate(readerId);
+            }
+            divideBudget();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Changes the limit, to at most the initial one, and frees the memory above it.
+    public void resize(long bytes) {
+        lock.lock();
+        try {
+            bytesMax = Math.clamp(bytes, 0, initialBytesMax);
+            divideBudget();
+        } finally {
+            lock.unlock();
+        }
     }
 
     public Statistics statistics() {
-        return new Statistics(
-                hits.sum(),
-                misses.sum(),
-                evictions.sum(),
-                blocks.estimatedSize(),
-                eviction.weightedSize().orElse(0),
-                eviction.getMaximum());
+        lock.lock();
+        try {
+            return new Statistics(
+                    hits.sum(),
+                    misses.sum(),
+                    (ring == null ? 0 : ring.evictions) + (large == null ? 0 : large.evictions()),
+                    (ring == null ? 0 : ring.blocks) + (large == null ? 0 : large.count()),
+                    (ring == null ? 0 : ring.bytes) + largeBytes,
+                    bytesMax);
+        } finally {
+            lock.unlock();
+        }
     }
 }

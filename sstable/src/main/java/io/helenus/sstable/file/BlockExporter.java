@@ -25,6 +25,7 @@ public final class BlockExporter implements AutoCloseable {
     public BlockExporter(SSTableReader reader, SSTableOptions options) {
         this.reader = reader;
         this.options = options;
+        indexFetcher.readAhead(0); // its pages lie far apart
     }
 
     /// The stored bytes of `[start, end)`. Reads only the index, and assumes that tokens are spread evenly in a block.
@@ -109,21 +110,21 @@ public final class BlockExporter implements AutoCloseable {
 
     private static void seekFloor(BlockIterator index, byte[] key) {
         if (!index.seekFloor(key, 0, key.length)) {
-            throw index.view.corrupt(0); // the first separator of a file is empty
+            throw index.view.corrupt(); // the first separator of a file is empty
         }
     }
 
     private void openPage() {
         root.readRootEntry();
-        indexFetcher.fetch(reader, root.childOffset, root.childLength, ReadMode.FILL);
-        page.view.wrap(reader, root.childOffset, indexFetcher.bytes(), indexFetcher.length());
+        indexFetcher.fetch(reader, root.childOffset, root.childLength, ReadMode.SCAN);
+        page.view.wrap(reader, root.childOffset, indexFetcher);
         page.reset(RowCursor.NO_DELETION, 0);
     }
 
     private void trim(
             long offset, int length, byte[] start, byte @Nullable [] end, ByteWriter out) {
         dataFetcher.read(reader, offset, length, false, false);
-        data.view.wrap(reader, offset, dataFetcher.bytes(), dataFetcher.length());
+        data.view.wrap(reader, offset, dataFetcher);
         data.reset(RowCursor.NO_DELETION, 0);
         BlockBuilder trimmed = new BlockBuilder(options.restartInterval());
         previousKey.clear();

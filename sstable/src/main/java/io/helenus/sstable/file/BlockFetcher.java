@@ -1,13 +1,14 @@
 package io.helenus.sstable.file;
 
-import io.helenus.sstable.cache.Block;
 import io.helenus.sstable.cache.BlockCache;
-import io.helenus.sstable.cache.BlockKey;
+import io.helenus.sstable.cache.BlockCache.Admission;
+import io.helenus.sstable.cache.BlockHandle;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ final class BlockFetcher {
 
     private static final byte[] NOTHING = new byte[0];
 
-    private final BlockKey probe = new BlockKey();
+    private final BlockHandle cached = new BlockHandle();
     private final CRC32C crc = new CRC32C();
     private final byte[] offsetBytes = new byte[Long.BYTES];
     private final ByteBuffer offsetBuffer = ByteBuffer.wrap(offsetBytes);
@@ -52,10 +53,12 @@ final class BlockFetcher {
 
     private byte[] bytes = NOTHING;
     private int length;
-    private boolean inScratch;
+    private int start;
 
     /// Since the last [#clear].
     private int readsNow;
+
+    private boolean isUsed;
 
     BlockFetcher() {
         this(new ReadBuffer());
@@ -70,9 +73,14 @@ final class BlockFetcher {
         readAheadBytes = bytes;
     }
 
-    /// What [#fetch] got. Not to be written to; of a scan's block valid until the next fetch.
+    /// What [#fetch] got. Not to be written to, and valid until the next fetch or [#clear].
     byte[] bytes() {
         return bytes;
+    }
+
+    /// 0 unless the block is in the cache.
+    int start() {
+        return start;
     }
 
     int length() {
@@ -81,6 +89,12 @@ final class BlockFetcher {
 
     /// Lets go of what it holds of a reader, and of large buffers.
     void clear() {
+        if (!isUsed) {
+            return;
+        }
+        isUsed = false;
+        cached.release();
+        assert poisonScratch();
         bytes = NOTHING;
         length = 0;
         readsNow = 0;
@@ -96,45 +110,80 @@ final class BlockFetcher {
         }
     }
 
-    /// Gets the block of `fileLength` bytes at `offset` of a reader's file.
+    /// Makes a use of a released block conspicuous, in tests.
+    private boolean poisonScratch() {
+        Arrays.fill(scratch, 0, Math.min(length, scratch.length), (byte) 0xdb);
+        return true;
+    }
+
+    /// Ends the use of the current block, but keeps the buffers.
+    void release() {
+        cached.release();
+    }
+
+    /// Gets the filter or index page of `fileLength` bytes at `offset` of a reader's file.
     ///
     /// @throws BlockNotCachedException if it would have to be read and the mode forbids it
     void fetch(SSTableReader reader, long offset, int fileLength, ReadMode mode) {
-        fetch(reader, offset, fileLength, mode, true);
+        fetch(reader, offset, fileLength, mode, Admission.ALWAYS);
     }
 
-    /// The same for one who is done with the block before the next fetch: if it is not worth a place in
-    /// the cache it lies in a buffer that the next one overwrites, see [#isTransient].
-    void fetchBriefly(SSTableReader reader, long offset, int fileLength, ReadMode mode) {
-        fetch(reader, offset, fileLength, mode, false);
-    }
-
-    /// Whether what was got last is valid until the next fetch only.
-    boolean isTransient() {
-        return inScratch;
+    /// The same for a data block.
+    void fetchData(SSTableReader reader, long offset, int fileLength, ReadMode mode) {
+        fetch(
+                reader,
+                offset,
+                fileLength,
+                mode,
+                mode == ReadMode.CACHED ? Admission.FREQUENT_MISSES : Admission.SECOND_MISS);
     }
 
     private void fetch(
-            SSTableReader reader, long offset, int fileLength, ReadMode mode, boolean always) {
+            SSTableReader reader, long offset, int fileLength, ReadMode mode, Admission admission) {
+        isUsed = true;
         BlockCache cache = reader.cache();
-        probe.set(reader.id(), offset);
-        Block cached = mode == ReadMode.SCAN ? cache.peek(probe) : cache.get(probe);
-        if (cached != null) {
-            bytes = cached.bytes();
-            length = cached.length();
-            inScratch = false;
+        cached.set(reader.id(), offset);
+        if (mode == ReadMode.SCAN) {
+            scan(reader, offset, fileLength);
+        } else if (cache.get(cached)) {
+            takeCached();
+        } else {
+            if (mode == ReadMode.CACHED) {
+                readNow(reader, offset, fileLength, false);
+            } else {
+                read(reader, offset, fileLength, false, false);
+            }
+            cache.offer(cached, bytes, length, admission);
+            if (!isTransient()) {
+                scratch = NOTHING;
+            }
+        }
+    }
+
+    /// Whether the bytes of a block that is not scanned may change after the next fetch. Those of a large one in its
+    /// own array do not, which saves copying large rows.
+    boolean isTransient() {
+        return length <= READ_AHEAD_BYTES || length < bytes.length;
+    }
+
+    private void takeCached() {
+        bytes = cached.array();
+        start = cached.start();
+        length = cached.length();
+    }
+
+    private void scan(SSTableReader reader, long offset, int fileLength) {
+        if (!reader.cache().peek(cached)) {
+            read(reader, offset, fileLength, false, true);
             return;
         }
-        boolean scans = mode == ReadMode.SCAN;
-        boolean fills = !scans && (always || cache.admits(probe));
-        if (mode == ReadMode.CACHED) {
-            readNow(reader, offset, fileLength, fills);
-        } else {
-            read(reader, offset, fileLength, fills, scans);
+        takeCached();
+        if (length < bytes.length) { // a scan may pause for long, and must not pin a slab meanwhile
+            bytes = target(length, false);
+            System.arraycopy(cached.array(), start, bytes, 0, length);
+            start = 0;
         }
-        if (fills) {
-            cache.put(new Block(reader.id(), offset, bytes));
-        }
+        cached.release();
     }
 
     /// Gets a block from the operating system's memory.
@@ -143,7 +192,7 @@ final class BlockFetcher {
     /// @throws BlockNotCachedException if it is not there, or a few have been got so already: unpacking
     ///     takes its time, too
     void readNow(SSTableReader reader, long offset, int fileLength, boolean fresh) {
-        checkPlace(reader, offset, fileLength);
+        beginRead(reader, offset, fileLength);
         if (++readsNow > READS_NOW_MAX || !reader.file().readNow(single, fileLength, offset)) {
             throw BlockNotCachedException.INSTANCE;
         }
@@ -157,12 +206,13 @@ final class BlockFetcher {
     ///
     /// @param fresh into an array of its own and of its exact length
     void read(SSTableReader reader, long offset, int fileLength, boolean fresh, boolean readAhead) {
-        checkPlace(reader, offset, fileLength);
+        beginRead(reader, offset, fileLength);
         load(reader, offset, fileLength, readAhead);
         unpack(reader, offset, fileLength, fresh);
     }
 
-    private static void checkPlace(SSTableReader reader, long offset, int fileLength) {
+    private void beginRead(SSTableReader reader, long offset, int fileLength) {
+        isUsed = true;
         if (fileLength < SSTableFormat.BLOCK_TRAILER_BYTES
                 || fileLength > SSTableFormat.BLOCK_BYTES_MAX
                 || offset < SSTableFormat.HEADER_BYTES
@@ -176,7 +226,7 @@ final class BlockFetcher {
 
     /// Appends a block as it is stored, without its checksum, after verifying that. Reads ahead, past the cache.
     void copyStored(SSTableReader reader, long offset, int fileLength, ByteWriter out) {
-        checkPlace(reader, offset, fileLength);
+        beginRead(reader, offset, fileLength);
         load(reader, offset, fileLength, true);
         verifyChecksum(reader, offset, fileLength - SSTableFormat.BLOCK_TRAILER_BYTES);
         out.writeBytes(raw, rawAt, fileLength - Integer.BYTES);
@@ -215,7 +265,7 @@ final class BlockFetcher {
                 reader, offset, codec, raw, start, payload, target, 0, rawLength);
         bytes = target;
         length = rawLength;
-        inScratch = !fresh;
+        this.start = 0;
     }
 
     private byte[] target(int rawLength, boolean fresh) {
@@ -223,7 +273,8 @@ final class BlockFetcher {
             return new byte[rawLength];
         }
         if (scratch.length < rawLength) {
-            scratch = new byte[rawLength + rawLength / 4];
+            scratch =
+                    new byte[rawLength > READ_AHEAD_BYTES ? rawLength : rawLength + rawLength / 4];
         }
         return scratch;
     }

@@ -81,7 +81,7 @@ final class BlockIterator {
         keyOffset = 0;
         keyLength = 0;
         lastKeyLength = 0;
-        nextAt = 0;
+        nextAt = view.start;
         windowCount = 0;
     }
 
@@ -199,7 +199,7 @@ final class BlockIterator {
     boolean seekCeiling(byte[] target, int offset, int length) {
         int restart = lastRestart(target, offset, length, true);
         if (restart < 0) {
-            goTo(0);
+            goTo(view.start);
             return next();
         }
         // Each item is found by the length of the one before, so each would be a separate wait for

@@ -21,6 +21,10 @@ final class BlockView {
     private @Nullable SSTableReader reader;
     private long offset;
     byte[] bytes = NOTHING;
+
+    /// All offsets are positions in `bytes`, which may hold other blocks too.
+    int start;
+
     int itemsEnd;
     int restartCount;
     private boolean hasBoundaries;
@@ -38,15 +42,26 @@ final class BlockView {
         return this.reader == reader && this.offset == offset;
     }
 
+    /// Views the block that a fetcher holds.
+    void wrap(SSTableReader reader, long offset, BlockFetcher fetched) {
+        wrap(reader, offset, fetched.bytes(), fetched.start(), fetched.length());
+    }
+
     /// @param reader null for a block that is being imported
     void wrap(@Nullable SSTableReader reader, long offset, byte[] bytes, int length) {
+        wrap(reader, offset, bytes, 0, length);
+    }
+
+    void wrap(@Nullable SSTableReader reader, long offset, byte[] bytes, int start, int length) {
+        this.start = start;
+        int end = start + length;
         this.reader = reader;
         this.offset = offset;
         this.bytes = bytes;
-        int tail = length < TAIL_BYTES ? 0 : ByteWriter.getInt(bytes, length - Integer.BYTES);
+        int tail = length < TAIL_BYTES ? 0 : ByteWriter.getInt(bytes, end - Integer.BYTES);
         hasBoundaries = (tail & BOUNDARIES_FLAG) != 0;
         restartCount = tail & ~BOUNDARIES_FLAG;
-        prefixLength = restartCount == 0 ? 0 : bytes[length - TAIL_BYTES] & 0xff;
+        prefixLength = restartCount == 0 ? 0 : bytes[end - TAIL_BYTES] & 0xff;
         long restartBytes = Long.BYTES + (hasBoundaries ? 2 : 1) * (long) Integer.BYTES;
         long tables = prefixLength + restartBytes * restartCount + TAIL_BYTES;
         if (restartCount == 0 || tables >= length) {
@@ -56,7 +71,7 @@ final class BlockView {
                     ? new IllegalArgumentException("An imported block is malformed: " + what)
                     : new CorruptSSTableException(reader.path(), offset, what);
         }
-        itemsEnd = length - (int) tables;
+        itemsEnd = end - (int) tables;
         prefixAt = itemsEnd;
         hintsAt = prefixAt + prefixLength;
         restartsAt = hintsAt + restartCount * Long.BYTES;
@@ -110,10 +125,10 @@ final class BlockView {
     /// Offset of the item with which an interval begins, and whose key is whole.
     int restart(int index) {
         int at = ByteWriter.getInt(bytes, restartsAt + index * Integer.BYTES);
-        if (at < 0 || at >= itemsEnd) {
-            throw corrupt(at);
+        if (at < 0 || at >= itemsEnd - start) {
+            throw corrupt(start + at);
         }
-        return at;
+        return start + at;
     }
 
     /// Offset of the last boundary before a restart, or -1 if the block has none there.
@@ -122,13 +137,19 @@ final class BlockView {
             return -1;
         }
         int at = ByteWriter.getInt(bytes, restartsAt + (restartCount + index) * Integer.BYTES) - 1;
-        if (at < -1 || at >= itemsEnd) {
-            throw corrupt(at);
+        if (at < -1 || at >= itemsEnd - start) {
+            throw corrupt(start + at);
         }
-        return at;
+        return at < 0 ? -1 : start + at;
     }
 
-    CorruptSSTableException corrupt(int itemOffset) {
+    /// For a block that lacks an item which it must begin with.
+    CorruptSSTableException corrupt() {
+        return corrupt(start);
+    }
+
+    CorruptSSTableException corrupt(int itemAt) {
+        int itemOffset = itemAt - start;
         SSTableReader known = reader;
         if (known == null) {
             throw new IllegalArgumentException("A block has a malformed item at " + itemOffset);

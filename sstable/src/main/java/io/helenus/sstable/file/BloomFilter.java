@@ -54,33 +54,35 @@ final class BloomFilter {
         out.writeByte(probes);
     }
 
-    static boolean isWellFormed(byte[] filter, int length) {
-        return length > 1 && filter[length - 1] >= 1 && filter[length - 1] <= PROBES_MAX;
+    static boolean isWellFormed(byte[] filter, int start, int length) {
+        return length > 1
+                && filter[start + length - 1] >= 1
+                && filter[start + length - 1] <= PROBES_MAX;
     }
 
     /// Loads the bits that [#mayContain] may test.
-    static void prefetch(byte[] filter, int length, long hash, CpuCache cpu) {
-        int probes = length > 1 ? Math.min(filter[length - 1], PROBES_PREFETCHED) : 0;
+    static void prefetch(byte[] filter, int start, int length, long hash, CpuCache cpu) {
+        int probes = length > 1 ? Math.min(filter[start + length - 1], PROBES_PREFETCHED) : 0;
         long size = (length - 1L) * Byte.SIZE;
         int probe = (int) hash;
         int loaded = 0;
         for (int k = 0; k < probes; k++) {
-            loaded += filter[(int) (((probe & 0xffffffffL) * size) >>> 32) >>> 3];
+            loaded += filter[start + (int) ((probe & 0xffffffffL) * size >>> 35)];
             probe += (int) (hash >>> 32) | 1;
         }
         cpu.keep(loaded);
     }
 
     /// False only if no partition with this hash was added.
-    static boolean mayContain(byte[] filter, int length, long hash) {
-        int probes = filter[length - 1];
+    static boolean mayContain(byte[] filter, int start, int length, long hash) {
+        int probes = filter[start + length - 1];
         long size = (length - 1L) * Byte.SIZE;
         int probe = (int) hash;
         int step = (int) (hash >>> 32) | 1;
         int allSet = 1;
         for (int k = 0; k < probes; k++) {
             int bit = (int) (((probe & 0xffffffffL) * size) >>> 32);
-            allSet &= filter[bit >>> 3] >> (bit & 7);
+            allSet &= filter[start + (bit >>> 3)] >> (bit & 7);
             // Without a branch between them, the cache misses of four probes overlap.
             if ((k & 3) == 3 && allSet == 0) {
                 return false;

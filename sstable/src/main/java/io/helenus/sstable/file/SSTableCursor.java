@@ -247,7 +247,7 @@ public final class SSTableCursor extends AbstractCursor {
 
     private void seekFloor(BlockIterator index) {
         if (!index.seekFloor(start.array(), 0, start.length())) {
-            throw index.view.corrupt(0); // the first separator is empty, so there is a floor
+            throw index.view.corrupt(); // the first separator is empty, so there is a floor
         }
     }
 
@@ -258,7 +258,7 @@ public final class SSTableCursor extends AbstractCursor {
             }
             loadPage();
             if (!page.next()) {
-                throw page.view.corrupt(0);
+                throw page.view.corrupt();
             }
         }
         if (separatorIsPastEnd(page)) {
@@ -266,7 +266,7 @@ public final class SSTableCursor extends AbstractCursor {
         }
         loadBlock();
         if (!data.next()) {
-            throw data.view.corrupt(0);
+            throw data.view.corrupt();
         }
         return landForward();
     }
@@ -354,7 +354,7 @@ public final class SSTableCursor extends AbstractCursor {
 
     private void seekBelow(BlockIterator index) {
         if (!index.seekBelow(end.array(), 0, end.length())) {
-            throw index.view.corrupt(0); // the first separator is empty and the range is not
+            throw index.view.corrupt(); // the first separator is empty and the range is not
         }
     }
 
@@ -421,8 +421,12 @@ public final class SSTableCursor extends AbstractCursor {
         SSTableReader opened = openReader();
         if (!target.view.holds(opened, offset)) {
             target.view.clear(); // its bytes may be the buffer that the fetch overwrites
-            fetcher.fetch(opened, offset, length, mode);
-            target.view.wrap(opened, offset, fetcher.bytes(), fetcher.length());
+            if (target == data) {
+                fetcher.fetchData(opened, offset, length, mode);
+            } else {
+                fetcher.fetch(opened, offset, length, mode);
+            }
+            target.view.wrap(opened, offset, fetcher);
         }
     }
 

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// not thread-safe. A lookup that hits the cache allocates nothing.
 public final class SSTablePoint {
     private final BlockFetcher fetcher;
+    private final BlockFetcher pageFetcher;
     private final BlockFetcher dataFetcher;
     private final BlockIterator root = new BlockIterator();
     private final BlockIterator page = new BlockIterator();
@@ -26,6 +27,7 @@ public final class SSTablePoint {
     /// One that shares a buffer with cursors of its thread.
     public SSTablePoint(ReadBuffer buffer) {
         fetcher = new BlockFetcher(buffer);
+        pageFetcher = new BlockFetcher(buffer);
         dataFetcher = new BlockFetcher(buffer);
     }
 
@@ -89,8 +91,9 @@ public final class SSTablePoint {
         }
         long pageOffset = root.childOffset;
         if (!page.view.holds(reader, pageOffset)) {
-            fetcher.fetch(reader, pageOffset, root.childLength, mode);
-            page.view.wrap(reader, pageOffset, fetcher.bytes(), fetcher.length());
+            page.view.clear();
+            pageFetcher.fetch(reader, pageOffset, root.childLength, mode);
+            page.view.wrap(reader, pageOffset, pageFetcher);
         }
         page.reset(RowCursor.NO_DELETION, 0);
         seekFloor(page, key, offset, length);
@@ -105,8 +108,8 @@ public final class SSTablePoint {
         looked = true;
         if (!data.view.holds(reader, blockOffset)) {
             data.view.clear(); // its bytes may be the buffer that the fetch overwrites
-            dataFetcher.fetchBriefly(reader, blockOffset, blockLength, mode);
-            data.view.wrap(reader, blockOffset, dataFetcher.bytes(), dataFetcher.length());
+            dataFetcher.fetchData(reader, blockOffset, blockLength, mode);
+            data.view.wrap(reader, blockOffset, dataFetcher);
         }
     }
 
@@ -122,7 +125,6 @@ public final class SSTablePoint {
         return hasCeiling;
     }
 
-    /// A scan's blocks lie in one buffer that the next overwrites; here several are kept.
     private static void checkMode(ReadMode mode) {
         if (mode == ReadMode.SCAN) {
             throw new IllegalArgumentException("a point lookup is no scan");
@@ -142,7 +144,7 @@ public final class SSTablePoint {
     /// The first separator is empty, so there is a floor to every key.
     static void seekFloor(BlockIterator index, byte[] key, int offset, int length) {
         if (!index.seekFloorValue(key, offset, length)) {
-            throw index.view.corrupt(0);
+            throw index.view.corrupt();
         }
     }
 
@@ -153,11 +155,17 @@ public final class SSTablePoint {
         }
         long filterOffset = root.childOffset - filterLength;
         fetcher.fetch(reader, filterOffset, filterLength, mode);
-        if (!BloomFilter.isWellFormed(fetcher.bytes(), fetcher.length())) {
+        if (!BloomFilter.isWellFormed(fetcher.bytes(), fetcher.start(), fetcher.length())) {
             throw new CorruptSSTableException(reader.path(), filterOffset, "bloom filter");
         }
-        return BloomFilter.mayContain(
-                fetcher.bytes(), fetcher.length(), BloomFilter.hash(key, offset));
+        boolean admits =
+                BloomFilter.mayContain(
+                        fetcher.bytes(),
+                        fetcher.start(),
+                        fetcher.length(),
+                        BloomFilter.hash(key, offset));
+        fetcher.release();
+        return admits;
     }
 
     /// Of the entry that was found.
@@ -170,7 +178,7 @@ public final class SSTablePoint {
         return looked;
     }
 
-    /// Whether the value is valid until the next look-up only; else it stays what it is.
+    /// Whether the value is valid only until the next lookup.
     public boolean isTransient() {
         return dataFetcher.isTransient();
     }
@@ -200,6 +208,7 @@ public final class SSTablePoint {
     public void clear() {
         found = false;
         fetcher.clear();
+        pageFetcher.clear();
         dataFetcher.clear();
         root.view.clear();
         page.view.clear();

@@ -1,7 +1,7 @@
 package io.helenus.sstable.file;
 
-import io.helenus.sstable.cache.Block;
-import io.helenus.sstable.cache.BlockKey;
+import io.helenus.sstable.cache.BlockCache;
+import io.helenus.sstable.cache.BlockHandle;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CpuCache;
 import io.helenus.sstable.model.PartitionBatch;
@@ -38,9 +38,9 @@ public final class SSTablePrefetcher {
         private int excluded;
 
         private long hash;
-        private final BlockKey key = new BlockKey();
+        private final BlockHandle block = new BlockHandle();
         private long offset; // of the block of the current step
-        private @Nullable Block block;
+
         private long pageOffset;
         private int prefetchFrom;
         private int prefetchTo;
@@ -71,14 +71,9 @@ public final class SSTablePrefetcher {
             return files[excluded];
         }
 
-        @SuppressWarnings("NullAway") // or when its block is not cached
-        private Block block() {
-            return block;
-        }
-
         private void goTo(long blockAt) {
             offset = blockAt;
-            key.set(file().id(), blockAt);
+            block.set(file().id(), blockAt);
         }
     }
 
@@ -159,7 +154,7 @@ public final class SSTablePrefetcher {
             search.view.clear();
             for (int i = 0; i < all.count; i++) {
                 Arrays.fill(all.lookups[i].files, null);
-                all.lookups[i].block = null;
+                all.lookups[i].block.release();
             }
         }
     }
@@ -198,19 +193,16 @@ public final class SSTablePrefetcher {
     private void fetch(Group group, boolean countsHits) {
         for (int i = 0; i < group.count; i++) {
             Lookup lookup = group.lookups[i];
-            lookup.block = lookup.file().cache().guess(lookup.key);
+            cpu.keep(lookup.file().cache().loadEntry(lookup.block));
         }
         for (int i = 0; i < group.count; i++) {
-            Block guessed = group.lookups[i].block;
-            cpu.keep(guessed == null ? 0 : guessed.length());
+            Lookup lookup = group.lookups[i];
+            cpu.keep(lookup.file().cache().loadTrailer(lookup.block));
         }
         for (int i = 0, count = group.restart(); i < count; i++) {
             Lookup lookup = group.lookups[i];
-            lookup.block =
-                    countsHits
-                            ? lookup.file().cache().getIfCached(lookup.key)
-                            : lookup.file().cache().peek(lookup.key);
-            if (lookup.block != null) {
+            BlockCache cache = lookup.file().cache();
+            if (countsHits ? cache.getIfCached(lookup.block) : cache.peek(lookup.block)) {
                 group.add(lookup);
             }
         }
@@ -219,15 +211,21 @@ public final class SSTablePrefetcher {
     private void testFilters() {
         for (int i = 0; i < filtering.count; i++) {
             Lookup lookup = filtering.lookups[i];
-            BloomFilter.prefetch(lookup.block().bytes(), lookup.block().length(), lookup.hash, cpu);
+            BloomFilter.prefetch(
+                    lookup.block.array(),
+                    lookup.block.start(),
+                    lookup.block.length(),
+                    lookup.hash,
+                    cpu);
         }
         for (int i = 0, count = filtering.restart(); i < count; i++) {
             Lookup lookup = filtering.lookups[i];
-            Block filter = lookup.block();
-            if (!BloomFilter.isWellFormed(filter.bytes(), filter.length())) {
+            BlockHandle filter = lookup.block;
+            if (!BloomFilter.isWellFormed(filter.array(), filter.start(), filter.length())) {
                 continue;
             }
-            if (BloomFilter.mayContain(filter.bytes(), filter.length(), lookup.hash)) {
+            if (BloomFilter.mayContain(
+                    filter.array(), filter.start(), filter.length(), lookup.hash)) {
                 lookup.goTo(lookup.pageOffset);
                 admitted.add(lookup);
             } else {
@@ -240,11 +238,12 @@ public final class SSTablePrefetcher {
     /// Prefetches the restart tables of each lookup's block, and then the restart interval of its partition.
     private void prefetchItems(int tablesShift) {
         for (int i = 0; i < admitted.count; i++) {
-            Block block = admitted.lookups[i].block();
+            BlockHandle block = admitted.lookups[i].block;
             int tables =
                     CpuCache.LINE_BYTES
                             + Math.min(block.length() >> tablesShift, BlockView.PREFETCH_BYTES_MAX);
-            cpu.prefetch(block.bytes(), block.length() - tables, block.length());
+            int end = block.start() + block.length();
+            cpu.prefetch(block.array(), end - tables, end);
         }
         for (int i = 0; i < admitted.count; i++) {
             Lookup lookup = admitted.lookups[i];
@@ -255,7 +254,7 @@ public final class SSTablePrefetcher {
         }
         for (int i = 0; i < admitted.count; i++) {
             Lookup lookup = admitted.lookups[i];
-            cpu.prefetch(lookup.block().bytes(), lookup.prefetchFrom, lookup.prefetchTo);
+            cpu.prefetch(lookup.block.array(), lookup.prefetchFrom, lookup.prefetchTo);
         }
     }
 
@@ -276,7 +275,11 @@ public final class SSTablePrefetcher {
 
     private void wrap(Lookup lookup) {
         search.view.wrap(
-                lookup.file(), lookup.offset, lookup.block().bytes(), lookup.block().length());
+                lookup.file(),
+                lookup.offset,
+                lookup.block.array(),
+                lookup.block.start(),
+                lookup.block.length());
     }
 
     private void seekFloor(Lookup lookup) {

@@ -21,7 +21,7 @@ public final class SSTableReader implements AutoCloseable {
     final LongConsumer blockListener;
     private final BlockFile file;
     private final BlockCache cache;
-    private final long id;
+    private long id;
     private final long fileBytes;
     private final int version;
     private final long rootOffset;
@@ -287,6 +287,8 @@ public final class SSTableReader implements AutoCloseable {
         }
         if (left == 0) {
             cache.invalidate(id);
+            id = cache.nextReaderId(); // a late read fails whether or not its block was cached
+
             try {
                 file.close();
             } catch (IOException e) {

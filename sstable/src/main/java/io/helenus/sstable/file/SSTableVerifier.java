@@ -203,7 +203,7 @@ public final class SSTableVerifier {
         }
         otherFetcher.read(reader, offset, length, true, false);
         filter = otherFetcher.bytes();
-        if (!BloomFilter.isWellFormed(filter, filter.length)) {
+        if (!BloomFilter.isWellFormed(filter, 0, filter.length)) {
             throw corrupt(offset, "bloom filter");
         }
     }
@@ -301,7 +301,7 @@ public final class SSTableVerifier {
             boolean admits =
                     filter.length == 0
                             || BloomFilter.mayContain(
-                                    filter, filter.length, BloomFilter.hash(key, 0));
+                                    filter, 0, filter.length, BloomFilter.hash(key, 0));
             if (!admits) {
                 throw corrupt(offset, "the filter denies " + SSTableFormat.hex(key, 0, length));
             }

@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
 /// responsible for deleting the file, or for publishing a finished one.
 public final class SSTableWriter implements AutoCloseable {
     private static final int SMALL_BLOCK_BYTES_MIN = 4 << 10;
-    private static final int SMALL_BLOCK_PARTITIONS_MIN = 16;
+    private static final int SMALL_BLOCK_PARTITIONS_MIN = 4;
 
     /// After so many small blocks, one of full size shows whether the data has changed.
     private static final int SMALL_BLOCKS_PER_PROBE = 256;

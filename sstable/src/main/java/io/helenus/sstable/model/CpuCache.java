@@ -20,14 +20,6 @@ public final class CpuCache {
         sum += loaded;
     }
 
-    public void prefetch(int[] array) {
-        int loaded = 0;
-        for (int at = 0; at < array.length; at += LINE_BYTES / Integer.BYTES) {
-            loaded += array[at];
-        }
-        sum += loaded;
-    }
-
     /// Takes a value that the caller has read only to prefetch it.
     public void keep(int loaded) {
         sum += loaded;

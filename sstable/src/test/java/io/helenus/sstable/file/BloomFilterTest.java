@@ -31,13 +31,13 @@ class BloomFilterTest {
         ByteWriter filter = new ByteWriter();
         BloomFilter.write(hashes, count, fpChance, filter);
         for (long hash : hashes) {
-            assertThat(BloomFilter.mayContain(filter.array(), filter.length(), hash)).isTrue();
+            assertThat(BloomFilter.mayContain(filter.array(), 0, filter.length(), hash)).isTrue();
         }
         int admitted = 0;
         int absent = 200_000;
         for (int i = 0; i < absent; i++) {
             long hash = hash(random.nextLong(), "user" + i);
-            if (BloomFilter.mayContain(filter.array(), filter.length(), hash)) {
+            if (BloomFilter.mayContain(filter.array(), 0, filter.length(), hash)) {
                 admitted++;
             }
         }
@@ -52,9 +52,9 @@ class BloomFilterTest {
             return;
         }
         BloomFilter.write(hashes, hashes.length, fpChance, filter);
-        assertThat(BloomFilter.isWellFormed(filter.array(), filter.length())).isTrue();
+        assertThat(BloomFilter.isWellFormed(filter.array(), 0, filter.length())).isTrue();
         for (long hash : hashes) {
-            assertThat(BloomFilter.mayContain(filter.array(), filter.length(), hash)).isTrue();
+            assertThat(BloomFilter.mayContain(filter.array(), 0, filter.length(), hash)).isTrue();
         }
     }
 

@@ -58,7 +58,7 @@ final class Items {
     }
 
     static BlockCache cache() {
-        return new BlockCache(1 << 24, Runnable::run);
+        return new BlockCache(1 << 24);
     }
 
     /// Any shape of table: shared prefixes, equal tokens, empty partition keys, long values.

@@ -28,6 +28,11 @@ class SSTableReaderTest {
         return SSTableReader.open(files, Items.PATH, cache);
     }
 
+    private void evictAll() {
+        cache.resize(0);
+        cache.resize(Long.MAX_VALUE);
+    }
+
     private static List<Item> rows(int count) {
         List<Item> items = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -77,7 +82,7 @@ class SSTableReaderTest {
         for (boolean reverse : new boolean[] {false, true}) {
             for (int i = 100; i < 140; i++) {
                 Range range = new Range(items.get(i).key(), items.get(i + 20).key(), true);
-                cache.invalidate(reader.id());
+                evictAll();
                 Items.drain(Items.open(cursor, reader, range, reverse, ReadMode.FILL));
                 // What one walk has read is enough for the same walk without leave for I/O.
                 cursor.close();
@@ -138,10 +143,11 @@ class SSTableReaderTest {
     void aCursorReadsOnFromABlockThatWasEvicted() throws IOException {
         List<Item> items = rows(300);
         SSTableReader reader = open(items, Items.smallOptions());
+        assertThat(Items.readAll(reader, false, ReadMode.FILL)).isEqualTo(items);
         try (SSTableCursor cursor = new SSTableCursor().openAll(reader, false, ReadMode.FILL)) {
             for (Item item : items) {
                 assertThat(cursor.next()).isEqualTo(Kind.ROW);
-                cache.invalidate(reader.id());
+                evictAll();
                 assertThat(Items.current(cursor)).isEqualTo(item);
             }
         }
@@ -149,7 +155,7 @@ class SSTableReaderTest {
 
     @Test
     void aTinyCacheServesRightAnswersAndStaysInItsLimit() throws IOException {
-        BlockCache tiny = new BlockCache(4_000, Runnable::run);
+        BlockCache tiny = new BlockCache(4_000);
         List<Item> items = rows(500);
         Items.write(files, items, Items.smallOptions());
         SSTableReader reader = SSTableReader.open(files, Items.PATH, tiny);
@@ -159,7 +165,7 @@ class SSTableReaderTest {
             byte[] key = items.get(random.nextInt(500)).key().array();
             assertThat(point.seekExact(reader, key, 0, key.length, ReadMode.FILL)).isTrue();
         }
-        tiny.cleanUp();
+
         assertThat(tiny.statistics().bytes()).isLessThanOrEqualTo(4_000);
         assertThat(tiny.statistics().evictions()).isGreaterThan(0);
     }

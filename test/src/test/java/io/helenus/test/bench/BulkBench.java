@@ -109,7 +109,7 @@ public final class BulkBench {
     private static long verify(BulkSummary summary) throws IOException {
         long rows = 0;
         for (BulkSummary.File file : summary.files()) {
-            BlockCache cache = new BlockCache(8 << 20, Runnable::run);
+            BlockCache cache = new BlockCache(8 << 20);
             try (SSTableReader reader =
                     SSTableReader.open(new ChannelFiles(), file.path(), cache)) {
                 var report = new SSTableVerifier(reader).verify();

@@ -86,7 +86,7 @@ public final class CompactionBench {
                                 Runnable::run,
                                 random,
                                 new SilentStorage()),
-                        new BlockCache(1 << 20, Runnable::run));
+                        new BlockCache(1 << 20));
         TableStore table =
                 storage.openTable(
                         new TableName(new UUID(1, number), "bench", mode),

@@ -472,10 +472,7 @@ final class BulkLoadClusterTest {
         Set<Integer> keys = new TreeSet<>();
         for (Path file : snapshotFiles(index, keyspace, "t")) {
             try (SSTableReader reader =
-                            SSTableReader.open(
-                                    new ChannelFiles(),
-                                    file,
-                                    new BlockCache(1 << 20, Runnable::run));
+                            SSTableReader.open(new ChannelFiles(), file, new BlockCache(1 << 20));
                     RowCursor rows = new SSTableCursor().openAll(reader, false, ReadMode.SCAN)) {
                 while (rows.next() != RowCursor.Kind.END) {
                     keys.add(

@@ -95,7 +95,7 @@ final class NodeDisk {
     }
 
     private void verify(Path file) throws IOException {
-        BlockCache cache = new BlockCache(1 << 20, Runnable::run);
+        BlockCache cache = new BlockCache(1 << 20);
         try (SSTableReader reader = SSTableReader.open(new ChannelFiles(), file, cache)) {
             assertThat(new SSTableVerifier(reader).verify().damage())
                     .as("damage in %s", file)

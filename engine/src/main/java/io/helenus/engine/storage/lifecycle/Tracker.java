@@ -273,6 +273,7 @@ public final class Tracker {
     /// @param empty is all that later readers find
     public void close(CountedMemtable empty) throws IOException {
         closed = true;
+        empty.memtable().group().retire(empty.memtable()::free);
         synchronized (viewLock) {
             setView(View.of(List.of(empty), List.of()));
         }

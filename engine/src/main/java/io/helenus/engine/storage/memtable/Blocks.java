@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/// Reads and writes numbers in the blocks of a [StripeMemory]. They are written before the block is published.
+/// Reads and writes numbers in the chunks of a [StripeMemory].
 final class Blocks {
     private static final VarHandle INT =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());

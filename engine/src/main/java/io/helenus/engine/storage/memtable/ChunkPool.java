@@ -1,73 +1,116 @@
 package io.helenus.engine.storage.memtable;
 
+import io.helenus.sstable.cache.SlabSize;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The pool of memory chunks for a node's memtables. New memtables reuse the chunks of flushed ones, so in the steady
-/// state writes produce no garbage, and the collector never copies a chunk again once it is in the old generation.
-/// Chunks are arrays of bytes or of 32-bit words, and are not cleared between uses. Thread-safe and non-blocking.
+/// The memory of a node's memtables: slabs that the collector does not copy, cut into numbered chunks. New memtables
+/// reuse the chunks of flushed ones, without clearing them. Thread-safe; the lock is taken once per chunk.
 public final class ChunkPool {
-    static final int CHUNK_BYTES = 64 << 10;
-    static final int CHUNK_WORDS = CHUNK_BYTES / Integer.BYTES;
+    private static final int CHUNK_BITS = 16;
 
-    private final Queue<byte[]> blocks;
-    private final Queue<int[]> words;
-    private final int chunksMax;
-    private final AtomicInteger chunks = new AtomicInteger(); // that are kept
+    /// Leaves space for a slab's header within a power of two.
+    static final int CHUNK_BYTES = (1 << CHUNK_BITS) - SlabSize.HEADER_BYTES;
 
-    /// @param bytesMax how much is kept
-    public ChunkPool(long bytesMax) {
-        chunksMax = (int) Math.min(1 << 20, bytesMax / CHUNK_BYTES);
-        blocks = new ConcurrentLinkedQueue<>();
-        words = new ConcurrentLinkedQueue<>();
+    private final int slabChunks;
+    private final List<byte @Nullable []> slabs = new ArrayList<>();
+    private final BitSet free = new BitSet();
+
+    /// Of slabs whose chunks are all free.
+    private volatile long emptyBytes;
+
+    /// @param budgetBytes of all memtables, which determines the size of slabs
+    public ChunkPool(long budgetBytes) {
+        slabChunks = SlabSize.forBudget(budgetBytes, 1 << CHUNK_BITS) >> CHUNK_BITS;
     }
 
-    byte[] takeBlocks() {
-        byte @Nullable [] kept = blocks.poll();
-        if (kept == null) {
-            return new byte[CHUNK_BYTES];
+    /// Takes the lowest free chunk, so that the highest slabs become empty.
+    ///
+    /// @param owned gets its number
+    synchronized Chunk take(BitSet owned) {
+        if (free.isEmpty()) {
+            addSlab();
         }
-        chunks.getAndDecrement();
-        return kept;
-    }
-
-    int[] takeWords() {
-        int @Nullable [] kept = words.poll();
-        if (kept == null) {
-            return new int[CHUNK_WORDS];
+        int number = free.nextSetBit(0);
+        if (isEmpty(number / slabChunks)) {
+            emptyBytes -= slabBytes();
         }
-        chunks.getAndDecrement();
-        return kept;
+        free.clear(number);
+        owned.set(number);
+        return chunk(number);
     }
 
-    /// Takes chunks that nobody uses any more; leaves those of other sizes to the collector.
-    void giveBack(byte @Nullable [] chunk) {
-        if (chunk != null && chunk.length == CHUNK_BYTES && hasRoom()) {
-            assert poison(chunk);
-            blocks.add(chunk);
+    private void addSlab() {
+        if (!slabs.contains(null)) {
+            slabs.add(null);
+        }
+        int slab = slabs.indexOf(null);
+        slabs.set(slab, new byte[slabBytes()]);
+        free.set(slab * slabChunks, (slab + 1) * slabChunks);
+        countEmptySlabs();
+    }
+
+    /// Takes back chunks that have no reader or writer.
+    synchronized void giveBack(BitSet owned) {
+        assert poison(owned);
+        free.or(owned);
+        countEmptySlabs();
+    }
+
+    /// Releases empty slabs above a limit: large values and range deletions use the same budget, but no chunks.
+    void trim(long bytesMax) {
+        if (emptyBytes > Math.max(slabBytes(), bytesMax)) {
+            release(Math.max(slabBytes(), bytesMax));
         }
     }
 
-    void giveBack(int @Nullable [] chunk) {
-        if (chunk != null && chunk.length == CHUNK_WORDS && hasRoom()) {
-            words.add(chunk);
+    private synchronized void release(long bytesMax) {
+        for (int slab = slabs.size() - 1; slab >= 0 && emptyBytes > bytesMax; slab--) {
+            if (isEmpty(slab)) {
+                slabs.set(slab, null);
+                free.clear(slab * slabChunks, (slab + 1) * slabChunks);
+                emptyBytes -= slabBytes();
+            }
         }
     }
 
-    private boolean hasRoom() {
-        if (chunks.incrementAndGet() <= chunksMax) {
-            return true;
-        }
-        chunks.getAndDecrement();
-        return false;
+    /// Of all slabs, in use or not.
+    synchronized long allocatedBytes() {
+        return slabs.stream().filter(Objects::nonNull).count() * slabBytes();
     }
 
-    /// Makes a read of what was given back conspicuous, in tests.
-    private static boolean poison(byte[] chunk) {
-        Arrays.fill(chunk, (byte) 0xdb);
+    private void countEmptySlabs() {
+        emptyBytes = IntStream.range(0, slabs.size()).filter(this::isEmpty).count() * slabBytes();
+    }
+
+    private boolean isEmpty(int slab) {
+        return free.get(slab * slabChunks)
+                && free.nextClearBit(slab * slabChunks) >= (slab + 1) * slabChunks;
+    }
+
+    private int slabBytes() {
+        return slabChunks * CHUNK_BYTES;
+    }
+
+    private Chunk chunk(int number) {
+        return new Chunk(
+                Objects.requireNonNull(slabs.get(number / slabChunks)),
+                number % slabChunks * CHUNK_BYTES,
+                CHUNK_BYTES);
+    }
+
+    /// Makes a read of a freed chunk conspicuous, in tests.
+    private boolean poison(BitSet owned) {
+        owned.stream()
+                .mapToObj(this::chunk)
+                .forEach(chunk ->
+                        Arrays.fill(
+                                chunk.array, chunk.start, chunk.start + chunk.length, (byte) 0xdb));
         return true;
     }
 }

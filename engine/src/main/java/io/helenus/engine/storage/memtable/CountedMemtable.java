@@ -91,9 +91,7 @@ public final class CountedMemtable {
             synchronized (this) {
                 memory.freed(memtable.bytes(), flushingBytes);
             }
-            if (atRest) { // the memtable of a dropped table may still be written to
-                memtable.free();
-            }
+            memtable.group().retire(memtable::free);
         }
     }
 }

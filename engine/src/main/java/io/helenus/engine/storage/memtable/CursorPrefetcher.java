@@ -78,7 +78,7 @@ final class CursorPrefetcher {
     private void loadEntry(StripeMemory memory, int entry) {
         int version = memory.head(entry);
         byte[] chunk = memory.chunk(version);
-        int start = StripeMemory.offset(version);
+        int start = memory.offset(version);
         int bytes = Math.min(StripeMemory.VERSION_HEADER_BYTES + valueLength, VERSION_BYTES_MAX);
         int last = Math.min(start + bytes, chunk.length) - 1;
         // Four reads whatever the length: a loop would add a branch that is hard to predict.

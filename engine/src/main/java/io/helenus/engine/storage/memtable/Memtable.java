@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// **Writing.** A stripe has at most one writer at a time, the *holder*, which has set its `busy` flag. A thread that
 /// finds the flag set adds its mutation to the stripe's queue and continues. The holder applies the queued mutations
-/// before it clears the flag, and checks the queue again afterwards, so none is missed. No thread ever blocks. A
+/// before it clears the flag, and checks the queue again afterwards, so none is missed. No thread waits for a stripe. A
 /// mutation is applied exactly as it is encoded in the commit log.
 ///
 /// **Visibility.** The holder installs new versions of entries and of a partition's deletions with the stripe's
@@ -52,7 +52,7 @@ public final class Memtable {
     public static final int SUPERSEDED_MIN = 32;
 
     private final MemtableReaders readers;
-    private final ChunkPool pool;
+    private final ChunkArena arena;
     private final MemoryListener memory;
     private final WriteGroup group = new WriteGroup();
     private final int stripeBits;
@@ -77,7 +77,7 @@ public final class Memtable {
         this.indexes = List.copyOf(indexes);
         this.supersededMin = supersededMin;
         this.readers = readers;
-        this.pool = pool;
+        arena = new ChunkArena(pool);
         this.memory = memory;
         this.stripeBits = stripeBits;
         seed = random.nextLong();
@@ -222,8 +222,8 @@ public final class Memtable {
         return readers;
     }
 
-    ChunkPool pool() {
-        return pool;
+    ChunkArena arena() {
+        return arena;
     }
 
     int supersededMin() {
@@ -261,6 +261,7 @@ public final class Memtable {
                 stripe.memory().free();
             }
         }
+        arena.free();
     }
 
     /// Exact at rest, else about right.

@@ -437,7 +437,7 @@ public final class MemtableCursor extends ValueCursor {
         while (entry != 0) {
             int block = in.word(entry);
             position = in.chunk(block);
-            positionOffset = StripeMemory.bytesOffset(block);
+            positionOffset = in.bytesOffset(block);
             positionLength = in.bytesLength(block);
             boolean isInRange =
                     reversed
@@ -516,9 +516,7 @@ public final class MemtableCursor extends ValueCursor {
         StripeMemory in = memory();
         key.setLength(prefixLength).writeFew(position, positionOffset, positionLength);
         setValue(
-                in.chunk(entryVersion),
-                StripeMemory.valueOffset(entryVersion),
-                in.valueLength(entryVersion));
+                in.chunk(entryVersion), in.valueOffset(entryVersion), in.valueLength(entryVersion));
         prefetcher.expect(valueLength);
         kind = ElementView.kind(valueArray, valueOffset);
         moveEntry();

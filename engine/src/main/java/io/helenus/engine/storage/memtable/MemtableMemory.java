@@ -46,7 +46,7 @@ public final class MemtableMemory {
         this.flusher = flusher;
         this.readers = readers;
         this.random = random;
-        chunks = new ChunkPool(bytesMax / 2); // as much as is flushed at a time
+        chunks = new ChunkPool(bytesMax);
     }
 
     public CountedMemtable newMemtable(long nowNanos, List<IndexedTerms> indexes) {
@@ -54,7 +54,9 @@ public final class MemtableMemory {
     }
 
     void changed(long bytes) {
-        if (used.addAndGet(bytes) - flushing.get() > bytesMax / 2) {
+        long now = used.addAndGet(bytes);
+        chunks.trim(bytesMax - now);
+        if (now - flushing.get() > bytesMax / 2) {
             ask();
         }
     }

@@ -96,7 +96,7 @@ public final class MemtablePostings implements Postings {
     /// @return false if it is behind the last that is wanted
     private boolean take(StripeMemory memory, int block) {
         array = memory.chunk(block);
-        offset = StripeMemory.bytesOffset(block);
+        offset = memory.bytesOffset(block);
         length = memory.bytesLength(block);
         return RowKeys.compare(array, offset, length, to, 0, to.length) < 0;
     }

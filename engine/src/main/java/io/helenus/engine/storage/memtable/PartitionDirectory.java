@@ -1,57 +1,46 @@
 package io.helenus.engine.storage.memtable;
 
 import io.helenus.sstable.model.ByteWriter;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 
 /// Finds the partitions of a stripe by token, and links them in key order; [Memtable] explains the design. The stripe's
 /// holder inserts; any thread reads.
 final class PartitionDirectory {
-    private static final VarHandle DIRECTORY;
-    private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(long[].class);
+
+    private static final int PAGE_BITS = 9;
+    private static final int PAGE_SLOTS = 1 << PAGE_BITS;
 
     private static final int DIRECTORY_SLOTS_MIN = 8;
 
     /// In the marks of a slot: it has more than one partition.
     private static final int SEVERAL = 1 << 31;
 
-    static {
-        try {
-            DIRECTORY =
-                    MethodHandles.lookup()
-                            .findVarHandle(PartitionDirectory.class, "directory", long[].class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
-
     private final StripeMemory memory;
     private final int stripeBits;
     private int partitions;
 
-    /// The low half of a slot is its first partition. The high half has its *marks*: [#SEVERAL], and one bit for each
+    /// The number of slots, followed by the address of each page of slots. Readers take no pin, so the pages of a
+    /// replaced directory stay until the flush.
+    ///
+    /// A slot is two words: its first partition, and its *marks*. These are [#SEVERAL], and one bit for each
     /// 31st of the slot's tokens in which it has a partition. They let most reads of absent partitions, and most
     /// insertions, do without the cache misses for partition records.
-    private long[] directory = new long[DIRECTORY_SLOTS_MIN];
+    private volatile int[] directory;
 
     PartitionDirectory(StripeMemory memory, int stripeBits) {
         this.memory = memory;
         this.stripeBits = stripeBits;
+        directory = newDirectory(DIRECTORY_SLOTS_MIN);
     }
 
     int count() {
         return partitions;
     }
 
-    long bytes() {
-        return (long) Long.BYTES * directory.length;
-    }
-
     int findOrInsert(byte[] key, int offset, int length) {
         long token = ByteWriter.getLong(key, offset);
-        int bucket = bucketOf(token, directory.length);
-        int mark = markOf(token, directory.length);
-        long slot = directory[bucket];
+        int bucket = bucketOf(token, size(directory));
+        int mark = markOf(token, size(directory));
+        long slot = slot(directory, bucket);
         int marks = marks(slot);
         int before = 0;
         int after = (int) slot;
@@ -74,33 +63,34 @@ final class PartitionDirectory {
             }
         }
         int added = memory.newPartition(key, offset, length, after);
-        int previous = before == 0 ? lastInBucketsBelow(bucket) : before;
+        int previous = before == 0 ? lastInBucketsBelow(directory, bucket) : before;
         if (previous != 0) {
             memory.setNext(previous, added);
         }
-        SLOT.setRelease(directory, bucket, with(slot, mark, before == 0 ? added : (int) slot));
-        if (++partitions > directory.length) {
+        add(directory, bucket, slot, mark, before == 0 ? added : (int) slot);
+        if (++partitions > size(directory)) {
             growDirectory();
         }
         return added;
     }
 
     private void growDirectory() {
-        long[] grown = new long[2 * directory.length];
+        int[] grown = newDirectory(2 * size(directory));
         memory.prefetchWords();
         for (int p = first(); p != 0; p = memory.next(p)) {
             long token = memory.token(p);
-            int bucket = bucketOf(token, grown.length);
-            long slot = grown[bucket];
-            grown[bucket] = with(slot, markOf(token, grown.length), slot == 0 ? p : (int) slot);
+            int bucket = bucketOf(token, size(grown));
+            long slot = slot(grown, bucket);
+            add(grown, bucket, slot, markOf(token, size(grown)), slot == 0 ? p : (int) slot);
         }
-        DIRECTORY.setRelease(this, grown);
+        directory = grown;
     }
 
-    /// A slot with one more partition.
-    private static long with(long slot, int mark, int first) {
-        int marks = slot == 0 ? mark : marks(slot) | mark | SEVERAL;
-        return (long) marks << Integer.SIZE | Integer.toUnsignedLong(first);
+    /// Adds a partition's mark to a slot, and sets its first partition.
+    private void add(int[] slots, int bucket, long slot, int mark, int first) {
+        int address = address(slots, bucket);
+        memory.setWordRelease(address + 1, slot == 0 ? mark : marks(slot) | mark | SEVERAL);
+        memory.setWordRelease(address, first);
     }
 
     private static int marks(long slot) {
@@ -118,22 +108,40 @@ final class PartitionDirectory {
         return (int) (token << stripeBits >>> Long.numberOfLeadingZeros(slots) + 1);
     }
 
-    private long[] directory() {
-        return (long[]) DIRECTORY.getAcquire(this);
+    private int[] newDirectory(int slots) {
+        int[] pages = new int[1 + Math.ceilDiv(slots, PAGE_SLOTS)];
+        pages[0] = slots;
+        for (int i = 1; i < pages.length; i++) {
+            pages[i] = memory.newZeroWords(2 * Math.min(slots, PAGE_SLOTS));
+        }
+        return pages;
     }
 
-    private static long slot(long[] directory, int bucket) {
-        return (long) SLOT.getAcquire(directory, bucket);
+    private static int size(int[] slots) {
+        return slots[0];
+    }
+
+    private static int address(int[] slots, int bucket) {
+        return slots[1 + (bucket >>> PAGE_BITS)] + 2 * (bucket & PAGE_SLOTS - 1);
+    }
+
+    /// The marks in the high half, and the first partition in the low half. The marks are written first and read last,
+    /// so they are at least as new as the partition. A surplus mark only costs time.
+    private long slot(int[] slots, int bucket) {
+        int address = address(slots, bucket);
+        int first = memory.wordAcquire(address);
+        return (long) memory.wordAcquire(address + 1) << Integer.SIZE
+                | Integer.toUnsignedLong(first);
     }
 
     /// The first partition, or 0.
     int first() {
-        return firstFrom(directory(), 0);
+        return firstFrom(directory, 0);
     }
 
-    private static int firstFrom(long[] slots, int from) {
-        for (int i = from; i < slots.length; i++) {
-            int partition = (int) slot(slots, i);
+    private int firstFrom(int[] slots, int from) {
+        for (int i = from; i < size(slots); i++) {
+            int partition = memory.wordAcquire(address(slots, i));
             if (partition != 0) {
                 return partition;
             }
@@ -141,14 +149,13 @@ final class PartitionDirectory {
         return 0;
     }
 
-    private int lastInBucketsBelow(int bucket) {
-        long[] slots = directory();
+    private int lastInBucketsBelow(int[] slots, int bucket) {
         for (int i = bucket - 1; i >= 0; i--) {
             long slot = slot(slots, i);
             int partition = (int) slot;
             if (partition != 0) {
                 int next = (marks(slot) & SEVERAL) == 0 ? 0 : memory.next(partition);
-                while (next != 0 && bucketOf(memory.token(next), slots.length) == i) {
+                while (next != 0 && bucketOf(memory.token(next), size(slots)) == i) {
                     partition = next;
                     next = memory.next(partition);
                 }
@@ -176,15 +183,15 @@ final class PartitionDirectory {
 
     /// Where the search for a token begins; 0 if no partition has that token.
     int firstCandidate(long token) {
-        long[] slots = directory();
-        long slot = slot(slots, bucketOf(token, slots.length));
-        return (marks(slot) & markOf(token, slots.length)) == 0 ? 0 : (int) slot;
+        int[] slots = directory;
+        long slot = slot(slots, bucketOf(token, size(slots)));
+        return (marks(slot) & markOf(token, size(slots))) == 0 ? 0 : (int) slot;
     }
 
     /// The first partition with keys at or after a key of any form, or 0.
     int firstNotBefore(byte[] key, int offset, int length) {
-        long[] slots = directory();
-        int bucket = bucketOf(Stripe.paddedToken(key, offset, length), slots.length);
+        int[] slots = directory;
+        int bucket = bucketOf(Stripe.paddedToken(key, offset, length), size(slots));
         int partition = firstFrom(slots, bucket);
         while (partition != 0 && memory.endsBefore(partition, key, offset, length)) {
             partition = memory.next(partition);
@@ -194,31 +201,32 @@ final class PartitionDirectory {
 
     /// The last partition with keys before a key of any form, or 0.
     int lastBefore(byte[] key, int offset, int length) {
-        long[] slots = directory();
-        int bucket = bucketOf(Stripe.paddedToken(key, offset, length), slots.length);
+        int[] slots = directory;
+        int bucket = bucketOf(Stripe.paddedToken(key, offset, length), size(slots));
         int partition = (int) slot(slots, bucket);
         int before = 0;
         while (partition != 0 && memory.startsBefore(partition, key, offset, length)) {
             before = partition;
             partition = memory.next(partition);
         }
-        return before != 0 ? before : lastInBucketsBelow(bucket);
+        return before != 0 ? before : lastInBucketsBelow(slots, bucket);
     }
 
     /// The last partition, or 0.
     int last() {
-        return lastInBucketsBelow(directory().length);
+        int[] slots = directory;
+        return lastInBucketsBelow(slots, size(slots));
     }
 
     // ---- Prefetching
 
     int directorySlots() {
-        return directory().length;
+        return size(directory);
     }
 
     /// The slot of a token, only to prefetch it.
     int loadSlot(long token) {
-        long[] slots = directory();
-        return (int) slot(slots, bucketOf(token, slots.length));
+        int[] slots = directory;
+        return (int) slot(slots, bucketOf(token, size(slots)));
     }
 }

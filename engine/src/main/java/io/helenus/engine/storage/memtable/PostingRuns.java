@@ -151,7 +151,7 @@ final class PostingRuns {
     // ---- Reading
 
     int compare(int block, int other) {
-        int at = StripeMemory.bytesOffset(other);
+        int at = memory.bytesOffset(other);
         return memory.compareBytes(block, memory.chunk(other), at, memory.bytesLength(other));
     }
 

@@ -47,7 +47,7 @@ public abstract class PostingVisit {
         long head = run.heads[index];
         int block = run.blocks[index];
         byte[] array = memory.chunk(block);
-        int offset = StripeMemory.bytesOffset(block);
+        int offset = memory.bytesOffset(block);
         int length = memory.bytesLength(block);
         // Most are told by their first bytes.
         boolean isIn =

@@ -96,7 +96,7 @@ final class Stripe {
         this.memtable = memtable;
         random = seed | 1;
         trimAt = memtable.supersededMin();
-        memory = new StripeMemory(memtable.pool());
+        memory = new StripeMemory(memtable.arena());
         partitions = new PartitionDirectory(memory, stripeBits);
         lists = new RowList(memory);
         postings = memtable.indexes().isEmpty() ? null : new StripePostings(memtable, memory);
@@ -326,7 +326,7 @@ final class Stripe {
 
     private void update(int entry, int head, byte[] mutation, long sequence) {
         byte[] old = memory.chunk(head);
-        int oldOffset = StripeMemory.valueOffset(head);
+        int oldOffset = memory.valueOffset(head);
         int oldLength = memory.valueLength(head);
         merged.clear();
         reconciler.merge(
@@ -539,7 +539,7 @@ final class Stripe {
         if (version != 0) {
             out.setValue(
                     memory.chunk(version),
-                    StripeMemory.valueOffset(version),
+                    memory.valueOffset(version),
                     memory.valueLength(version));
         }
     }
@@ -560,7 +560,7 @@ final class Stripe {
 
     private long bytes() {
         long ofIndexes = postings == null ? 0 : postings.bytes();
-        return memory.bytes() + partitions.bytes() + objectBytes + ofIndexes;
+        return memory.bytes() + objectBytes + ofIndexes;
     }
 
     /// The holder's, or for a stripe at rest.

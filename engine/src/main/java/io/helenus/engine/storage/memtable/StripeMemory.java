@@ -1,21 +1,23 @@
 package io.helenus.engine.storage.memtable;
 
+import io.helenus.sstable.cache.SlabSize;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CpuCache;
 import io.helenus.sstable.model.RowKeys;
-import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /// The memory of one stripe, which stores partitions and entries as records instead of objects. The collector sees only
 /// a few large arrays without references, whatever the number of rows.
 ///
 /// **Words** are 32-bit links that change while readers are active, so they are read with acquire and written with
-/// release semantics. A record of words is addressed by the index of its first word.
+/// release semantics. They are aligned, which makes their accesses atomic.
+/// A record of words is addressed by the index of its first word.
 ///
 /// | record    | word | meaning                                                             |
 /// |-----------|------|---------------------------------------------------------------------|
-/// | partition | 0, 1 | token as in the row key, high and low half                          |
+/// | partition | 0, 1 | token as in the row key                                             |
 /// |           | 2    | next partition                                                      |
 /// |           | 3    | block of its prefix: token, length, partition key                   |
 /// |           | 4    | rows: 0 none, 1 the entry that follows in 6, else a list's record   |
@@ -60,7 +62,9 @@ final class StripeMemory {
     private static final int BLOCK_BITS = 16 - UNIT_BITS;
     private static final int BLOCK_MASK = (1 << BLOCK_BITS) - 1;
     private static final int CHUNK_BYTES_FIRST = 256;
-    private static final int BLOCK_BYTES_MAX = ChunkPool.CHUNK_BYTES / 2;
+
+    /// The largest size class of which two fit a chunk.
+    private static final int BLOCK_BYTES_MAX = ChunkPool.CHUNK_BYTES / 2 & -512;
 
     // Sizes of versions that are kept for reuse: by 8 bytes up to 1 KiB, then by 512.
     private static final int SMALL_BYTES_MAX = 1 << 10;
@@ -71,32 +75,30 @@ final class StripeMemory {
     /// More would not stay in the CPU's caches until it is used.
     private static final int PREFETCH_BYTES_MAX = 8 << 20;
 
-    private static final VarHandle WORD = MethodHandles.arrayElementVarHandle(int[].class);
+    private final ChunkArena arena;
 
-    private final ChunkPool pool;
+    // By chunk number. Arrays instead of objects save a dependent load for each access.
+    private byte[][] arrays = new byte[4][];
+    private int[] starts = new int[4];
 
-    private int[][] words = new int[2][];
-    private byte[][] blocks = new byte[2][];
-
-    // The holder's.
+    // The holder's. The cursors are addresses.
+    private int[] lengths = new int[4];
+    private int chunks;
     private int wordChunks;
-    private int wordTop;
-    private int[] wordChunk = {};
+    private int wordCursor;
+    private int wordsLeft;
+    private final BitSet holdsWords = new BitSet();
     private int blockChunks;
-    private int blockChunkIndex;
-    private int blockTop;
-    private byte[] blockChunk = {};
+    private int blockCursor;
+    private int bytesLeft;
     private int[] freeVersions = {};
     private int[] freeIndexes = {};
     private int freeIndexCount;
     private long bytes;
 
-    StripeMemory(ChunkPool pool) {
-        this.pool = pool;
-        growWords(PARTITION_WORDS);
-        wordTop = PARTITION_WORDS; // 0 is no record, 1 is ROWS_ONE
-        growBlocks(1 << UNIT_BITS);
-        blockTop = 1 << UNIT_BITS;
+    StripeMemory(ChunkArena arena) {
+        this.arena = arena;
+        int _ = newWords(PARTITION_WORDS); // 0 is no address, 1 is ROWS_ONE
     }
 
     /// Of all chunks.
@@ -104,18 +106,9 @@ final class StripeMemory {
         return bytes;
     }
 
-    /// Gives all chunks back. Whoever still reads or writes fails.
+    /// Makes any later access fail.
     void free() {
-        int[][] freeWords = words;
-        byte[][] freeBlocks = blocks;
-        words = new int[0][];
-        blocks = new byte[0][];
-        for (int[] chunk : freeWords) {
-            pool.giveBack(chunk);
-        }
-        for (byte[] chunk : freeBlocks) {
-            pool.giveBack(chunk);
-        }
+        arrays = new byte[0][];
     }
 
     /// Loads all records and blocks into the CPU's caches. They lie in the order of their writes, so a walk in key order
@@ -125,10 +118,9 @@ final class StripeMemory {
             return;
         }
         CpuCache cpu = new CpuCache();
-        for (int i = 0; i < blockChunks; i++) {
-            cpu.prefetch(blocks[i], 0, blocks[i].length);
+        for (int i = 0; i < chunks; i++) {
+            cpu.prefetch(arrays[i], starts[i], starts[i] + lengths[i]);
         }
-        prefetchWords();
     }
 
     /// The same for the records alone. For the holder, or a stripe at rest.
@@ -137,8 +129,8 @@ final class StripeMemory {
             return;
         }
         CpuCache cpu = new CpuCache();
-        for (int i = 0; i < wordChunks; i++) {
-            cpu.prefetch(words[i]);
+        for (int i = holdsWords.nextSetBit(0); i >= 0; i = holdsWords.nextSetBit(i + 1)) {
+            cpu.prefetch(arrays[i], starts[i], starts[i] + lengths[i]);
         }
     }
 
@@ -156,97 +148,107 @@ final class StripeMemory {
     // ---- Words
 
     int word(int index) {
-        return words[index >>> WORD_BITS][index & WORD_MASK];
+        return Blocks.getInt(arrays[index >>> WORD_BITS], wordOffset(index));
     }
 
     int wordAcquire(int index) {
-        return (int) WORD.getAcquire(words[index >>> WORD_BITS], index & WORD_MASK);
+        int value = word(index);
+        VarHandle.acquireFence();
+        return value;
     }
 
     void setWord(int index, int value) {
-        words[index >>> WORD_BITS][index & WORD_MASK] = value;
+        Blocks.setInt(arrays[index >>> WORD_BITS], wordOffset(index), value);
     }
 
     void setWordRelease(int index, int value) {
-        WORD.setRelease(words[index >>> WORD_BITS], index & WORD_MASK, value);
+        VarHandle.releaseFence();
+        setWord(index, value);
     }
 
-    /// A record, with anything in it.
+    private int wordOffset(int index) {
+        return starts[index >>> WORD_BITS] + (index & WORD_MASK) * Integer.BYTES;
+    }
+
+    /// A record with undefined content.
     int newWords(int count) {
-        if (wordTop + count > wordChunk.length) {
-            growWords(count);
+        if (count > wordsLeft) {
+            int chunk = takeChunk(rounded(count * Integer.BYTES), wordChunks++);
+            holdsWords.set(chunk);
+            wordCursor = chunk << WORD_BITS;
+            wordsLeft = lengths[chunk] / Integer.BYTES;
         }
-        int index = wordChunks - 1 << WORD_BITS | wordTop;
-        wordTop += count;
+        wordsLeft -= count;
+        wordCursor += count;
+        return wordCursor - count;
+    }
+
+    int newZeroWords(int count) {
+        int index = newWords(count);
+        int start = wordOffset(index);
+        Arrays.fill(arrays[index >>> WORD_BITS], start, start + count * Integer.BYTES, (byte) 0);
         return index;
     }
 
-    private void growWords(int count) {
-        if (wordChunks == words.length) {
-            words = Arrays.copyOf(words, 2 * wordChunks);
-        }
-        int wanted = Math.max(count, doubled(wordChunks) / Integer.BYTES);
-        wordChunk = wanted < ChunkPool.CHUNK_WORDS ? new int[wanted] : pool.takeWords();
-        words[wordChunks++] = wordChunk;
-        wordTop = 0;
-        bytes += (long) wordChunk.length * Integer.BYTES;
+    // ---- Chunks
+
+    private int takeChunk(int needed, int predecessors) {
+        int doubled = CHUNK_BYTES_FIRST << Math.min(predecessors, 8);
+        return addChunk(arena.take(needed, Math.clamp(doubled, needed, ChunkPool.CHUNK_BYTES)));
     }
 
-    private static int doubled(int chunks) {
-        return CHUNK_BYTES_FIRST << Math.min(chunks, 8);
+    private int addChunk(Chunk chunk) {
+        if (chunks == arrays.length) {
+            growTables();
+        }
+        int number = freeIndexCount > 0 ? freeIndexes[--freeIndexCount] : chunks++;
+        arrays[number] = chunk.array;
+        starts[number] = chunk.start;
+        lengths[number] = chunk.length;
+        bytes += SlabSize.footprint(chunk.length);
+        return number;
+    }
+
+    private void growTables() {
+        if (chunks == 1 << Integer.SIZE - WORD_BITS) {
+            throw new IllegalStateException("A memtable stripe has reached its chunk limit");
+        }
+        byte[][] moreArrays = Arrays.copyOf(arrays, 2 * chunks);
+        int[] moreStarts = Arrays.copyOf(starts, 2 * chunks);
+        VarHandle.releaseFence(); // readers of older chunks may use the copies at once
+        arrays = moreArrays;
+        starts = moreStarts;
+        lengths = Arrays.copyOf(lengths, 2 * chunks);
+    }
+
+    private static int rounded(int size) {
+        return size + (1 << UNIT_BITS) - 1 & -(1 << UNIT_BITS);
     }
 
     // ---- Blocks
 
     byte[] chunk(int block) {
-        return blocks[block >>> BLOCK_BITS];
+        return arrays[block >>> BLOCK_BITS];
     }
 
-    static int offset(int block) {
-        return (block & BLOCK_MASK) << UNIT_BITS;
+    int offset(int block) {
+        return starts[block >>> BLOCK_BITS] + ((block & BLOCK_MASK) << UNIT_BITS);
     }
 
     private int newBlock(int size) {
-        int rounded = size + (1 << UNIT_BITS) - 1 & -(1 << UNIT_BITS);
+        int rounded = rounded(size);
         if (rounded > BLOCK_BYTES_MAX) {
-            return newOwnChunk(rounded);
+            return addChunk(new Chunk(rounded)) << BLOCK_BITS;
         }
-        if (blockTop + rounded > blockChunk.length) {
-            growBlocks(rounded);
+        if (rounded > bytesLeft) {
+            int chunk = takeChunk(rounded, blockChunks++);
+            blockCursor = chunk << BLOCK_BITS;
+            bytesLeft = lengths[chunk];
         }
-        int block = blockChunkIndex << BLOCK_BITS | blockTop >>> UNIT_BITS;
-        blockTop += rounded;
+        int block = blockCursor;
+        blockCursor += rounded >>> UNIT_BITS;
+        bytesLeft -= rounded;
         return block;
-    }
-
-    private void growBlocks(int size) {
-        int wanted = Math.max(size, doubled(blockChunks));
-        blockChunk = wanted < ChunkPool.CHUNK_BYTES ? new byte[wanted] : pool.takeBlocks();
-        blockChunkIndex = addChunk(blockChunk);
-        blockTop = 0;
-    }
-
-    private int newOwnChunk(int size) {
-        byte[] chunk = new byte[size];
-        if (freeIndexCount > 0) {
-            int index = freeIndexes[--freeIndexCount];
-            blocks[index] = chunk;
-            bytes += size;
-            return index << BLOCK_BITS;
-        }
-        return addChunk(chunk) << BLOCK_BITS;
-    }
-
-    private int addChunk(byte[] chunk) {
-        if (blockChunks == blocks.length) {
-            blocks = Arrays.copyOf(blocks, 2 * blockChunks);
-        }
-        if (blockChunks == 1 << Integer.SIZE - BLOCK_BITS) {
-            throw new IllegalStateException("A memtable stripe has reached its chunk limit");
-        }
-        blocks[blockChunks] = chunk;
-        bytes += chunk.length;
-        return blockChunks++;
     }
 
     /// A block with a length and so many bytes, as that of a position.
@@ -259,7 +261,7 @@ final class StripeMemory {
         return block;
     }
 
-    static int bytesOffset(int block) {
+    int bytesOffset(int block) {
         return offset(block) + Integer.BYTES;
     }
 
@@ -281,8 +283,7 @@ final class StripeMemory {
         System.arraycopy(key, offset, chunk(block), offset(block), length);
         long token = ByteWriter.getLong(key, offset);
         int partition = newWords(PARTITION_WORDS);
-        setWord(partition, (int) (token >>> Integer.SIZE));
-        setWord(partition + 1, (int) token);
+        Blocks.setLong(arrays[partition >>> WORD_BITS], wordOffset(partition), token);
         setWord(partition + NEXT, next);
         setWord(partition + PREFIX, block);
         setWord(partition + ROWS, 0);
@@ -293,9 +294,7 @@ final class StripeMemory {
     }
 
     long token(int partition) {
-        int[] chunk = words[partition >>> WORD_BITS];
-        int at = partition & WORD_MASK;
-        return (long) chunk[at] << Integer.SIZE | chunk[at + 1] & 0xffff_ffffL;
+        return Blocks.getLong(arrays[partition >>> WORD_BITS], wordOffset(partition));
     }
 
     int next(int partition) {
@@ -476,8 +475,8 @@ final class StripeMemory {
     }
 
     private void freeOwnChunk(int index) {
-        bytes -= blocks[index].length;
-        blocks[index] = new byte[0];
+        bytes -= SlabSize.footprint(lengths[index]);
+        arrays[index] = new byte[0];
         if (freeIndexCount == freeIndexes.length) {
             freeIndexes = Arrays.copyOf(freeIndexes, Math.max(8, 2 * freeIndexCount));
         }
@@ -515,7 +514,7 @@ final class StripeMemory {
         return Blocks.getInt(chunk(version), offset(version) + LENGTH);
     }
 
-    static int valueOffset(int version) {
+    int valueOffset(int version) {
         return offset(version) + VERSION_HEADER_BYTES;
     }
 

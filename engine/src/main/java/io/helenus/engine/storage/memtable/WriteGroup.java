@@ -20,6 +20,8 @@ public final class WriteGroup {
 
     private final AtomicLongArray inside = new AtomicLongArray(CELLS * STRIDE);
     private final AtomicReference<@Nullable Runnable> whenDrained = new AtomicReference<>();
+    private final AtomicReference<@Nullable Runnable> whenRetired = new AtomicReference<>();
+    private volatile boolean retired;
     private volatile boolean closed;
     private volatile boolean closing;
     private final AtomicLong lateTo = new AtomicLong(Long.MIN_VALUE);
@@ -48,9 +50,17 @@ public final class WriteGroup {
     /// @param task runs once all have left, on the last one's thread or within this call: it must only
     ///     hand over to an executor
     public void close(Runnable task) {
-        if (closed || !whenDrained.compareAndSet(null, task)) {
+        if (closed && !retired || !whenDrained.compareAndSet(null, task)) {
             throw new IllegalStateException("The write group is closed already");
         }
+        closed = true;
+        tellIfDrained();
+    }
+
+    /// Closes the group if it is open, as that of a dropped table is, and runs a task once all writes have left.
+    public void retire(Runnable task) {
+        whenRetired.set(task);
+        retired = true;
         closed = true;
         tellIfDrained();
     }
@@ -76,10 +86,15 @@ public final class WriteGroup {
 
     private void tellIfDrained() {
         if (sum() == 0) {
-            Runnable task = whenDrained.getAndSet(null);
-            if (task != null) {
-                task.run();
-            }
+            runOnce(whenDrained);
+            runOnce(whenRetired);
+        }
+    }
+
+    private static void runOnce(AtomicReference<@Nullable Runnable> pending) {
+        Runnable task = pending.getAndSet(null);
+        if (task != null) {
+            task.run();
         }
     }
 

@@ -48,10 +48,9 @@ public class SSTablePointBenchmark {
             absent[i] = BenchRows.key(random.nextLong());
         }
         directory = new ScratchDirectory();
-        BlockCache cache = new BlockCache(CACHE_BYTES, Runnable::run);
+        BlockCache cache = new BlockCache(CACHE_BYTES);
         cached = rows.write(directory.resolve("1.sst"), 1, 0, 1, cache);
-        uncached =
-                rows.write(directory.resolve("2.sst"), 1, 0, 1, new BlockCache(0, Runnable::run));
+        uncached = rows.write(directory.resolve("2.sst"), 1, 0, 1, new BlockCache(0));
         for (byte[] key : present) {
             if (!point.seekExact(cached, key, 0, key.length, ReadMode.FILL)) {
                 throw new IllegalStateException("A row is missing");

@@ -36,7 +36,7 @@ public class SSTableScanBenchmark {
     private static final int SOURCES = 4;
     private static final long CACHE_BYTES = 512L << 20;
 
-    private final BlockCache cache = new BlockCache(CACHE_BYTES, Runnable::run);
+    private final BlockCache cache = new BlockCache(CACHE_BYTES);
     private final MergeCursor merge = new MergeCursor();
     private final RowCursor[] cursors = new RowCursor[SOURCES];
     private final List<SSTableReader> dealt = new ArrayList<>();

@@ -181,7 +181,7 @@ public final class SstableCommand implements Command {
 
     private static Inspection sound(SSTableFiles disk, SoundInspection inspection) {
         return path -> {
-            BlockCache cache = new BlockCache(CACHE_BYTES, Runnable::run);
+            BlockCache cache = new BlockCache(CACHE_BYTES);
             try (SSTableReader reader = SSTableReader.open(disk, path, cache)) {
                 return inspection.inspect(reader);
             }

@@ -30,7 +30,7 @@ final class SstableFile implements AutoCloseable {
     private final @Nullable Path like;
     private final Consumer<String> notes;
     private final SSTableFiles files;
-    private final BlockCache cache = new BlockCache(CACHE_BYTES, Runnable::run);
+    private final BlockCache cache = new BlockCache(CACHE_BYTES);
     private SSTableReader reader;
     private @Nullable List<SSTableVerifier.Damage> lost; // null while the file's own index is used
 

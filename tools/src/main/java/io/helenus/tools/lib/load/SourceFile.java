@@ -90,8 +90,7 @@ final class SourceFile {
             Map<String, SchemaHeader.Column> there)
             throws IOException {
         SchemaHeader.Content here;
-        try (SSTableReader reader =
-                SSTableReader.open(files, file, new BlockCache(CACHE_BYTES, Runnable::run))) {
+        try (SSTableReader reader = SSTableReader.open(files, file, new BlockCache(CACHE_BYTES))) {
             here = SchemaHeader.decode(reader.schemaHeader());
         } catch (CorruptSSTableException
                 | SSTableVersionException
