@@ -2,13 +2,14 @@ package io.helenus.commitlog;
 
 import io.helenus.commitlog.files.SegmentFormat;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// An append-only log in one directory. The package documentation describes its files and guarantees.
@@ -19,20 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// whenever a position is returned. The checksum is computed before the critical section; encryption depends on the
 /// position and runs inside it. The other mutable fields are grouped below by the thread that may change them.
 public final class CommitLog implements AutoCloseable {
-    private static final VarHandle TAIL;
-    private static final VarHandle FAILURE;
-    private static final VarHandle ANNOUNCED;
-
-    static {
-        try {
-            MethodHandles.Lookup lookup = MethodHandles.lookup();
-            TAIL = lookup.findVarHandle(CommitLog.class, "tailPosition", long.class);
-            FAILURE = lookup.findVarHandle(CommitLog.class, "failure", CommitLogException.class);
-            ANNOUNCED = lookup.findVarHandle(CommitLog.class, "announced", boolean.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
+    /// What [#tryAppend] returns in place of a position when it has appended nothing.
+    public static final long CONTENDED = -1;
 
     /// What [#mayAppend()] asks for: enough for the mutations that one turn of a loop takes in.
     private static final int USUAL_ROOM_BYTES = 64 << 10;
@@ -53,17 +42,16 @@ public final class CommitLog implements AutoCloseable {
     private volatile @Nullable Segment spare;
     private volatile Segment[]
             segments; // oldest first, the active one last; never changed in place
-    private volatile long tailPosition;
+    private final AtomicLong tailPosition;
     private volatile boolean closed;
     private volatile int wantedBytes; // a record of this size found no room
 
     private volatile long retainedFromSegment = Long.MAX_VALUE;
 
     // Set once.
-    private volatile @Nullable CommitLogException failure;
+    private final AtomicReference<@Nullable CommitLogException> failure = new AtomicReference<>();
 
-    @SuppressWarnings("UnusedVariable") // accessed through ANNOUNCED
-    private volatile boolean announced;
+    private final AtomicBoolean announced = new AtomicBoolean();
 
     private CommitLog(
             CommitLogOptions options,
@@ -80,8 +68,8 @@ public final class CommitLog implements AutoCloseable {
         segments = found.toArray(new Segment[found.size() + 1]);
         segments[found.size()] = first;
         active = first;
-        tailPosition = LogPosition.of(first.id, first.tail);
-        syncer = new Syncer(this, options, environment, tailPosition);
+        tailPosition = new AtomicLong(LogPosition.of(first.id, first.tail));
+        syncer = new Syncer(this, options, environment, tailPosition.get());
         preparer.attach(this);
     }
 
@@ -137,15 +125,28 @@ public final class CommitLog implements AutoCloseable {
     /// Appends a record with several parts, which are replayed together or not at all. Throws as the
     /// other one does. The parts stay as they are; their owner clears them.
     public long append(RecordParts parts) {
+        return append(parts, true);
+    }
+
+    /// Like [#append(RecordParts)], but returns [#CONTENDED] instead of queueing for the lock.
+    public long tryAppend(RecordParts parts) {
+        return append(parts, false);
+    }
+
+    private long append(RecordParts parts, boolean waits) {
         int recordBytes = checkedBytes(parts) + tagBytes;
         int checksum = tagBytes == 0 ? parts.checksum() : 0;
         long position = 0;
         boolean wakePreparer = false;
         boolean switched = false;
-        lock.lock();
+        if (waits) {
+            lock.lock();
+        } else if (!lock.tryLock()) {
+            return CONTENDED;
+        }
         try {
             Segment before = active;
-            Segment segment = failure == null ? roomFor(recordBytes) : null;
+            Segment segment = failure() == null ? roomFor(recordBytes) : null;
             if (segment != null) {
                 position = write(parts, segment, recordBytes, checksum);
                 switched = segment != before;
@@ -156,7 +157,7 @@ public final class CommitLog implements AutoCloseable {
             }
         } finally {
             lock.unlock();
-            if (failure != null) {
+            if (failure() != null) {
                 announceFailure(); // not under the lock: the listener is not ours
             }
         }
@@ -199,15 +200,15 @@ public final class CommitLog implements AutoCloseable {
             // The bytes at the tail are unknown now. InternalError is how a mapping says that its
             // page could not be read or written.
             CommitLogException failed = failed("Cannot write to " + segment.path + " at " + at, e);
-            FAILURE.compareAndSet(this, null, failed);
+            failure.compareAndSet(null, failed);
             throw failed;
         }
         for (int part = 0; part < parts.count(); part++) {
             segment.dirty.mark(parts.tableIdHigh(part), parts.tableIdLow(part), end);
         }
-        segment.tail = end;
+        segment.advanceTo(end);
         long position = LogPosition.of(segment.id, end);
-        TAIL.setRelease(this, position); // pairs with getAcquire in position()
+        tailPosition.setRelease(position); // pairs with getAcquire in position()
         return position;
     }
 
@@ -238,7 +239,7 @@ public final class CommitLog implements AutoCloseable {
 
     /// Why [#append] wrote nothing.
     private CommitLogException refusal(int recordBytes) {
-        CommitLogException failed = failure;
+        CommitLogException failed = failure();
         if (failed != null) {
             return new CommitLogException(
                     "The commit log has failed: " + failed.getMessage(), failed);
@@ -262,7 +263,7 @@ public final class CommitLog implements AutoCloseable {
 
     /// The same for one record whose bytes are known.
     public boolean mayAppend(int bytes) {
-        return failure != null || closed || hasRoom(bytes) && !syncer.lags();
+        return failure() != null || closed || hasRoom(bytes) && !syncer.lags();
     }
 
     /// Runs the callback on the prepare agent's thread as soon as [#mayAppend(int)] is true.
@@ -293,7 +294,7 @@ public final class CommitLog implements AutoCloseable {
 
     /// The position of the last record. Bytes up to here are in the log, maybe not on disk.
     public long position() {
-        return (long) TAIL.getAcquire(this);
+        return tailPosition.getAcquire();
     }
 
     /// Everything up to here is on disk.
@@ -447,7 +448,7 @@ public final class CommitLog implements AutoCloseable {
     /// Stops the log for good.
     CommitLogException fail(String what, Throwable cause) {
         CommitLogException failed = failed(what, cause);
-        FAILURE.compareAndSet(this, null, failed);
+        failure.compareAndSet(null, failed);
         announceFailure();
         return failed;
     }
@@ -457,8 +458,8 @@ public final class CommitLog implements AutoCloseable {
     }
 
     private void announceFailure() {
-        CommitLogException failed = failure;
-        if (failed != null && ANNOUNCED.compareAndSet(this, false, true)) {
+        CommitLogException failed = failure();
+        if (failed != null && announced.compareAndSet(false, true)) {
             environment.listener().onFailure(failed);
             syncer.wake();
             preparer.wake();
@@ -466,7 +467,7 @@ public final class CommitLog implements AutoCloseable {
     }
 
     @Nullable CommitLogException failure() {
-        return failure;
+        return failure.get();
     }
 
     boolean isClosed() {

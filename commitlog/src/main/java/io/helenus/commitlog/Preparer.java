@@ -191,6 +191,7 @@ final class Preparer implements LogAgent {
         Segment active = log().active();
         if (active != null) {
             touchAhead(active);
+            active.unloadBefore(tailOf(active));
         }
         retire(null);
         tellOverCapacity();

@@ -19,6 +19,12 @@ final class Segment {
     private static final List<String> OPENED_FOR_CHRONICLE =
             List.of("java.lang", "java.lang.reflect", "java.nio", "java.io", "sun.nio.ch");
 
+    /// The most written bytes that stay in the process's resident memory while the prepare agent is busy.
+    static final int RESIDENT_BYTES_MAX = 4 << 20;
+
+    /// A multiple of every page size.
+    private static final int UNLOAD_STEP_BYTES = 256 << 10;
+
     /// What the archiver has done with a full segment.
     enum Archive {
         WAITING,
@@ -47,6 +53,9 @@ final class Segment {
 
     // Written by the prepare agent, read by any thread: before it there are real blocks.
     volatile int readyTo;
+
+    // Written by the prepare agent or an appender. A lost update only unloads pages twice.
+    private volatile int unloadedTo;
 
     // The sync agent's.
     private long markSequence;
@@ -132,6 +141,25 @@ final class Segment {
     synchronized void touch(int from, int to) {
         if (!unmapped) {
             memory().touch(from, Math.min(to, readyTo));
+        }
+    }
+
+    /// Moves the tail behind a record that has been written. Under the log's lock.
+    void advanceTo(int end) {
+        tail = end;
+        if (end - unloadedTo > RESIDENT_BYTES_MAX) {
+            unloadBefore(end);
+        }
+    }
+
+    /// Removes written pages from the process's resident memory. For the prepare agent, and for an appender under the
+    /// log's lock: neither can race with [#unmap].
+    void unloadBefore(int offset) {
+        int from = unloadedTo;
+        int to = offset & -UNLOAD_STEP_BYTES;
+        if (from < to) {
+            unloadedTo = to;
+            memory().unload(from, to);
         }
     }
 

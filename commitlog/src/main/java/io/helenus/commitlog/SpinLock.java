@@ -6,6 +6,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class SpinLock {
     private static final int SPINS_BEFORE_YIELD = 1 << 10;
 
+    /// About a microsecond, in which several small records are copied.
+    private static final int SPINS_BEFORE_GIVING_UP = 32;
+
     private final AtomicInteger state = new AtomicInteger(); // 0 is free
 
     /// Never parks: the holder unlocks within a copy of one record. Yielding after a
@@ -22,6 +25,20 @@ final class SpinLock {
                 }
             } while (state.getOpaque() != 0);
         }
+    }
+
+    /// @return false if the holder kept the lock during a short spin, or another waiter took it next
+    boolean tryLock() {
+        if (state.compareAndSet(0, 1)) {
+            return true;
+        }
+        for (int spins = 0; spins < SPINS_BEFORE_GIVING_UP; spins++) {
+            Thread.onSpinWait();
+            if (state.getOpaque() == 0) {
+                return state.compareAndSet(0, 1);
+            }
+        }
+        return false;
     }
 
     void unlock() {

@@ -17,6 +17,10 @@
 /// positions compare in log order. The position of a record is where the record *ends*: the log up
 /// to that position holds the record. Segment ids only ever grow, also over restarts.
 ///
+/// **Resident memory.** On Linux the prepare agent loads 1 MiB of pages ahead of the tail and unloads those behind it.
+/// If it falls 4 MiB behind, an appender unloads them. With one full segment that awaits unmapping, at most 10 MiB are
+/// resident, besides the record that is being copied.
+///
 /// **Following the log.** [CommitLog#read] reads records while appends go on, and [CommitLog#retainFrom] keeps the
 /// segments that such a reader still needs.
 ///

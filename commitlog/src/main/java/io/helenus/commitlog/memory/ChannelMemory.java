@@ -28,6 +28,11 @@ public final class ChannelMemory extends SegmentMemory {
     }
 
     @Override
+    public void unload(int from, int to) {
+        // Nothing is mapped.
+    }
+
+    @Override
     public void flush(int to) {
         // Already in the file.
     }

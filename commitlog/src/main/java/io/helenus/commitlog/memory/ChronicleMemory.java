@@ -13,6 +13,7 @@ import net.openhft.chronicle.core.io.ReferenceOwner;
 public final class ChronicleMemory extends SegmentMemory {
 
     private final ReferenceOwner owner = ReferenceOwner.temporary("commitlog");
+    private final MemoryAdvice advice = MemoryAdvice.INSTANCE; // linked here, not in an append
     private final MappedFile file;
     private final MappedBytesStore store;
     private boolean closed; // of the closing thread alone
@@ -40,6 +41,11 @@ public final class ChronicleMemory extends SegmentMemory {
             // Writes only a zero over a zero, atomically: an append in the same place is not lost.
             store.compareAndSwapInt(at & -Integer.BYTES, 0, 0);
         }
+    }
+
+    @Override
+    public void unload(int from, int to) {
+        advice.dontNeed(store.addressForWrite(from), to - from);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.helenus.commitlog.memory;
 
 import io.helenus.commitlog.files.SegmentFormat;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -39,6 +40,18 @@ public final class ForeignMemory extends SegmentMemory {
         for (long at = from; at < to; at += SegmentFormat.PAGE_BYTES) {
             // Writes only a zero over a zero, atomically: an append in the same place is not lost.
             INT.compareAndSet(segment, at & -Integer.BYTES, 0, 0);
+        }
+    }
+
+    @Override
+    public void unload(int from, int to) {
+        if (!FORCE_COVERS_MAPPINGS) {
+            return; // the sync needs the mapping's pages
+        }
+        try {
+            segment.asSlice(from, to - from).unload();
+        } catch (UncheckedIOException _) {
+            // The process has locked its memory, so the pages stay until the segment is unmapped.
         }
     }
 

@@ -14,6 +14,10 @@ public abstract sealed class SegmentMemory permits ChannelMemory, ChronicleMemor
     /// range may be one that appenders write to at this moment.
     public abstract void touch(int from, int to);
 
+    /// Removes whole pages from the process's page tables. Their bytes stay in the operating system's page cache, and a
+    /// sync still writes them.
+    public abstract void unload(int from, int to);
+
     /// Hands changed bytes up to `to` to the file, so that forcing the file makes them durable.
     public abstract void flush(int to);
 
