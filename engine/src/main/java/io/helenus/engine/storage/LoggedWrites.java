@@ -38,7 +38,7 @@ final class LoggedWrites {
         marks = with;
     }
 
-    private void markArrival(CommitLog appendTo) {
+    void markArrival(CommitLog appendTo) {
         ArrivalMarks wanted = marks;
         if (wanted != null) {
             wanted.appendIfDue(appendTo);
@@ -77,12 +77,23 @@ final class LoggedWrites {
     /// One mutation.
     WriteOutcome write(
             TableStore table, byte[] mutation, int offset, int length, WriteCallback later) {
-        requireResolved(mutation, offset);
         boolean isDurable = table.settings().durableWrites();
         boolean forced = isDurable && isForcedFirst();
         if (forced || table.changeLog() != null) {
             return write(new WriteBatch().add(table, mutation, offset, length), forced, later);
         }
+        return writeSingle(table, isDurable, mutation, offset, length, later);
+    }
+
+    /// One mutation that needs no fsync, no change feed row and no view update. Allocates nothing.
+    private WriteOutcome writeSingle(
+            TableStore table,
+            boolean isDurable,
+            byte[] mutation,
+            int offset,
+            int length,
+            WriteCallback later) {
+        requireResolved(mutation, offset);
         refusals.requireNone();
         flushes.refuseIfFull();
         Memtable memtable = table.enterWrite();
@@ -98,9 +109,10 @@ final class LoggedWrites {
             CommitLog appendTo = requireLog(memtable);
             try {
                 markArrival(appendTo);
-                long position =
-                        appendTo.append(table.idHigh(), table.idLow(), mutation, offset, length);
-                memtable.group().logged(position);
+                if (!LogAppender.current()
+                        .append(this, appendTo, table, memtable, mutation, offset, length, later)) {
+                    return WriteOutcome.LATER;
+                }
             } catch (CommitLogBusyException e) {
                 memtable.group().leave();
                 WriteBatch copy = new WriteBatch().add(table, mutation, offset, length).copy();
@@ -138,6 +150,16 @@ final class LoggedWrites {
     /// @param forced applied after that has been forced
     WriteOutcome write(WriteBatch batch, boolean forced, WriteCallback later) {
         if (!batch.mayHaveChanges()) {
+            if (!forced && batch.isSingle()) {
+                TableStore table = batch.table(0);
+                return writeSingle(
+                        table,
+                        table.settings().durableWrites(),
+                        batch.array(0),
+                        batch.offset(0),
+                        batch.length(0),
+                        later);
+            }
             return writeRecord(batch, forced, later);
         }
         WriteBatch all = batch.withLogRows();
@@ -208,7 +230,7 @@ final class LoggedWrites {
     }
 
     /// Writes again when the log has prepared room.
-    private void retry(CommitLog to, WriteBatch copy, boolean forced, WriteCallback later) {
+    void retry(CommitLog to, WriteBatch copy, boolean forced, WriteCallback later) {
         int bytes = 0;
         for (int i = 0; i < copy.count(); i++) {
             bytes += copy.length(i);

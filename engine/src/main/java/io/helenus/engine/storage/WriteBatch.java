@@ -54,6 +54,11 @@ public final class WriteBatch {
         return count;
     }
 
+    /// Whether it is one mutation for which no view updates were computed.
+    boolean isSingle() {
+        return count == 1 && asked == null;
+    }
+
     /// Says that it has what follows from its parts of a table.
     ///
     /// @param who said so

@@ -5,6 +5,6 @@ public enum WriteOutcome {
     /// Done: readers see it, and it is in the commit log as the sync mode demands. The callback was
     /// not and will not be called.
     APPLIED,
-    /// The callback will be told, by another thread.
+    /// The callback will be called, by another thread or by a later task of this event loop.
     LATER
 }

@@ -21,6 +21,7 @@ public final class ForwardedRequest implements ResponseHandler {
     private int unanswered;
     private boolean isSentDirectly;
     private @Nullable Open open;
+    private @Nullable Runnable onEnd;
 
     /// @param message as the forwarder gets it
     ForwardedRequest(
@@ -33,6 +34,15 @@ public final class ForwardedRequest implements ResponseHandler {
         hasEnded = new boolean[nodes.size()];
         unanswered = nodes.size();
         open = new Open(message, handler);
+    }
+
+    /// Runs an action, which must not block, once every node has responded or failed.
+    public synchronized void whenEnded(Runnable action) {
+        if (open == null) {
+            action.run();
+        } else {
+            onEnd = action;
+        }
     }
 
     /// Whether the forwarder has neither responded nor failed yet.
@@ -106,6 +116,9 @@ public final class ForwardedRequest implements ResponseHandler {
         hasEnded[nodes.indexOf(node)] = true;
         if (--unanswered == 0) {
             open = null;
+            if (onEnd != null) {
+                onEnd.run();
+            }
         }
         return request.handler();
     }

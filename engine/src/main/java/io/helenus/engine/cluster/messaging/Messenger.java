@@ -1,6 +1,7 @@
 package io.helenus.engine.cluster.messaging;
 
 import io.helenus.engine.cluster.messaging.PendingRequests.Pending;
+import io.helenus.engine.util.threads.ThreadStripes;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -36,7 +37,10 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     private final LongSupplier epoch;
     private final Predicate<Endpoint> members;
     private final LogLimiter logged;
-    private final AtomicLong lastId;
+
+    /// Each stripe counts in its own part of the 64-bit range.
+    private final AtomicLongArray lastIds = new AtomicLongArray(ThreadStripes.ARRAY_LENGTH);
+
     private final PendingRequests pending;
     private final AtomicReferenceArray<@Nullable Registered> handlers =
             new AtomicReferenceArray<>(Verb.values().length);
@@ -64,7 +68,10 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         this.epoch = epoch;
         this.members = members;
         logged = new LogLimiter(nanoTime);
-        lastId = new AtomicLong(random.nextLong());
+        long firstId = random.nextLong();
+        for (int stripe = 0; stripe < ThreadStripes.COUNT; stripe++) {
+            lastIds.set(ThreadStripes.cell(stripe), firstId + Long.reverse(stripe));
+        }
         pending = new PendingRequests(nanoTime, timer, this::timedOut);
     }
 
@@ -349,7 +356,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     /// The first of so many ids in a row, none of which is 0.
     private long nextIds(int count) {
         while (true) {
-            long first = lastId.getAndAdd(count) + 1;
+            long first = lastIds.getAndAdd(ThreadStripes.cell(), count) + 1;
             if (first > 0 || first + count <= 0) {
                 return first;
             }

@@ -17,6 +17,9 @@ public final class ReplicaNode {
     /// Below that it does not matter who is asked.
     private static final long DIFFERENCE_NANOS_MIN = 1_000_000;
 
+    /// Latencies near the average are recorded at most this often, because all event loops read this object.
+    private static final long SAMPLE_NANOS = 1_000_000;
+
     private final Member member;
     private final boolean isSelf;
     private final boolean isInLocalDatacenter;
@@ -73,6 +76,11 @@ public final class ReplicaNode {
     /// It has taken so long to answer a read, or has not answered for so long.
     public void tookToRead(long nanos, long nowNanos) {
         long before = readNanos(nowNanos);
+        if (before != 0
+                && nowNanos - readAtNanos < SAMPLE_NANOS
+                && Math.abs(nanos - before) < Math.max(before / 2, DIFFERENCE_NANOS_MIN)) {
+            return;
+        }
         readNanos = before == 0 ? nanos : before + (nanos - before) / SHARE;
         readAtNanos = nowNanos;
     }

@@ -2,7 +2,11 @@ package io.helenus.engine.replication.replica;
 
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.util.budget.ByteBudget;
+import io.helenus.engine.util.threads.CacheLinePadding;
+import io.helenus.engine.util.threads.ThreadStripes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -30,11 +34,8 @@ public final class ReplicaBudget {
     private final Timer timer;
     private final Runnable dropExpired;
     private final LogLimiter logged;
-    private volatile long usedBytes; // written under the lock
-    private @Nullable ReplicaTask first; // guarded by this, as the rest
-    private @Nullable ReplicaTask last;
-    private boolean isScanPlanned;
-    private long scanNanos;
+    private final ByteBudget bytes;
+    private final WaitingTasks[] stripes = new WaitingTasks[ThreadStripes.COUNT];
 
     /// @param name of the requests, for the log
     /// @param dropExpired removes tasks that have timed out from the queue in which they wait
@@ -46,19 +47,22 @@ public final class ReplicaBudget {
         this.timer = timer;
         this.dropExpired = dropExpired;
         logged = new LogLimiter(nanoTime);
+        bytes = ByteBudget.striped(bytesMax);
+        Arrays.setAll(stripes, _ -> new WaitingTasks());
     }
 
     /// Starts a task or rejects it.
     void run(ReplicaTask task) {
-        long used = usedBytes;
-        if (used > 0 && used >= task.origin().share(bytesMax)) {
+        long limit = task.origin().share(bytesMax);
+        long used = bytes.reserved() < limit ? 0 : bytes.used();
+        if (used > 0 && used >= limit) {
             logRejection(task.origin(), used);
             task.rejected();
             return;
         }
         task.start();
         if (!task.isFinished()) {
-            charge(task);
+            stripes[ThreadStripes.current()].charge(task);
         }
     }
 
@@ -74,117 +78,125 @@ public final class ReplicaBudget {
         }
     }
 
-    private synchronized void charge(ReplicaTask task) {
-        task.budget = this;
-        if (task.isFinished()) {
-            return;
-        }
-        task.chargedBytes = task.payloadBytes() + ReplicaTask.OVERHEAD_BYTES;
-        usedBytes = usedBytes + task.chargedBytes;
-        task.previous = last;
-        if (last == null) {
-            first = task;
-        } else {
-            last.next = task;
-        }
-        last = task;
-        if (!isScanPlanned || task.deadlineNanos() + TICK_NANOS - scanNanos < 0) {
-            planScan(task.deadlineNanos());
-        }
-    }
+    /// The waiting tasks that the threads of one stripe have started, with their timer.
+    final class WaitingTasks extends CacheLinePadding {
+        private @Nullable ReplicaTask first; // guarded by this, as the rest
+        private @Nullable ReplicaTask last;
+        private boolean isScanPlanned;
+        private long scanNanos;
 
-    /// A result that comes after the deadline is a timeout even if no scan has seen it yet: topology changes rely on no
-    /// write being acknowledged after its deadline.
-    ///
-    /// @return whether the task has finished in time
-    boolean release(ReplicaTask task) {
-        synchronized (this) {
-            unlink(task);
-            if (task.isTimedOut) {
-                return false;
+        private synchronized void charge(ReplicaTask task) {
+            task.budget = this;
+            if (task.isFinished()) {
+                return;
             }
-            if (nanoTime.getAsLong() - task.deadlineNanos() < 0) {
-                return true;
+            task.chargedBytes = task.payloadBytes() + ReplicaTask.OVERHEAD_BYTES;
+            bytes.take(task.chargedBytes);
+            task.previous = last;
+            if (last == null) {
+                first = task;
+            } else {
+                last.next = task;
             }
-            task.isTimedOut = true;
-        }
-        task.timedOut();
-        return false;
-    }
-
-    private synchronized void unlink(ReplicaTask task) {
-        if (task.chargedBytes == 0) {
-            return;
-        }
-        usedBytes = usedBytes - task.chargedBytes;
-        task.chargedBytes = 0;
-        if (task.previous == null) {
-            first = task.next;
-        } else {
-            task.previous.next = task.next;
-        }
-        if (task.next == null) {
-            last = task.previous;
-        } else {
-            task.next.previous = task.previous;
-        }
-        task.previous = null;
-        task.next = null;
-    }
-
-    private void planScan(long dueNanos) {
-        long now = nanoTime.getAsLong();
-        long delay = Math.max(TICK_NANOS, dueNanos - now);
-        long at = now + delay;
-        if (!isScanPlanned || at - scanNanos < 0) {
-            isScanPlanned = true;
-            scanNanos = at;
-            timer.after(delay, () -> scan(at));
-        }
-    }
-
-    private void scan(long plannedNanos) {
-        List<ReplicaTask> expired = takeExpired(plannedNanos);
-        if (expired.isEmpty()) {
-            return;
-        }
-        if (logged.permits("timeouts")) {
-            LOG.warn(
-                    "{} {} timed out on this node while {} KiB of them wait. Logged at most once a minute",
-                    expired.size(),
-                    name,
-                    usedBytes >> 10);
-        }
-        for (ReplicaTask task : expired) {
-            try {
-                task.timedOut();
-            } catch (RuntimeException e) {
-                LOG.error("Failed to report the timeout of a replica request", e);
+            last = task;
+            if (!isScanPlanned || task.deadlineNanos() + TICK_NANOS - scanNanos < 0) {
+                planScan(task.deadlineNanos());
             }
         }
-        dropExpired.run();
-    }
 
-    private synchronized List<ReplicaTask> takeExpired(long plannedNanos) {
-        if (!isScanPlanned || plannedNanos != scanNanos) {
-            return List.of(); // an earlier scan has replaced this one
-        }
-        isScanPlanned = false;
-        long now = nanoTime.getAsLong();
-        long earliest = Long.MAX_VALUE;
-        List<ReplicaTask> expired = new ArrayList<>();
-        for (ReplicaTask task = first; task != null; task = task.next) {
-            long left = task.deadlineNanos() - now;
-            if (left > 0) {
-                earliest = Math.min(earliest, left);
-            } else if (!task.isTimedOut) {
+        /// A result that comes after the deadline is a timeout even if no scan has seen it yet: topology changes rely on no
+        /// write being acknowledged after its deadline.
+        ///
+        /// @return whether the task has finished in time
+        boolean release(ReplicaTask task) {
+            synchronized (this) {
+                unlink(task);
+                if (task.isTimedOut) {
+                    return false;
+                }
+                if (nanoTime.getAsLong() - task.deadlineNanos() < 0) {
+                    return true;
+                }
                 task.isTimedOut = true;
-                expired.add(task);
+            }
+            task.timedOut();
+            return false;
+        }
+
+        private synchronized void unlink(ReplicaTask task) {
+            if (task.chargedBytes == 0) {
+                return;
+            }
+            boolean _ = bytes.giveBack(task.chargedBytes);
+            task.chargedBytes = 0;
+            if (task.previous == null) {
+                first = task.next;
+            } else {
+                task.previous.next = task.next;
+            }
+            if (task.next == null) {
+                last = task.previous;
+            } else {
+                task.next.previous = task.previous;
+            }
+            task.previous = null;
+            task.next = null;
+        }
+
+        private void planScan(long dueNanos) {
+            long now = nanoTime.getAsLong();
+            long delay = Math.max(TICK_NANOS, dueNanos - now);
+            long at = now + delay;
+            if (!isScanPlanned || at - scanNanos < 0) {
+                isScanPlanned = true;
+                scanNanos = at;
+                timer.after(delay, () -> scan(at));
             }
         }
-        if (earliest != Long.MAX_VALUE) {
-            planScan(now + earliest);
+
+        private void scan(long plannedNanos) {
+            List<ReplicaTask> expired = takeExpired(plannedNanos);
+            if (expired.isEmpty()) {
+                return;
+            }
+            if (logged.permits("timeouts")) {
+                LOG.warn(
+                        "{} {} timed out on this node while {} KiB of them wait. Logged at most once a minute",
+                        expired.size(),
+                        name,
+                        bytes.used() >> 10);
+            }
+            for (ReplicaTask task : expired) {
+                try {
+                    task.timedOut();
+                } catch (RuntimeException e) {
+                    LOG.error("Failed to report the timeout of a replica request", e);
+                }
+            }
+            dropExpired.run();
         }
-        return expired;
+
+        private synchronized List<ReplicaTask> takeExpired(long plannedNanos) {
+            if (!isScanPlanned || plannedNanos != scanNanos) {
+                return List.of(); // an earlier scan has replaced this one
+            }
+            isScanPlanned = false;
+            long now = nanoTime.getAsLong();
+            long earliest = Long.MAX_VALUE;
+            List<ReplicaTask> expired = new ArrayList<>();
+            for (ReplicaTask task = first; task != null; task = task.next) {
+                long left = task.deadlineNanos() - now;
+                if (left > 0) {
+                    earliest = Math.min(earliest, left);
+                } else if (!task.isTimedOut) {
+                    task.isTimedOut = true;
+                    expired.add(task);
+                }
+            }
+            if (earliest != Long.MAX_VALUE) {
+                planScan(now + earliest);
+            }
+            return expired;
+        }
     }
 }

@@ -17,6 +17,7 @@ import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.index.format.PositionCursor;
 import io.helenus.engine.storage.index.format.PositionIterator;
 import io.helenus.engine.storage.search.IndexReads;
+import io.helenus.engine.util.threads.ThreadStripes;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,10 @@ public final class ReplicaReader {
     private final StorageEngine storage;
     private final Executor readers;
     private final Queue<Buffers> idle = new ConcurrentLinkedQueue<>();
+
+    /// Idle buffers for reads from memory, so that event loops do not share the queue.
+    private final AtomicReferenceArray<@Nullable Buffers> idleByStripe =
+            new AtomicReferenceArray<>(ThreadStripes.ARRAY_LENGTH);
 
     /// @param readers run what has to wait for a disk
     public ReplicaReader(StorageEngine storage, Executor readers) {
@@ -124,8 +130,7 @@ public final class ReplicaReader {
         if (table == null) {
             throw new UnknownTableException(question.table());
         }
-        Buffers known = idle.poll();
-        Buffers buffers = known == null ? new Buffers(storage) : known;
+        Buffers buffers = takeBuffers(mayWait);
         Set<Long> generations = question.profiled() ? new HashSet<>() : null;
         buffers.context.collectGenerations(generations);
         BitSet unneeded = question.unneeded();
@@ -170,7 +175,9 @@ public final class ReplicaReader {
         } catch (BlockNotCachedException e) {
             return false;
         } finally {
-            idle.add(buffers);
+            if (mayWait || !idleByStripe.compareAndSet(ThreadStripes.cell(), null, buffers)) {
+                idle.add(buffers);
+            }
         }
         if (generations != null) {
             SSTableTrailer.append(generations, out);
@@ -179,6 +186,12 @@ public final class ReplicaReader {
             out.writeByte(projection.omittedBytes() > 0 ? 1 : 0);
         }
         return true;
+    }
+
+    private Buffers takeBuffers(boolean mayWait) {
+        Buffers own = mayWait ? null : idleByStripe.getAndSet(ThreadStripes.cell(), null);
+        Buffers known = own == null ? idle.poll() : own;
+        return known == null ? new Buffers(storage) : known;
     }
 
     private static RowCursor open(

@@ -14,7 +14,7 @@ public abstract class ReplicaTask {
     private volatile boolean isFinished;
 
     /// Set when the task outlives [#start].
-    volatile @Nullable ReplicaBudget budget;
+    volatile ReplicaBudget.@Nullable WaitingTasks budget;
 
     /// Written under the budget's lock.
     volatile boolean isTimedOut;
@@ -68,7 +68,7 @@ public abstract class ReplicaTask {
         }
         // The budget sets its field and then reads isFinished, so at least one side sees the other.
         isFinished = true;
-        ReplicaBudget charged = budget;
+        ReplicaBudget.WaitingTasks charged = budget;
         return charged == null || charged.release(this);
     }
 }

@@ -294,7 +294,7 @@ public final class ReplicaClient {
                     }
                     request.sendDirectly();
                 };
-        var _ = lateAnswers.watch(bypass, now, timeoutNanos / FORWARDING_DIVISOR);
+        request.whenEnded(lateAnswers.watch(bypass, now, timeoutNanos / FORWARDING_DIVISOR)::end);
     }
 
     /// The index of a random replica, if possible of one that has not been slow lately.

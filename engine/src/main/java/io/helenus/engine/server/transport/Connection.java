@@ -8,6 +8,7 @@ import io.helenus.engine.server.transport.protocol.ErrorEncoder;
 import io.helenus.engine.server.transport.protocol.FramingException;
 import io.helenus.engine.server.transport.protocol.Protocol;
 import io.helenus.engine.util.Preconditions;
+import io.helenus.engine.util.threads.CurrentLoop;
 import io.helenus.engine.util.tls.TlsSessions;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.buffer.ByteBuf;
@@ -119,6 +120,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     public void handlerAdded(ChannelHandlerContext context) {
         this.context = context;
         loop.account.bind();
+        CurrentLoop.bind(loop.eventLoop);
         outbound = new Outbound(context, loop, results);
         SocketAddress remote = context.channel().remoteAddress();
         String text = remote == null ? "unknown" : remote.toString();

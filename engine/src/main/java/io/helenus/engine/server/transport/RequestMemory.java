@@ -1,5 +1,6 @@
 package io.helenus.engine.server.transport;
 
+import io.helenus.engine.util.budget.ByteBudget;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,7 +18,7 @@ final class RequestMemory {
     private record Waiting(Connection client, long length) {}
 
     private final long bytesMax;
-    private final AtomicLong held = new AtomicLong();
+    private final ByteBudget held;
 
     /// What large requests that were let in have still to bring.
     private final AtomicLong expected = new AtomicLong();
@@ -30,23 +31,24 @@ final class RequestMemory {
 
     RequestMemory(long bytesMax) {
         this.bytesMax = bytesMax;
+        held = ByteBudget.striped(bytesMax);
     }
 
     void add(long bytes) {
-        held.addAndGet(bytes);
+        held.take(bytes);
     }
 
     void remove(long bytes) {
-        held.addAndGet(-bytes);
+        boolean _ = held.giveBack(bytes);
         letNextIn();
     }
 
     long held() {
-        return held.get();
+        return held.used();
     }
 
     boolean isExceeded() {
-        return held.get() > bytesMax;
+        return held.isExceeded();
     }
 
     /// Whether a request of this length may be read now: it is expected from here on.
@@ -87,7 +89,7 @@ final class RequestMemory {
 
     private boolean takesRoom(Connection client, long length) {
         long before = expected.get();
-        while (held.get() + before + length <= bytesMax) {
+        while (held.reserved() + before + length <= bytesMax) {
             if (expected.compareAndSet(before, before + length)) {
                 return true;
             }

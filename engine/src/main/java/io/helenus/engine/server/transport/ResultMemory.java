@@ -1,9 +1,9 @@
 package io.helenus.engine.server.transport;
 
 import io.helenus.engine.query.Recipient;
+import io.helenus.engine.util.budget.ByteBudget;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
 
 /// Bounds the memory of one server's results, from when they are built until they are written to a socket. It counts
 /// those that grow beyond [io.helenus.engine.query.Recipient#FREE_BYTES], those that another thread is passing to a
@@ -28,7 +28,7 @@ final class ResultMemory {
     private static final int PAGES = 8;
 
     private final long bytesMax;
-    private final AtomicLong bytes = new AtomicLong();
+    private final ByteBudget bytes;
     private final Queue<DeferredRequest> waiting = new ConcurrentLinkedQueue<>();
 
     /// Those that know how much they need; in order.
@@ -36,23 +36,24 @@ final class ResultMemory {
 
     ResultMemory(long bytesMax) {
         this.bytesMax = bytesMax;
+        bytes = ByteBudget.striped(bytesMax);
     }
 
     void add(long made) {
-        bytes.addAndGet(made);
+        bytes.take(made);
     }
 
     void remove(long taken) {
-        bytes.addAndGet(-taken);
+        boolean _ = bytes.giveBack(taken);
         letGoOn();
     }
 
     long bytes() {
-        return bytes.get();
+        return bytes.used();
     }
 
     boolean hasRoom() {
-        return bytes.get() < bytesMax;
+        return bytes.reserved() < bytesMax;
     }
 
     /// The most that one client may have, and so the largest answer without pages.
@@ -62,30 +63,24 @@ final class ResultMemory {
 
     /// @param client bytes that it has
     boolean permits(long client, long more) {
-        return permits(client, more, bytes.get());
+        long own = client + more;
+        return own <= clientBytesMax() && bytes.reserved() + more <= totalMax(own);
     }
 
-    private boolean permits(long client, long more, long all) {
-        long own = client + more;
-        return own <= clientBytesMax() && own <= 2 * (bytesMax - all - more);
+    /// The most that all clients may hold if one holds `own`: half as much has to remain free.
+    private long totalMax(long own) {
+        return bytesMax - Math.ceilDiv(own, 2);
     }
 
     /// Adds it if the client may have so much more.
     boolean tryAdd(long client, long more) {
-        long all = bytes.get();
-        while (permits(client, more, all)) {
-            long found = bytes.compareAndExchange(all, all + more);
-            if (found == all) {
-                return true;
-            }
-            all = found;
-        }
-        return false;
+        long own = client + more;
+        return own <= clientBytesMax() && bytes.tryTake(more, totalMax(own));
     }
 
     /// At how many bytes a page ends that is made now.
     int pageBytes() {
-        long left = bytesMax - bytes.get();
+        long left = bytesMax - bytes.reserved();
         return Math.clamp(left / PAGES, PAGE_BYTES_MIN, PAGE_BYTES_MAX);
     }
 

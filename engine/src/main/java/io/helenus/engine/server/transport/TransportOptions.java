@@ -91,7 +91,7 @@ public record TransportOptions(
     public static TransportOptions defaults() {
         return new TransportOptions(
                 IoTransport.AUTO,
-                2,
+                Math.max(2, Runtime.getRuntime().availableProcessors()),
                 16 * MIB,
                 0,
                 STREAMS_LIMIT,

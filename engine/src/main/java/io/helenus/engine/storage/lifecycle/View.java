@@ -24,6 +24,9 @@ public final class View {
     /// The same files by key.
     public final FileRuns runs;
 
+    /// Set by [ViewPins] before it looks for readers.
+    volatile boolean isRetired;
+
     private View(CountedMemtable[] memtables, TableFile[] sstables, FileRuns runs) {
         this.memtables = memtables;
         this.sstables = sstables;

@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.lifecycle;
 
+import io.helenus.engine.util.threads.CacheLinePadding;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,14 +16,13 @@ import org.jspecify.annotations.Nullable;
 /// reader has unpinned it.
 public final class ViewPins {
     /// One reader's pin. Set and cleared by one thread.
-    public static final class Slot {
+    public static final class Slot extends CacheLinePadding {
         private volatile @Nullable View view;
     }
 
     private final Executor executor;
     private final AtomicBoolean asked = new AtomicBoolean();
     private volatile Slot[] slots = {};
-    private volatile int retiredCount;
     private final List<View> retired = new ArrayList<>(); // guarded by this
 
     public ViewPins(Executor executor) {
@@ -53,14 +53,22 @@ public final class ViewPins {
         while (again != view) {
             view = again;
             slot.view = view;
+            freeSoon(); // the slot may have kept the replaced View
             again = table.view();
         }
         return view;
     }
 
     public void unpin(Slot slot) {
+        View view = slot.view;
         slot.view = null;
-        if (retiredCount > 0 && asked.compareAndSet(false, true)) {
+        if (view != null && view.isRetired) {
+            freeSoon();
+        }
+    }
+
+    private void freeSoon() {
+        if (asked.compareAndSet(false, true)) {
             executor.execute(() -> {
                 asked.set(false);
                 freeUnpinned();
@@ -70,9 +78,9 @@ public final class ViewPins {
 
     /// Takes a View that has been replaced, and frees it when nobody reads it.
     void retire(View view) {
+        view.isRetired = true;
         synchronized (this) {
             retired.add(view);
-            retiredCount = retired.size();
         }
         freeUnpinned();
     }
@@ -88,7 +96,6 @@ public final class ViewPins {
                     retired.remove(i);
                 }
             }
-            retiredCount = retired.size();
         }
         unpinned.forEach(View::free);
     }

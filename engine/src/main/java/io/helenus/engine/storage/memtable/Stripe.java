@@ -57,6 +57,15 @@ final class Stripe {
         }
     }
 
+    /// The buffers for applying a mutation. They belong to the thread, so they stay in its processor's cache.
+    private static final class Scratch {
+        static final ThreadLocal<Scratch> CURRENT = ThreadLocal.withInitial(Scratch::new);
+
+        final MutationReader reader = new MutationReader();
+        final RowReconciler reconciler = new RowReconciler();
+        final ByteWriter merged = new ByteWriter();
+    }
+
     // Constant after construction.
     private final Memtable memtable;
     private final PartitionDirectory partitions;
@@ -75,9 +84,6 @@ final class Stripe {
     private volatile @Nullable Queued queue;
 
     // The holder's.
-    private MutationReader reader = new MutationReader();
-    private RowReconciler reconciler = new RowReconciler();
-    private ByteWriter merged = new ByteWriter();
     private int deletionsCount;
     private long[] supersededAt = new long[8]; // sequences
     private int[] superseding = new int[8]; // versions of entries
@@ -238,6 +244,8 @@ final class Stripe {
             throw new IllegalStateException("An earlier write broke this memtable", broken);
         }
         long sequence = published + 1;
+        Scratch scratch = Scratch.CURRENT.get();
+        MutationReader reader = scratch.reader;
         try {
             reader.wrap(mutation, offset, length);
             int partition =
@@ -246,12 +254,12 @@ final class Stripe {
             MutationReader.Operation operation = reader.next();
             while (operation != MutationReader.Operation.END) {
                 if (operation == MutationReader.Operation.ENTRY) {
-                    putEntry(partition, mutation, sequence);
+                    putEntry(scratch, partition, mutation, sequence);
                     if (postings != null) {
                         postings.add(reader, mutation);
                     }
                 } else {
-                    deleteRange(partition, mutation, sequence);
+                    deleteRange(scratch, partition, mutation, sequence);
                 }
                 operation = reader.next();
             }
@@ -261,7 +269,7 @@ final class Stripe {
             throw e;
         }
         PUBLISHED.setRelease(this, sequence);
-        if (Math.max(length, merged.length()) > KEPT_BYTES_MAX
+        if (Math.max(length, scratch.merged.length()) > KEPT_BYTES_MAX
                 || mutation.length > SHARED_BUFFER_BYTES_MAX) {
             dropScratch();
         }
@@ -274,62 +282,67 @@ final class Stripe {
         }
     }
 
-    private void putEntry(int partition, byte[] mutation, long sequence) {
+    private void putEntry(Scratch scratch, int partition, byte[] mutation, long sequence) {
+        MutationReader reader = scratch.reader;
         int offset = reader.positionOffset();
         int length = reader.positionLength();
         int rows = memory.rows(partition);
         if (rows == 0) {
             int only = StripeMemory.onlyEntry(partition);
             memory.initEntry(only, mutation, offset, length);
-            memory.setHead(only, newVersion(mutation, sequence));
+            memory.setHead(only, newVersion(scratch, mutation, sequence));
             memory.setRows(partition, StripeMemory.ROWS_ONE);
             return;
         }
         if (rows == StripeMemory.ROWS_ONE) {
             int only = StripeMemory.onlyEntry(partition);
             if (memory.comparePosition(only, mutation, offset, length) == 0) {
-                putVersion(only, mutation, sequence);
+                putVersion(scratch, only, mutation, sequence);
                 return;
             }
             rows = lists.newList(only);
         }
         int level = randomLevel();
         int list = lists.withRoom(rows, level);
-        putVersion(lists.findOrInsert(list, mutation, offset, length, level), mutation, sequence);
+        putVersion(
+                scratch,
+                lists.findOrInsert(list, mutation, offset, length, level),
+                mutation,
+                sequence);
         if (list != memory.rows(partition)) {
             memory.setRows(partition, list);
         }
     }
 
-    private void putVersion(int entry, byte[] mutation, long sequence) {
+    private void putVersion(Scratch scratch, int entry, byte[] mutation, long sequence) {
         int head = memory.head(entry);
         if (head == 0) {
-            memory.setHead(entry, newVersion(mutation, sequence));
+            memory.setHead(entry, newVersion(scratch, mutation, sequence));
         } else {
-            update(entry, head, mutation, sequence);
+            update(scratch, entry, head, mutation, sequence);
         }
     }
 
-    private int newVersion(byte[] mutation, long sequence) {
+    private int newVersion(Scratch scratch, byte[] mutation, long sequence) {
+        MutationReader reader = scratch.reader;
         return memory.newVersion(sequence, 0, mutation, reader.valueOffset(), reader.valueLength());
     }
 
-    /// The scratch objects refer to the last mutation, which no budget counts, and there are many stripes.
+    /// The scratch objects refer to the last mutation, which no budget counts.
     private void dropScratch() {
-        reader = new MutationReader();
-        reconciler = new RowReconciler();
-        merged = new ByteWriter();
+        Scratch.CURRENT.remove();
         if (postings != null) {
             postings.dropScratch();
         }
     }
 
-    private void update(int entry, int head, byte[] mutation, long sequence) {
+    private void update(Scratch scratch, int entry, int head, byte[] mutation, long sequence) {
+        MutationReader reader = scratch.reader;
         byte[] old = memory.chunk(head);
         int oldOffset = memory.valueOffset(head);
         int oldLength = memory.valueLength(head);
-        merged.clear();
-        reconciler.merge(
+        ByteWriter merged = scratch.merged.clear();
+        scratch.reconciler.merge(
                 old,
                 oldOffset,
                 oldLength,
@@ -358,7 +371,8 @@ final class Stripe {
         supersede(version, sequence, StripeMemory.VERSION_HEADER_BYTES + oldLength);
     }
 
-    private void deleteRange(int partition, byte[] mutation, long sequence) {
+    private void deleteRange(Scratch scratch, int partition, byte[] mutation, long sequence) {
+        MutationReader reader = scratch.reader;
         byte[] start = slice(mutation, reader.startOffset(), reader.startLength());
         byte[] end = slice(mutation, reader.endOffset(), reader.endLength());
         int number = memory.deletions(partition);

@@ -1,11 +1,12 @@
 package io.helenus.engine.storage.memtable;
 
+import io.helenus.engine.util.threads.CacheLinePadding;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /// Publishes the sequence at which one reader reads a stripe. The reader sets and clears it, and a stripe's holder
 /// reads it before trimming version chains.
-final class StripePin {
+final class StripePin extends CacheLinePadding {
     private volatile @Nullable Stripe stripe;
     private volatile long sequence;
 

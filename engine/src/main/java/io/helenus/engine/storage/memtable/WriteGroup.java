@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.memtable;
 
+import io.helenus.engine.util.threads.ThreadStripes;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
@@ -15,10 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// sees the other. A sum of zero after closing is final, because no write can enter any more and each write's entry is
 /// counted before its exit.
 public final class WriteGroup {
-    private static final int CELLS = 8;
-    private static final int STRIDE = 16; // two cache lines apart
-
-    private final AtomicLongArray inside = new AtomicLongArray(CELLS * STRIDE);
+    private final AtomicLongArray inside = new AtomicLongArray(ThreadStripes.ARRAY_LENGTH);
     private final AtomicReference<@Nullable Runnable> whenDrained = new AtomicReference<>();
     private final AtomicReference<@Nullable Runnable> whenRetired = new AtomicReference<>();
     private volatile boolean retired;
@@ -28,7 +26,7 @@ public final class WriteGroup {
 
     /// @return false if the group is closed: look for the new memtable
     public boolean enter() {
-        int cell = cell();
+        int cell = ThreadStripes.cell();
         inside.getAndIncrement(cell);
         if (!closed) {
             return true;
@@ -39,7 +37,7 @@ public final class WriteGroup {
     }
 
     public void leave() {
-        inside.getAndDecrement(cell());
+        inside.getAndDecrement(ThreadStripes.cell());
         if (closed) {
             tellIfDrained();
         }
@@ -85,7 +83,7 @@ public final class WriteGroup {
     }
 
     private void tellIfDrained() {
-        if (sum() == 0) {
+        if (ThreadStripes.sum(inside) == 0) {
             runOnce(whenDrained);
             runOnce(whenRetired);
         }
@@ -96,17 +94,5 @@ public final class WriteGroup {
         if (task != null) {
             task.run();
         }
-    }
-
-    private long sum() {
-        long sum = 0;
-        for (int i = 0; i < CELLS; i++) {
-            sum += inside.get(i * STRIDE);
-        }
-        return sum;
-    }
-
-    private static int cell() {
-        return (int) (Thread.currentThread().threadId() & CELLS - 1) * STRIDE;
     }
 }

@@ -1,21 +1,22 @@
 package io.helenus.engine.util.metrics;
 
+import io.helenus.engine.util.threads.ThreadStripes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The metrics of one table. Each event loop has its own slot, numbered from 1 across the node; other threads share
-/// [Counts#SHARED_SLOT]. Any thread may merge and read them.
+/// The metrics of one table. Each event loop has its own slot, numbered from 1 across the node; other threads use
+/// [Counts#SHARED_SLOT], which is striped by thread. Any thread may merge and read them.
 ///
-/// A table takes 2 KiB for each loop that reads and writes it, and an unused table takes nothing.
+/// A table takes 2 KiB for each loop or stripe that reads and writes it, and an unused table takes nothing.
 public final class TableMetrics {
     private volatile @Nullable Counts[] slots = new Counts[0]; // replaced under the lock
 
     private volatile Distribution reads = Distribution.NONE;
 
+    private volatile boolean tellsReads; // whether merges update `reads`
     private final RequestCounts requests = new RequestCounts();
 
     // Guarded by this.
-    private boolean tellsReads; // somebody asks for them again and again
     private final @Nullable DecayingHistogram[] recents = new DecayingHistogram[Measure.COUNT];
     private final int[] @Nullable [] seen = new int[Measure.COUNT][];
 
@@ -27,16 +28,18 @@ public final class TableMetrics {
     /// What the thread that has this slot counts in.
     public Counts counts(int slot) {
         @Nullable Counts[] all = slots;
-        Counts mine = slot < all.length ? all[slot] : null;
-        return mine == null ? make(slot) : mine;
+        int index =
+                slot == Counts.SHARED_SLOT ? ThreadStripes.current() : ThreadStripes.COUNT + slot;
+        Counts mine = index < all.length ? all[index] : null;
+        return mine == null ? make(index) : mine;
     }
 
-    private synchronized Counts make(int slot) {
-        Counts made = slot < slots.length ? slots[slot] : null;
+    private synchronized Counts make(int index) {
+        Counts made = index < slots.length ? slots[index] : null;
         if (made == null) {
-            made = new Counts(slot == Counts.SHARED_SLOT);
-            @Nullable Counts[] all = Arrays.copyOf(slots, Math.max(slots.length, slot + 1));
-            all[slot] = made;
+            made = new Counts(index < ThreadStripes.COUNT);
+            @Nullable Counts[] all = Arrays.copyOf(slots, Math.max(slots.length, index + 1));
+            all[index] = made;
             slots = all;
         }
         return made;
@@ -94,15 +97,10 @@ public final class TableMetrics {
 
     /// [Measure#COORDINATOR_READ] as of the last merge, for who asks with each request.
     public Distribution reads() {
-        Distribution known = reads;
-        if (known == Distribution.NONE) {
-            beginToTellReads();
+        if (!tellsReads) {
+            tellsReads = true;
         }
-        return known;
-    }
-
-    private synchronized void beginToTellReads() {
-        tellsReads = true;
+        return reads;
     }
 
     /// As of the last merge.

@@ -8,6 +8,8 @@ import io.helenus.engine.cluster.messaging.MessagingFormatException;
 import io.helenus.engine.cluster.messaging.ResponsePath;
 import io.helenus.engine.cluster.messaging.Route;
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.util.budget.ByteBudget;
+import io.helenus.engine.util.threads.CurrentLoop;
 import io.helenus.gossip.Endpoint;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -142,6 +144,7 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
     /// Reads nothing until there is somebody to deliver to.
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
+        CurrentLoop.bind(channel.eventLoop());
         receiver = shared.receiverNow();
         if (receiver == null) {
             var _ = channel.config().setAutoRead(false);

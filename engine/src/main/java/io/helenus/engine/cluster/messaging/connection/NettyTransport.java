@@ -6,6 +6,7 @@ import io.helenus.engine.cluster.messaging.MessageTransport;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.PeerStatistics;
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.util.budget.ByteBudget;
 import io.helenus.gossip.Endpoint;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelOption;
@@ -86,8 +87,8 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
                         timer,
                         random,
                         new LogLimiter(nanoTime),
-                        new ByteBudget(options.queueBytesTotalMax()),
-                        new ByteBudget(options.inboundBytesTotalMax()),
+                        ByteBudget.striped(options.queueBytesTotalMax()),
+                        ByteBudget.striped(options.inboundBytesTotalMax()),
                         new AtomicInteger(MessagingVersion.OLDEST),
                         new CompletableFuture<>());
         loops = new Loops(sockets.loops());

@@ -6,6 +6,7 @@ import io.helenus.engine.cluster.messaging.MessageTransport.DropReason;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.budget.ByteBudget;
 import io.helenus.gossip.Endpoint;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

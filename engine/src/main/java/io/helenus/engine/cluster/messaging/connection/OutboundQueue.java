@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.messaging.MessageTransport.DropReason;
 import io.helenus.engine.cluster.messaging.MessageTransport.Receiver;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.util.budget.ByteBudget;
 import io.helenus.gossip.Endpoint;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -35,6 +36,7 @@ final class OutboundQueue {
     private final AtomicBoolean woken = new AtomicBoolean();
 
     // Of the event loop.
+    private int lastBufferBytes;
     private long inFlight; // bytes given to the connection and not yet taken by the socket
     private long progressNanos; // when it last took some
 
@@ -200,7 +202,8 @@ final class OutboundQueue {
                 continue;
             }
             if (buffer == null) {
-                long expected = Math.clamp(budget.used(), 256, BUFFER_BYTES);
+                long expected =
+                        Math.clamp(queue.isEmpty() ? 0 : 2L * lastBufferBytes, 256, BUFFER_BYTES);
                 int capacity = (int) Math.max(bytes, expected);
                 buffer = new Buffer(target.alloc().directBuffer(capacity));
             }
@@ -210,6 +213,7 @@ final class OutboundQueue {
         }
         if (buffer != null) {
             buffer.length = buffer.frames.readableBytes();
+            lastBufferBytes = buffer.length;
         }
         return buffer;
     }

@@ -3,6 +3,7 @@ package io.helenus.engine.cluster.messaging.connection;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.PeerStatistics;
+import io.helenus.engine.util.budget.ByteBudget;
 import io.helenus.gossip.Endpoint;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -26,7 +27,9 @@ final class Peer {
         this.endpoint = endpoint;
         for (Lane lane : Lane.values()) {
             LaneCounters counted = new LaneCounters();
-            ByteBudget budget = new ByteBudget(shared.options().queueBytesMax());
+            long bytesMax = shared.options().queueBytesMax();
+            ByteBudget budget =
+                    lane == Lane.SMALL ? ByteBudget.striped(bytesMax) : new ByteBudget(bytesMax);
             counters.put(lane, counted);
             budgets.put(lane, budget);
             int connections = lane == Lane.SMALL ? loops.count() : 1;

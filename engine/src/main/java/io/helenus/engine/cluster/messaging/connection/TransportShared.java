@@ -3,6 +3,7 @@ package io.helenus.engine.cluster.messaging.connection;
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.cluster.messaging.MessageTransport;
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.util.budget.ByteBudget;
 import io.helenus.gossip.Endpoint;
 import io.netty.bootstrap.Bootstrap;
 import java.util.concurrent.CompletableFuture;

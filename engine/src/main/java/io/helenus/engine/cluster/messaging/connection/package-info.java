@@ -8,7 +8,7 @@
 /// | `InboundHandshake`, `InboundConnection`, `InboundConnections` | accept connections and read from them |
 /// | `Peer`, `Lane`, `OutboundLane`, `OutboundQueue`, `OutboundConnection` | connect to a peer, queue messages and send them |
 /// | `Hello`, `Handshake`, `Frame`, `PayloadCompression` | the wire formats |
-/// | `MessagingOptions`, `ByteBudget` | limits and reconnection delays |
+/// | `MessagingOptions` | limits and reconnection delays |
 /// | `InternodeTls`, `OutboundTlsGate` | encrypt connections, and bind a peer's certificate to its address |
 /// | `HostDirectory` | the host id to expect at an address |
 /// | `TransitClock` | estimates the time that a message spent in transit |

@@ -1,0 +1,6 @@
+/// Keeps event loops from writing to the same cache lines: [ThreadStripes] spreads shared state over threads, and
+/// [CurrentLoop] lets code batch its work until the end of a loop's turn.
+@NullMarked
+package io.helenus.engine.util.threads;
+
+import org.jspecify.annotations.NullMarked;
