@@ -45,6 +45,8 @@
     <helenus.thorough>false</helenus.thorough>
     <!-- Most classes of tests run for seconds: the second compiler would cost more than it saves. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- The processors that a test JVM sees, and so the event loops of its nodes; -1 for those of the machine. -->
+    <test.processors>-1</test.processors>
     <!-- Javadoc is for those who write programs against a module; such a module sets this to false. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
 
@@ -434,7 +436,7 @@
           <!-- The launcher, the tests and the benchmarks read the same flags. Several JVMs share the cores here,
                so each collects with one thread. Every lost buffer is found; of its way, what retained and
                released it is told. -->
-          <argLine>@${root.dir}/conf/jvm.options -Xmx${test.heap} -XX:-UseParallelGC -XX:+UseSerialGC -XX:MetaspaceSize=128m ${test.compiler} -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.acquireAndReleaseOnly=true</argLine>
+          <argLine>@${root.dir}/conf/jvm.options -Xmx${test.heap} -XX:-UseParallelGC -XX:+UseSerialGC -XX:MetaspaceSize=128m ${test.compiler} -XX:ActiveProcessorCount=${test.processors} -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.acquireAndReleaseOnly=true</argLine>
           <forkCount>${test.forks}</forkCount>
           <trimStackTrace>false</trimStackTrace>
           <runOrder>alphabetical</runOrder>
