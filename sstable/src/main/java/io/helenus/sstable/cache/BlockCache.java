@@ -104,10 +104,16 @@ public final class BlockCache {
         return known == null ? 0 : known.loadEntry(key.hash);
     }
 
-    /// Loads the second.
-    public int loadTrailer(BlockHandle key) {
+    /// Where the block probably is, for [#loadTrailer].
+    public long guess(BlockHandle key) {
         BlockIndex known = index;
-        return known == null ? 0 : known.loadTrailer(key.hash);
+        return known == null ? 0 : known.guess(key.hash);
+    }
+
+    /// Loads the second cache line that a lookup needs.
+    public int loadTrailer(long guess) {
+        BlockIndex known = index;
+        return known == null ? 0 : known.loadTrailer(guess);
     }
 
     /// Copies a block into the cache, if it is admitted.

@@ -65,18 +65,17 @@ final class BlockIndex {
         return true;
     }
 
-    /// Rarely true for another key.
-    boolean mayContain(long hash) {
-        return slotOf(hash) >= 0;
-    }
-
     int loadEntry(long hash) {
         return (int) entries[firstSlot(hash)];
     }
 
-    int loadTrailer(long hash) {
+    /// The entry of a key, or 0.
+    long guess(long hash) {
         int slot = slotOf(hash);
-        long entry = slot < 0 ? 0 : entryAt(slot);
+        return slot < 0 ? 0 : entryAt(slot);
+    }
+
+    int loadTrailer(long entry) {
         Slab slab = slabOf(entry);
         return slab == null ? 0 : slab.length(endOf(entry)) + slab.bytes[endOf(entry) - 1];
     }

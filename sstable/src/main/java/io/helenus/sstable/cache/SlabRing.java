@@ -58,7 +58,7 @@ final class SlabRing {
 
     void add(BlockHandle key, byte[] source, int length) {
         int size = Slab.sizeOf(length);
-        Slab target = slabsMax == 0 || index.mayContain(key.hash) ? null : reserve(size);
+        Slab target = slabsMax == 0 || index.guess(key.hash) != 0 ? null : reserve(size);
         if (target != null) {
             index.add(
                     key.hash,

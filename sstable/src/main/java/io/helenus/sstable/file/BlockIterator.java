@@ -77,7 +77,9 @@ final class BlockIterator {
         startTime = time;
         inForceTimestamp = timestamp;
         inForceTime = time;
-        keyArray = key;
+        if (keyArray != key) {
+            keyArray = key;
+        }
         keyOffset = 0;
         keyLength = 0;
         lastKeyLength = 0;
@@ -463,7 +465,9 @@ final class BlockIterator {
     private void show(int index) {
         int at = index * WINDOW_FIELDS;
         windowIndex = index;
-        keyArray = windowKeys;
+        if (keyArray != windowKeys) {
+            keyArray = windowKeys;
+        }
         keyOffset = window[at];
         keyLength = window[at + 1];
         code = window[at + 2];

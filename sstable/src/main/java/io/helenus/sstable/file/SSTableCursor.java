@@ -283,7 +283,7 @@ public final class SSTableCursor extends AbstractCursor {
         if (data.code == SSTableFormat.CODE_BOUNDARY || kind == Kind.BOUNDARY) {
             landAtBoundary();
         }
-        kind = kind(data.code);
+        setKind(kind(data.code));
         return kind;
     }
 
@@ -383,7 +383,7 @@ public final class SSTableCursor extends AbstractCursor {
         if (data.code == SSTableFormat.CODE_BOUNDARY || kind == Kind.BOUNDARY) {
             landAtBoundary();
         }
-        kind = kind(data.code);
+        setKind(kind(data.code));
         return kind;
     }
 

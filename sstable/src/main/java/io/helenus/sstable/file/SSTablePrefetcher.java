@@ -41,6 +41,7 @@ public final class SSTablePrefetcher {
         private final BlockHandle block = new BlockHandle();
         private long offset; // of the block of the current step
 
+        private long guess;
         private long pageOffset;
         private int prefetchFrom;
         private int prefetchTo;
@@ -197,7 +198,11 @@ public final class SSTablePrefetcher {
         }
         for (int i = 0; i < group.count; i++) {
             Lookup lookup = group.lookups[i];
-            cpu.keep(lookup.file().cache().loadTrailer(lookup.block));
+            lookup.guess = lookup.file().cache().guess(lookup.block);
+        }
+        for (int i = 0; i < group.count; i++) {
+            Lookup lookup = group.lookups[i];
+            cpu.keep(lookup.file().cache().loadTrailer(lookup.guess));
         }
         for (int i = 0, count = group.restart(); i < count; i++) {
             Lookup lookup = group.lookups[i];

@@ -8,6 +8,13 @@ public abstract class AbstractCursor implements RowCursor {
     protected long afterTimestamp = NO_DELETION;
     protected int afterTime;
 
+    /// G1 follows each store of a reference with a memory fence, so code that runs for each row stores only changed ones.
+    protected final void setKind(Kind next) {
+        if (kind != next) {
+            kind = next;
+        }
+    }
+
     /// Sets the deletion in force on both sides of the current item.
     protected final void setDeletion(long timestamp, int time) {
         beforeTimestamp = timestamp;

@@ -1,7 +1,7 @@
 package io.helenus.sstable.model;
 
 /// The current item of a [RowCursor] in plain fields, filled by [RowCursor#nextInto]. It refers to the cursor's arrays,
-/// and so is valid until the cursor moves. One thread.
+/// and so is valid until the cursor moves. One thread. It stores only changed references, see [AbstractCursor#setKind].
 public class CursorItem {
     private static final byte[] NOTHING = {};
 
@@ -23,12 +23,16 @@ public class CursorItem {
     ///
     /// @param moved what [RowCursor#next] returned
     public final void set(RowCursor.Kind moved, RowCursor cursor) {
-        kind = moved;
+        if (kind != moved) {
+            kind = moved;
+        }
         isCovered = cursor.beforeTimestamp() != RowCursor.NO_DELETION;
         if (moved == RowCursor.Kind.END) {
             return;
         }
-        keyArray = cursor.keyArray();
+        if (keyArray != cursor.keyArray()) {
+            keyArray = cursor.keyArray();
+        }
         keyOffset = cursor.keyOffset();
         keyLength = cursor.keyLength();
         if (moved == RowCursor.Kind.BOUNDARY) {
@@ -39,7 +43,9 @@ public class CursorItem {
     }
 
     final void setValue(byte[] array, int offset, int length) {
-        valueArray = array;
+        if (valueArray != array) {
+            valueArray = array;
+        }
         valueOffset = offset;
         valueLength = length;
     }

@@ -245,8 +245,10 @@ public final class MergeCursor extends AbstractCursor {
     }
 
     private boolean emit() {
-        current = queue[head];
-        kind = current.kind;
+        if (current != queue[head]) {
+            current = queue[head];
+        }
+        setKind(current.kind);
         return kind == Kind.BOUNDARY ? emitBoundary() : emitEntry();
     }
 

@@ -25,7 +25,9 @@ public final class RowView {
 
     /// Reads the header; [#nextCell] then walks the cells.
     public RowView wrap(byte[] array, int offset, int length) {
-        this.array = array;
+        if (this.array != array) {
+            this.array = array;
+        }
         int next = offset;
         flags = array[next++];
         if (flags < 0) {

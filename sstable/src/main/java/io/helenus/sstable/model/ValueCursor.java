@@ -9,7 +9,9 @@ public abstract class ValueCursor extends AbstractCursor {
     protected int valueLength;
 
     protected final void setValue(byte[] array, int offset, int length) {
-        valueArray = array;
+        if (valueArray != array) {
+            valueArray = array;
+        }
         valueOffset = offset;
         valueLength = length;
     }

@@ -20,13 +20,14 @@ final class CursorPrefetcher {
     private int valueLength;
     private int batch;
     private int entriesAhead;
-    private int partitionsAhead;
+    private final int[] partitions = new int[2 * BATCH];
+    private int lastLoaded;
 
     /// After a seek.
     void reset() {
         batch = FIRST_BATCH;
         entriesAhead = 0;
-        partitionsAhead = 0;
+        lastLoaded = 0;
     }
 
     /// Takes the length of a value as the estimate for the next ones: reading their own would wait for a cache miss.
@@ -51,21 +52,29 @@ final class CursorPrefetcher {
     }
 
     /// Called for each partition that a forward cursor reaches.
-    void atPartition(StripeMemory memory, int partition) {
-        if (--partitionsAhead < 0) {
-            loadPartitions(memory, partition);
+    void atPartition(Stripe stripe, int partition) {
+        if (lastLoaded == 0 || partition == lastLoaded) {
+            loadPartitions(stripe, partition);
         }
     }
 
-    private void loadPartitions(StripeMemory memory, int first) {
-        int partition = first;
-        for (int left = nextBatch(); left > 0 && partition != 0; left--) {
+    private void loadPartitions(Stripe stripe, int current) {
+        StripeMemory memory = stripe.memory();
+        int count = stripe.partitions().following(current, partitions, nextBatch());
+        lastLoaded = count == 0 ? 0 : partitions[count - 1];
+        for (int i = 0, slots = count; i < slots; i++) { // few slots have more than two
+            partitions[count] = memory.next(partitions[i]);
+            count += partitions[count] == 0 ? 0 : 1;
+        }
+        for (int i = 0; i < count; i++) {
+            cpu.keep(memory.rows(partitions[i]));
+        }
+        for (int i = 0; i < count; i++) {
+            int partition = partitions[i];
             cpu.keep(memory.prefixArray(partition)[memory.prefixOffset(partition)]);
             if (memory.rows(partition) == StripeMemory.ROWS_ONE) {
                 loadEntry(memory, StripeMemory.onlyEntry(partition));
             }
-            partitionsAhead++;
-            partition = memory.next(partition);
         }
     }
 

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// The newest writes of one table, in memory and in key order.
 ///
 /// **Structure.** The token range is divided into contiguous stripes of equal width; a stripe is created on its first
-/// write. The partitions of a stripe form a singly linked list in key order. A [PartitionDirectory], indexed by the bits
-/// below those of the stripe, points to the first partition of each slot. Tokens are uniformly distributed, so a lookup
-/// takes one or two steps, and a scan in key order follows the list. The directory doubles when there is more than one
+/// write. A [PartitionDirectory], indexed by the bits below those of the stripe, has a sorted linked list of
+/// partitions in each slot. Tokens are uniformly distributed, so a lookup
+/// takes one or two steps, and a scan in key order follows the slots. The directory doubles when there is more than one
 /// partition per slot. A partition holds a single entry directly and several in a skip list ([RowList]), and holds its
 /// range deletions in one immutable structure ([RangeDeletions]).
 ///

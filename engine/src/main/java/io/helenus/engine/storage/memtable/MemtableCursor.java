@@ -44,7 +44,7 @@ public final class MemtableCursor extends ValueCursor {
     private int partition; // 0 if there is none
     private int entry; // the next one to show, 0 if there is none
     private int entryVersion; // of it, at this sequence
-    private byte[] position = NOTHING; // of it
+    private int positionBlock; // of it
     private int positionOffset;
     private int positionLength;
     private int list; // that the entries are nodes of, 0 if there is only one
@@ -248,7 +248,7 @@ public final class MemtableCursor extends ValueCursor {
 
     private void settleForward() {
         while (isExhausted()) {
-            partition = partition == 0 ? 0 : memory().next(partition);
+            partition = partition == 0 ? 0 : stripe().partitions().next(partition);
             while (partition == 0) {
                 if (!nextStripe()) {
                     return;
@@ -259,7 +259,9 @@ public final class MemtableCursor extends ValueCursor {
                 finish();
                 return;
             }
-            prefetcher.atPartition(memory(), partition);
+            if (!prefetches || !memory().isPrefetchable()) {
+                prefetcher.atPartition(stripe(), partition);
+            }
             enterForward(partition, NOTHING, 0, 0);
         }
     }
@@ -376,9 +378,12 @@ public final class MemtableCursor extends ValueCursor {
         takeEntry();
     }
 
+    private Stripe stripe() {
+        return Preconditions.present(stripe, "The cursor is not in a stripe");
+    }
+
     private RowList lists() {
-        Stripe in = Preconditions.present(stripe, "The cursor is not in a stripe");
-        return in.lists();
+        return stripe().lists();
     }
 
     /// Takes the list of the partition's entries, or the only one.
@@ -436,7 +441,8 @@ public final class MemtableCursor extends ValueCursor {
         StripeMemory in = memory();
         while (entry != 0) {
             int block = in.word(entry);
-            position = in.chunk(block);
+            positionBlock = block;
+            byte[] position = in.chunk(block);
             positionOffset = in.bytesOffset(block);
             positionLength = in.bytesLength(block);
             boolean isInRange =
@@ -514,11 +520,12 @@ public final class MemtableCursor extends ValueCursor {
 
     private void showEntry() {
         StripeMemory in = memory();
-        key.setLength(prefixLength).writeFew(position, positionOffset, positionLength);
+        key.setLength(prefixLength)
+                .writeFew(in.chunk(positionBlock), positionOffset, positionLength);
         setValue(
                 in.chunk(entryVersion), in.valueOffset(entryVersion), in.valueLength(entryVersion));
         prefetcher.expect(valueLength);
-        kind = ElementView.kind(valueArray, valueOffset);
+        setKind(ElementView.kind(valueArray, valueOffset));
         moveEntry();
         takeEntry();
     }
@@ -669,7 +676,7 @@ public final class MemtableCursor extends ValueCursor {
         setDeletion(NO_DELETION, 0);
         kind = Kind.END;
         entryVersion = 0;
-        position = NOTHING;
+
         bounds.clear();
         setValue(NOTHING, 0, 0);
         start = NOTHING;

@@ -2,17 +2,17 @@ package io.helenus.engine.storage.memtable;
 
 import io.helenus.sstable.model.ByteWriter;
 
-/// Finds the partitions of a stripe by token, and links them in key order; [Memtable] explains the design. The stripe's
+/// Finds the partitions of a stripe by token, and in key order; [Memtable] explains the design. The stripe's
 /// holder inserts; any thread reads.
+///
+/// Only the partitions of one slot are linked, so an insertion touches no other slot's records. Doubling splits slots
+/// without cutting links, which readers of the old directory still need; a link that leaves its slot counts as none.
 final class PartitionDirectory {
 
     private static final int PAGE_BITS = 9;
     private static final int PAGE_SLOTS = 1 << PAGE_BITS;
 
     private static final int DIRECTORY_SLOTS_MIN = 8;
-
-    /// In the marks of a slot: it has more than one partition.
-    private static final int SEVERAL = 1 << 31;
 
     private final StripeMemory memory;
     private final int stripeBits;
@@ -21,8 +21,8 @@ final class PartitionDirectory {
     /// The number of slots, followed by the address of each page of slots. Readers take no pin, so the pages of a
     /// replaced directory stay until the flush.
     ///
-    /// A slot is two words: its first partition, and its *marks*. These are [#SEVERAL], and one bit for each
-    /// 31st of the slot's tokens in which it has a partition. They let most reads of absent partitions, and most
+    /// A slot is two words: its first partition, and its *marks*. These are one bit for each
+    /// 32nd of the slot's tokens in which it has a partition. They let most reads of absent partitions, and most
     /// insertions, do without the cache misses for partition records.
     private volatile int[] directory;
 
@@ -44,12 +44,7 @@ final class PartitionDirectory {
         int marks = marks(slot);
         int before = 0;
         int after = (int) slot;
-        if (after == 0) {
-            after = firstFrom(directory, bucket + 1);
-        } else if ((marks & SEVERAL) == 0 && mark > marks) {
-            before = after;
-            after = firstFrom(directory, bucket + 1);
-        } else if (mark >= Integer.lowestOneBit(marks)) {
+        if (Integer.compareUnsigned(mark, Integer.lowestOneBit(marks)) >= 0) {
             while (after != 0) {
                 int order = memory.comparePartition(after, token, key, offset, length);
                 if (order == 0) {
@@ -63,9 +58,8 @@ final class PartitionDirectory {
             }
         }
         int added = memory.newPartition(key, offset, length, after);
-        int previous = before == 0 ? lastInBucketsBelow(directory, bucket) : before;
-        if (previous != 0) {
-            memory.setNext(previous, added);
+        if (before != 0) {
+            memory.setNext(before, added);
         }
         add(directory, bucket, slot, mark, before == 0 ? added : (int) slot);
         if (++partitions > size(directory)) {
@@ -77,7 +71,7 @@ final class PartitionDirectory {
     private void growDirectory() {
         int[] grown = newDirectory(2 * size(directory));
         memory.prefetchWords();
-        for (int p = first(); p != 0; p = memory.next(p)) {
+        for (int p = first(); p != 0; p = next(p)) {
             long token = memory.token(p);
             int bucket = bucketOf(token, size(grown));
             long slot = slot(grown, bucket);
@@ -89,7 +83,7 @@ final class PartitionDirectory {
     /// Adds a partition's mark to a slot, and sets its first partition.
     private void add(int[] slots, int bucket, long slot, int mark, int first) {
         int address = address(slots, bucket);
-        memory.setWordRelease(address + 1, slot == 0 ? mark : marks(slot) | mark | SEVERAL);
+        memory.setWordRelease(address + 1, marks(slot) | mark);
         memory.setWordRelease(address, first);
     }
 
@@ -100,7 +94,7 @@ final class PartitionDirectory {
     /// Within a slot, a greater mark means a greater token.
     private int markOf(long token, int slots) {
         long rest = token << stripeBits + Integer.numberOfTrailingZeros(slots) >>> Integer.SIZE;
-        return 1 << (int) (rest * (Integer.SIZE - 1) >>> Integer.SIZE);
+        return 1 << (int) (rest * Integer.SIZE >>> Integer.SIZE);
     }
 
     /// Tokens are uniform, so the bits below the stripe's spread them evenly.
@@ -139,6 +133,19 @@ final class PartitionDirectory {
         return firstFrom(directory, 0);
     }
 
+    /// The next partition in key order, or 0.
+    int next(int partition) {
+        int[] slots = directory;
+        int bucket = bucketOf(memory.token(partition), size(slots));
+        int next = nextInSlot(slots, bucket, partition);
+        return next != 0 ? next : firstFrom(slots, bucket + 1);
+    }
+
+    private int nextInSlot(int[] slots, int bucket, int partition) {
+        int next = memory.next(partition);
+        return next != 0 && bucketOf(memory.token(next), size(slots)) == bucket ? next : 0;
+    }
+
     private int firstFrom(int[] slots, int from) {
         for (int i = from; i < size(slots); i++) {
             int partition = memory.wordAcquire(address(slots, i));
@@ -151,13 +158,10 @@ final class PartitionDirectory {
 
     private int lastInBucketsBelow(int[] slots, int bucket) {
         for (int i = bucket - 1; i >= 0; i--) {
-            long slot = slot(slots, i);
-            int partition = (int) slot;
+            int partition = memory.wordAcquire(address(slots, i));
             if (partition != 0) {
-                int next = (marks(slot) & SEVERAL) == 0 ? 0 : memory.next(partition);
-                while (next != 0 && bucketOf(memory.token(next), size(slots)) == i) {
+                for (int next = partition; next != 0; next = nextInSlot(slots, i, next)) {
                     partition = next;
-                    next = memory.next(partition);
                 }
                 return partition;
             }
@@ -194,7 +198,7 @@ final class PartitionDirectory {
         int bucket = bucketOf(Stripe.paddedToken(key, offset, length), size(slots));
         int partition = firstFrom(slots, bucket);
         while (partition != 0 && memory.endsBefore(partition, key, offset, length)) {
-            partition = memory.next(partition);
+            partition = next(partition);
         }
         return partition;
     }
@@ -207,7 +211,7 @@ final class PartitionDirectory {
         int before = 0;
         while (partition != 0 && memory.startsBefore(partition, key, offset, length)) {
             before = partition;
-            partition = memory.next(partition);
+            partition = nextInSlot(slots, bucket, partition);
         }
         return before != 0 ? before : lastInBucketsBelow(slots, bucket);
     }
@@ -219,6 +223,20 @@ final class PartitionDirectory {
     }
 
     // ---- Prefetching
+
+    /// The first partitions of the occupied slots that follow a partition's.
+    ///
+    /// @return how many were found
+    int following(int partition, int[] into, int slotsMax) {
+        int[] slots = directory;
+        int from = bucketOf(memory.token(partition), size(slots)) + 1;
+        int count = 0;
+        for (int i = from; i < size(slots) && count < slotsMax; i++) {
+            into[count] = memory.wordAcquire(address(slots, i));
+            count += into[count] == 0 ? 0 : 1;
+        }
+        return count;
+    }
 
     int directorySlots() {
         return size(directory);

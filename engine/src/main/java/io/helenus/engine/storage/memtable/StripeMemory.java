@@ -18,7 +18,7 @@ import java.util.BitSet;
 /// | record    | word | meaning                                                             |
 /// |-----------|------|---------------------------------------------------------------------|
 /// | partition | 0, 1 | token as in the row key                                             |
-/// |           | 2    | next partition                                                      |
+/// |           | 2    | next partition of its slot                                          |
 /// |           | 3    | block of its prefix: token, length, partition key                   |
 /// |           | 4    | rows: 0 none, 1 the entry that follows in 6, else a list's record   |
 /// |           | 5    | range deletions: their number in the stripe, 0 none                 |
@@ -111,10 +111,14 @@ final class StripeMemory {
         arrays = new byte[0][];
     }
 
+    boolean isPrefetchable() {
+        return bytes <= PREFETCH_BYTES_MAX;
+    }
+
     /// Loads all records and blocks into the CPU's caches. They lie in the order of their writes, so a walk in key order
     /// would wait for memory several times per row; reading them in sequence costs far less. For a stripe at rest.
     void prefetch() {
-        if (bytes > PREFETCH_BYTES_MAX) {
+        if (!isPrefetchable()) {
             return;
         }
         CpuCache cpu = new CpuCache();
