@@ -90,29 +90,30 @@
 # space is freed. Reads continue. Memtables are flushed early, while they still fit. 0 disables the check.
 # min_free_space_per_drive: 50MiB
 
-## Memory. There is one budget, on the JVM heap; raise -Xmx (conf/jvm.options) together with it.
+## Memory. The values below are for a heap of 1 GiB.
 
-# Default: three quarters of -Xmx. The next four settings are parts of it.
-# memory_total: 768MiB
+# The memory of the whole process, from which the launcher derives the heap. Default: follows the heap, which is -Xmx,
+# or half of the container or host. The next five settings are parts of it; see "Memory" in conf/README.md.
+# memory_total: 1316MiB
 
-# Memtables. Default: a third of memory_total. Flushing starts when half of it is used.
+# Memtables. Default: a quarter of the heap. Flushing starts when half of it is used.
 # memtable_space: 256MiB
 
-# The SSTable block cache. Default: a third of memory_total. Scans bypass it, and get an eighth of its
+# The SSTable block cache. Default: a quarter of the heap. Scans bypass it, and get an eighth of its
 # size for read-ahead. Vector search can borrow up to three quarters of it.
 # block_cache_size: 256MiB
 
-# Client requests in flight. Default: a twelfth of memory_total. Above it the node applies backpressure:
+# Client requests in flight. Default: a sixteenth of the heap. Above it the node applies backpressure:
 # it stops reading from clients.
 # native_transport_max_request_data_in_flight: 64MiB
 
-# Results that are being built or sent. Default: a twelfth of memory_total. Pages shrink from 8MiB to
+# Results that are being built or sent. Default: a sixteenth of the heap. Pages shrink from 8MiB to
 # 64KiB as it fills, and reads wait when it is full. One client can use at most half of it. An unpaged
 # result fails if it needs more than half, or if it cannot get its memory within 5 seconds.
 # native_transport_max_result_data_in_flight: 64MiB
 
 # Memory that requests on all ports use while they execute: parsed statements, mutations, function results.
-# Default: a sixth of memory_total, and at least 32MiB. When it is in use, large requests wait up to 10 seconds.
+# Default: an eighth of the heap, and at least 32MiB. When it is in use, large requests wait up to 10 seconds.
 # request_memory_budget: 128MiB
 
 # The most of it that one request can use. A request that needs more fails with Invalid.

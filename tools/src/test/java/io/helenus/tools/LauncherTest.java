@@ -224,33 +224,72 @@ class LauncherTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "0       | ''                                | ''                  | true",
-                "0-1     | -Xmx4g                            | ''                  | true",
-                "3,17    | ''                                | #-XX:+UseZGC        | true",
-                "0-2     | ''                                | ''                  | false",
-                "0-1,8-9 | ''                                | ''                  | false",
-                "0-1     | -XX:-UseParallelGC -XX:+UseG1GC   | ''                  | false",
-                "0-1     | -XX:+UseParallelGC                | ''                  | false",
-                "0-1     | ''                                | -XX:MaxNewSize=256m | false"
+                "0       | ''                              | ''                  | G1       | 64m",
+                "0-1,8-9 | -Xmx4g                          | #-XX:+UseZGC        | G1       | 128m",
+                "0-1     | -XX:-UseParallelGC -XX:+UseG1GC | ''                  | G1       | 64m",
+                "0-7     | -XX:+UseParallelGC              | ''                  | Parallel | 64m",
+                "0-7     | -XX:+UseZGC                     | ''                  | Z        | 64m",
+                "0-1     | ''                              | -XX:MaxNewSize=256m | G1       | 256m"
             })
-    void aNodeOnOneOrTwoProcessorsUsesTheSerialCollectorByDefault(
-            String processors, String options, String addedToFile, boolean serial)
+    void aNodeUsesG1UnlessTheOperatorChoosesACollector(
+            String processors, String options, String addedToFile, String collector, String young)
             throws Exception {
-        Path root = directory.resolve("root");
-        write(
-                root.resolve("proc/self/status"),
-                "Name:\tbash\nCpus_allowed_list:\t" + processors + "\n");
-        write(
-                home.resolve("conf/jvm.options"),
-                Files.readString(ROOT.resolve("conf/jvm.options")) + addedToFile);
-        Map<String, String> variables = new HashMap<>(withJdk());
-        variables.put("HELENUS_CGROUP_ROOT", root.toString());
-        variables.put("HELENUS_JVM_OPTS", options);
+        write(directory.resolve("proc/self/status"), "Cpus_allowed_list:\t" + processors + "\n");
+        String file = Files.readString(ROOT.resolve("conf/jvm.options")) + addedToFile;
+        write(home.resolve("conf/jvm.options"), file);
 
-        List<String> command = run(launcher("helenus"), variables, "server").out();
+        List<String> flags = new ArrayList<>(file.lines().toList());
+        flags.addAll(run(launcher("helenus"), onFakeHost(options), "server").out());
 
-        assertThat(command).contains("io.helenus.tools.Main");
-        assertThat(command.contains("-XX:+UseSerialGC")).isEqualTo(serial);
+        assertThat(List.of("Serial", "Parallel", "G1", "Z"))
+                .filteredOn(name ->
+                        flags.lastIndexOf("-XX:+Use" + name + "GC")
+                                > flags.lastIndexOf("-XX:-Use" + name + "GC"))
+                .containsExactly(collector);
+        assertThat(flags)
+                .filteredOn(flag -> flag.startsWith("-XX:MaxNewSize"))
+                .endsWith("-XX:MaxNewSize=" + young);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'# memory_total: 1GiB'                        | server                         | ''     | 8192m",
+                "''                                            | quickstart                     | ''     | 1024m",
+                "memory_total: 8GiB # half                     | server                         | ''     | 7040m",
+                "memory_total: \"512MiB\"                      | server                         | ''     | 320m",
+                "memory_total: 8GiB                            | server --set memory_total=1GiB | ''     | 768m",
+                "memory_total: 48MiB                           | server                         | ''     | 128m",
+                "memory_total: 600MiB;memtable_space: 300MiB   | server                         | ''     | 800m",
+                "memory_total: 1GiB                            | server                         | -Xms1g | 8192m",
+                "memory_total: 1GiB                            | server                         | -Xmx2g | 2g",
+                "memory_total: much                            | server                         | ''     | 8192m"
+            })
+    void theHeapOfAPackagedNodeFollowsMemoryTotalOrTheHost(
+            String settings, String command, String options, String heap) throws Exception {
+        Path installed = installation();
+        write(directory.resolve("proc/meminfo"), "MemTotal:       16777216 kB\n");
+        write(installed.resolve("conf/helenus.yaml"), settings.replace(";", "\r\n"));
+
+        assertThat(
+                        run(
+                                        installed.resolve("bin/helenus"),
+                                        onFakeHost(options),
+                                        command.split(" "))
+                                .out())
+                .filteredOn(option -> option.startsWith("-Xmx"))
+                .containsExactly("-Xmx" + heap);
+    }
+
+    private Map<String, String> onFakeHost(String options) {
+        return Map.of(
+                "HELENUS_JAVA_HOME",
+                jdk.toString(),
+                "HELENUS_CGROUP_ROOT",
+                directory.toString(),
+                "HELENUS_JVM_OPTS",
+                options);
     }
 
     private static void write(Path file, String text) throws IOException {

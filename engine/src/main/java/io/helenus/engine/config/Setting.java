@@ -127,32 +127,33 @@ public final class Setting<T> {
             derived(
                     "memory_total",
                     sizes(16 * MIB, 64 * TIB, 1),
-                    values -> mebibytes(values.machine().heapBytesMax() / 4 * 3));
+                    values ->
+                            mebibytes(MemoryBudget.processBytes(values.machine().heapBytesMax())));
     public static final Setting<Long> MEMTABLE_SPACE =
             derived(
                     "memtable_space",
                     sizes(4 * MIB, 64 * TIB, 1),
-                    values -> mebibytes(values.get(MEMORY_TOTAL) / 3));
+                    values -> mebibytes(MemoryBudget.sharedBytes(values) / 3));
     public static final Setting<Long> BLOCK_CACHE_SIZE =
             derived(
                     "block_cache_size",
                     sizes(0, 64 * TIB, 1),
-                    values -> mebibytes(values.get(MEMORY_TOTAL) / 3));
+                    values -> mebibytes(MemoryBudget.sharedBytes(values) / 3));
     public static final Setting<Long> NATIVE_TRANSPORT_MAX_REQUEST_DATA_IN_FLIGHT =
             derived(
                     "native_transport_max_request_data_in_flight",
                     sizes(MIB, 64 * GIB, 1),
-                    values -> mebibytes(values.get(MEMORY_TOTAL) / 12));
+                    values -> mebibytes(MemoryBudget.sharedBytes(values) / 12));
     public static final Setting<Long> NATIVE_TRANSPORT_MAX_RESULT_DATA_IN_FLIGHT =
             derived(
                     "native_transport_max_result_data_in_flight",
                     sizes(MIB, 64 * GIB, 1),
-                    values -> mebibytes(values.get(MEMORY_TOTAL) / 12));
+                    values -> mebibytes(MemoryBudget.sharedBytes(values) / 12));
     public static final Setting<Long> REQUEST_MEMORY_BUDGET =
             derived(
                     "request_memory_budget",
                     sizes(MIB, 64 * GIB, 1),
-                    values -> Math.max(32 * MIB, mebibytes(values.get(MEMORY_TOTAL) / 6)));
+                    values -> Math.max(32 * MIB, mebibytes(MemoryBudget.sharedBytes(values) / 6)));
     public static final Setting<Long> MAX_REQUEST_MEMORY =
             derived(
                     "max_request_memory",

@@ -29,23 +29,29 @@ final class SettingConflicts {
 
     private void checkMemory() {
         long total = values.get(Setting.MEMORY_TOTAL);
+        long heap = values.machine().heapBytesMax();
         long parts =
                 values.get(Setting.MEMTABLE_SPACE)
                         + values.get(Setting.BLOCK_CACHE_SIZE)
                         + values.get(Setting.NATIVE_TRANSPORT_MAX_REQUEST_DATA_IN_FLIGHT)
                         + values.get(Setting.NATIVE_TRANSPORT_MAX_RESULT_DATA_IN_FLIGHT);
         require(
-                parts <= total,
+                parts <= Math.min(total, heap),
                 "memtable_space, block_cache_size, native_transport_max_request_data_in_flight and"
-                        + " native_transport_max_result_data_in_flight are %s together, must be at most memory_total, %s"
-                                .formatted(ValueKind.sizeText(parts), ValueKind.sizeText(total)));
+                        + " native_transport_max_result_data_in_flight are %s together, must be at most %s, %s"
+                                .formatted(
+                                        ValueKind.sizeText(parts),
+                                        total <= heap ? "memory_total" : "the heap",
+                                        ValueKind.sizeText(Math.min(total, heap))));
         atMost(Setting.MAX_REQUEST_MEMORY, Setting.REQUEST_MEMORY_BUDGET);
+        // Some collectors report up to an eighth less than -Xmx.
         require(
-                total <= values.machine().heapBytesMax(),
-                "memory_total is %s, must be at most the heap of the JVM (-Xmx), %s"
+                total <= MemoryBudget.processBytes(heap + heap / 7),
+                "memory_total is %s, but the heap of the JVM (-Xmx), %s, allows for %dMiB; raise or remove -Xmx"
                         .formatted(
                                 ValueKind.sizeText(total),
-                                ValueKind.sizeText(values.machine().heapBytesMax())));
+                                ValueKind.sizeText(heap),
+                                MemoryBudget.processBytes(heap) >> 20));
     }
 
     private void checkLimitsAndTopology() {

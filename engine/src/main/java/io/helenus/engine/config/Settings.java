@@ -366,8 +366,9 @@ public final class Settings {
                 get(Setting.MAX_REQUEST_MEMORY));
     }
 
+    /// What memtables, the block cache and requests share.
     public long memoryBytes() {
-        return get(Setting.MEMORY_TOTAL);
+        return MemoryBudget.sharedBytes(values);
     }
 
     public long memtableBytes() {

@@ -72,6 +72,16 @@ class SettingsTest {
     }
 
     @Test
+    void aTotalThatSizedTheHeapLeavesSpaceForTheRestOfTheProcess() {
+        Settings settings =
+                Settings.builder(new Machine(7040 * MIB, 8, Path.of("/")))
+                        .set("memory_total", "8GiB")
+                        .build();
+
+        assertThat(settings.memtableBytes()).isEqualTo(7040 * MIB / 4);
+    }
+
+    @Test
     void theSmallestHeapHasValidDefaults() {
         Settings settings = Settings.defaults(new Machine(16 * MIB, 1, Path.of("/")));
 
@@ -282,13 +292,13 @@ class SettingsTest {
                 new Rejected(
                         "memory_total",
                         "2GiB",
-                        "memory_total is 2GiB, must be at most the heap of the JVM (-Xmx), 1GiB"),
+                        "memory_total is 2GiB, but the heap of the JVM (-Xmx), 1GiB, allows for 1316MiB; raise or remove -Xmx"),
                 new Rejected(
                         "memtable_space",
                         "1GiB",
                         "memtable_space, block_cache_size, native_transport_max_request_data_in_flight"
                                 + " and native_transport_max_result_data_in_flight are 1408MiB together,"
-                                + " must be at most memory_total, 768MiB"),
+                                + " must be at most the heap, 1GiB"),
                 new Rejected(
                         "commitlog_total_space",
                         "16MiB",
