@@ -34,7 +34,7 @@ make_group() { # name
       return
     fi
   elif [ -d /sys/fs/cgroup/memory ]; then
-    group=/sys/fs/cgroup/memory/$name version=1
+    group=/sys/fs/cgroup/memory$(sed -n 's/^[0-9]*:memory://p' /proc/self/cgroup)/$name version=1
     if mkdir "$group" 2>/dev/null && echo "$bytes" 2>/dev/null >"$group/memory.limit_in_bytes"; then
       echo "$bytes" 2>/dev/null >"$group/memory.memsw.limit_in_bytes" || true
       return

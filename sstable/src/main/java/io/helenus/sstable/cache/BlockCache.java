@@ -31,7 +31,7 @@ public final class BlockCache {
     }
 
     private static final int SLAB_BYTES_MIN = 1 << 10;
-    private static final int CACHE_BYTES_PER_MISS = 16 << 10;
+    private static final int CACHE_BYTES_PER_MISS = 8 << 10;
     private static final int FREQUENT_MISSES = 8;
 
     private final long initialBytesMax;

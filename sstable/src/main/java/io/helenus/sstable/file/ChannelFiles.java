@@ -42,10 +42,17 @@ public final class ChannelFiles implements SSTableFiles {
     private static final class ChannelFile implements BlockFile {
         private static final int REOPENS_MAX = 100;
 
+        /// Long reads of large files come from compaction, repair, streaming, backups and scans. They would
+        /// push hot data out of the page cache.
+        private static final int BULK_READ_BYTES_MIN = 32 << 10;
+
+        private static final int BULK_FILE_BYTES_MIN = 16 << 20;
+
         private final Path path;
         private final boolean reopens;
         private volatile FileChannel channel;
         private volatile boolean closed;
+        private volatile boolean readsUncached = true;
 
         /// Of a file that is read. Nobody reads it when it is closed: whoever reads has it pinned.
         private final int descriptor;
@@ -67,6 +74,16 @@ public final class ChannelFiles implements SSTableFiles {
             int start = target.position();
             for (int attempt = 0; ; attempt++) {
                 try {
+                    if (readsUncached
+                            && target.remaining() >= BULK_READ_BYTES_MIN
+                            && channel.size() >= BULK_FILE_BYTES_MIN) {
+                        int got = PageCache.readUncached(descriptor, target, position);
+                        if (got > 0 && !closed) {
+                            return got;
+                        }
+                        readsUncached = got >= 0;
+                        target.position(start);
+                    }
                     return channel.read(target, position);
                 } catch (ClosedByInterruptException e) {
                     InterruptedIOException interrupted =

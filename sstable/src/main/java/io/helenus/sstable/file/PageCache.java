@@ -7,13 +7,15 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /// Non-blocking reads that succeed only from the operating system's page cache: `preadv2` with `RWF_NOWAIT` on Linux.
-/// They let a thread that must not wait for the disk read data that is in memory.
+/// They let a thread that must not wait for the disk read data that is in memory. Also blocking reads that add nothing to
+/// that cache: `RWF_DONTCACHE`, which ext4 and XFS support in recent kernels.
 ///
 /// No method fails. If the operating system, the C library, the file system or the JVM's flags
 /// (`--enable-native-access`) do not support the call, every read is a miss. Stateless.
@@ -24,7 +26,9 @@ final class PageCache {
     static final int NO_FILE = -1;
 
     private static final int READ_ONLY_CLOSE_ON_EXEC = 0x80000;
+    private static final int UNCACHED_BYTES_MAX = 1 << 20;
     private static final int RWF_NOWAIT = 8;
+    private static final int RWF_DONTCACHE = 0x80;
     private static final ValueLayout.OfLong LONG =
             ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.nativeOrder());
 
@@ -99,14 +103,32 @@ final class PageCache {
     ///
     /// @return whether all of it was in memory
     static boolean read(int descriptor, MemorySegment memory, int bytes, long position) {
+        return preadv2(descriptor, memory, bytes, position, RWF_NOWAIT) == bytes;
+    }
+
+    /// Reads as `FileChannel` does. Pages that were cached stay, and the others are dropped again.
+    ///
+    /// @return negative after any error
+    static int readUncached(int descriptor, ByteBuffer target, long position) {
+        int bytes = Math.min(target.remaining(), UNCACHED_BYTES_MAX);
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment memory = arena.allocate(VECTOR_BYTES + bytes, Long.BYTES);
+            int got = (int) preadv2(descriptor, memory, bytes, position, RWF_DONTCACHE);
+            target.put(memory.asSlice(VECTOR_BYTES, Math.max(0, got)).asByteBuffer());
+            return got;
+        }
+    }
+
+    private static long preadv2(
+            int descriptor, MemorySegment memory, int bytes, long position, int flags) {
         MethodHandle read = PREADV2;
         if (descriptor == NO_FILE || read == null) {
-            return false;
+            return -1;
         }
         memory.set(LONG, 0, memory.address() + VECTOR_BYTES);
         memory.set(LONG, Long.BYTES, bytes);
         try {
-            return (long) read.invokeExact(descriptor, memory, 1, position, RWF_NOWAIT) == bytes;
+            return (long) read.invokeExact(descriptor, memory, 1, position, flags);
         } catch (Throwable e) {
             throw unexpected(e);
         }

@@ -1,12 +1,15 @@
 package io.helenus.sstable.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -56,5 +59,21 @@ class PageCacheTest {
         try (BlockFile file = files.create(Path.of("1.sst"))) {
             assertThat(file.readNow(new ReadBuffer(), 1, 0)).isFalse();
         }
+    }
+
+    @Test
+    void longReadsOfALargeFileReturnItsBytesUpToItsEnd() throws IOException {
+        byte[] large = new byte[17 << 20];
+        new SplittableRandom(4).nextBytes(large);
+        BlockFile file = new ChannelFiles().open(Files.write(directory.resolve("1.sst"), large));
+        for (int from : new int[] {0, 4_097, large.length - 5, large.length}) {
+            assertThat(file.readBytes(from, 3 << 20))
+                    .isEqualTo(
+                            Arrays.copyOfRange(
+                                    large, from, Math.min(from + (3 << 20), large.length)));
+        }
+        file.close();
+        assertThatThrownBy(() -> file.readBytes(0, 1 << 20))
+                .isInstanceOf(ClosedChannelException.class);
     }
 }
