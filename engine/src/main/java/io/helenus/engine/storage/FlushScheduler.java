@@ -51,11 +51,11 @@ final class FlushScheduler implements MemtableMemory.Flusher {
     }
 
     /// Has the largest memtables flushed until the rest is within its limit. On the executor, as it
-    /// locks.
+    /// locks. One at a time, or the second would flush the almost empty successor of a memtable.
     ///
     /// @return done when they are, also if that failed
     @Override
-    public CompletableFuture<Void> flushLargest() {
+    public synchronized CompletableFuture<Void> flushLargest() {
         List<CompletableFuture<Void>> flushes = new ArrayList<>();
         while (engine.memory().needsFlush()) {
             TableStore largest = null;

@@ -30,6 +30,8 @@ public final class RowKeys {
 
     public static final int COLUMN_ID_BYTES = Short.BYTES;
 
+    private static final int SHORT_BYTES_MAX = 48;
+
     private RowKeys() {}
 
     /// Writes token, length and partition key: what all keys of a partition begin with.
@@ -70,6 +72,20 @@ public final class RowKeys {
         int common = Math.min(aLength, bLength);
         if (common > 0 && a[aOffset] != b[bOffset]) { // most positions against a partition's bound
             return Byte.compareUnsigned(a[aOffset], b[bOffset]);
+        }
+        // Most keys differ sooner than the call of the JDK's vectorized comparison pays.
+        if (common >= Long.BYTES && common <= SHORT_BYTES_MAX) {
+            int last = common - Long.BYTES;
+            for (int at = 0; ; at = Math.min(at + Long.BYTES, last)) {
+                long left = ByteWriter.getLong(a, aOffset + at);
+                long right = ByteWriter.getLong(b, bOffset + at);
+                if (left != right) {
+                    return Long.compareUnsigned(left, right);
+                }
+                if (at == last) {
+                    return aLength - bLength;
+                }
+            }
         }
         return Arrays.compareUnsigned(a, aOffset, aOffset + aLength, b, bOffset, bOffset + bLength);
     }

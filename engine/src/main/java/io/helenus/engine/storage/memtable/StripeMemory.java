@@ -64,13 +64,14 @@ final class StripeMemory {
     private static final int CHUNK_BYTES_FIRST = 256;
 
     /// The largest size class of which two fit a chunk.
-    private static final int BLOCK_BYTES_MAX = ChunkPool.CHUNK_BYTES / 2 & -512;
+    private static final int BLOCK_BYTES_MAX = ChunkPool.CHUNK_BYTES / 2 & -1024;
 
-    // Sizes of versions that are kept for reuse: by 8 bytes up to 1 KiB, then by 512.
-    private static final int SMALL_BYTES_MAX = 1 << 10;
+    // Sizes of versions that are kept for reuse: by 8 bytes up to 1 KiB, then 16 for each doubling.
+    private static final int SMALL_BITS = 10;
+    private static final int SMALL_BYTES_MAX = 1 << SMALL_BITS;
     private static final int SMALL_CLASSES = SMALL_BYTES_MAX >> 3;
-    private static final int LARGE_STEP_BITS = 9;
-    private static final int CLASSES = SMALL_CLASSES + 1 + (BLOCK_BYTES_MAX >> LARGE_STEP_BITS);
+    private static final int STEP_BITS = 4;
+    private static final int CLASSES = sizeClass(BLOCK_BYTES_MAX) + 1;
 
     /// More would not stay in the CPU's caches until it is used.
     private static final int PREFETCH_BYTES_MAX = 8 << 20;
@@ -331,13 +332,8 @@ final class StripeMemory {
         int block = word(partition + PREFIX);
         byte[] chunk = chunk(block);
         int at = offset(block);
-        return Arrays.compareUnsigned(
-                chunk,
-                at + RowKeys.TOKEN_BYTES,
-                at + RowKeys.partitionLength(chunk, at),
-                other,
-                offset + RowKeys.TOKEN_BYTES,
-                offset + length);
+        return RowKeys.compare(
+                chunk, at, RowKeys.partitionLength(chunk, at), other, offset, length);
     }
 
     /// Whether all keys of a partition come before a key of any form.
@@ -351,8 +347,8 @@ final class StripeMemory {
         int block = word(partition + PREFIX);
         byte[] chunk = chunk(block);
         int at = offset(block);
-        int end = at + RowKeys.partitionLength(chunk, at);
-        return Arrays.compareUnsigned(chunk, at, end, key, offset, offset + length) < 0;
+        return RowKeys.compare(chunk, at, RowKeys.partitionLength(chunk, at), key, offset, length)
+                < 0;
     }
 
     boolean isPrefixOf(int partition, byte[] key, int offset, int length) {
@@ -411,9 +407,8 @@ final class StripeMemory {
         int block = word(entry);
         byte[] chunk = chunk(block);
         int at = offset(block);
-        int start = at + Integer.BYTES;
-        int end = start + Blocks.getInt(chunk, at);
-        return Arrays.compareUnsigned(chunk, start, end, key, offset, offset + length);
+        return RowKeys.compare(
+                chunk, at + Integer.BYTES, Blocks.getInt(chunk, at), key, offset, length);
     }
 
     int head(int entry) {
@@ -444,7 +439,7 @@ final class StripeMemory {
             freeVersions[sizeClass] = Blocks.getInt(chunk(block), offset(block));
             return block;
         }
-        return newBlock(sizeClass >= CLASSES ? size : classBytes(sizeClass));
+        return newBlock(sizeClass >= CLASSES ? size : classBytes(size));
     }
 
     /// Replaces the value of a version that is not published.
@@ -492,14 +487,16 @@ final class StripeMemory {
         if (size <= SMALL_BYTES_MAX) {
             return size + 7 >> 3;
         }
-        int steps = size + (1 << LARGE_STEP_BITS) - 1 >> LARGE_STEP_BITS;
-        return steps << LARGE_STEP_BITS > BLOCK_BYTES_MAX ? CLASSES : SMALL_CLASSES + steps;
+        int log = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(size - 1);
+        return SMALL_CLASSES
+                + 1
+                + (log - SMALL_BITS - 1 << STEP_BITS)
+                + (size - 1 >> log - STEP_BITS);
     }
 
-    private static int classBytes(int sizeClass) {
-        return sizeClass <= SMALL_CLASSES
-                ? sizeClass << 3
-                : sizeClass - SMALL_CLASSES << LARGE_STEP_BITS;
+    private static int classBytes(int size) {
+        int step = size <= SMALL_BYTES_MAX ? 8 : Integer.highestOneBit(size - 1) >> STEP_BITS;
+        return size + step - 1 & -step;
     }
 
     long sequence(int version) {
