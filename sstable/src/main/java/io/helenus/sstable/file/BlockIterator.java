@@ -77,9 +77,7 @@ final class BlockIterator {
         startTime = time;
         inForceTimestamp = timestamp;
         inForceTime = time;
-        if (keyArray != key) {
-            keyArray = key;
-        }
+        keyArray = key;
         keyOffset = 0;
         keyLength = 0;
         lastKeyLength = 0;
@@ -462,6 +460,7 @@ final class BlockIterator {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // saves a write barrier
     private void show(int index) {
         int at = index * WINDOW_FIELDS;
         windowIndex = index;

@@ -22,6 +22,7 @@ public class CursorItem {
     /// Takes the item that a cursor has moved to.
     ///
     /// @param moved what [RowCursor#next] returned
+    @SuppressWarnings("ReferenceEquality") // saves a write barrier
     public final void set(RowCursor.Kind moved, RowCursor cursor) {
         if (kind != moved) {
             kind = moved;
@@ -42,6 +43,7 @@ public class CursorItem {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // saves a write barrier
     final void setValue(byte[] array, int offset, int length) {
         if (valueArray != array) {
             valueArray = array;

@@ -24,6 +24,7 @@ public final class RowView {
     private final CellView cell = new CellView();
 
     /// Reads the header; [#nextCell] then walks the cells.
+    @SuppressWarnings("ReferenceEquality") // saves a write barrier
     public RowView wrap(byte[] array, int offset, int length) {
         if (this.array != array) {
             this.array = array;

@@ -8,6 +8,7 @@ public abstract class ValueCursor extends AbstractCursor {
     protected int valueOffset;
     protected int valueLength;
 
+    @SuppressWarnings("ReferenceEquality") // saves a write barrier
     protected final void setValue(byte[] array, int offset, int length) {
         if (valueArray != array) {
             valueArray = array;

@@ -5,8 +5,6 @@ import java.util.BitSet;
 /// The chunks of one memtable, which return to the pool together. The first chunks of its stripes are small, and share
 /// pooled ones. Thread-safe.
 final class ChunkArena {
-    /// A memtable with a few rows takes nothing from the pool, as there may be thousands of them.
-    private static final int UNPOOLED_BYTES_MAX = 256 << 10;
 
     private final ChunkPool pool;
     private final BitSet owned = new BitSet();
@@ -19,7 +17,7 @@ final class ChunkArena {
 
     /// A chunk of at least `needed` and about `wanted` bytes. Both are multiples of eight up to [ChunkPool#CHUNK_BYTES].
     synchronized Chunk take(int needed, int wanted) {
-        if (unpooledBytes + wanted <= UNPOOLED_BYTES_MAX) {
+        if (unpooledBytes + wanted <= pool.unpooledBytesMax) {
             unpooledBytes += wanted;
             return new Chunk(wanted);
         }

@@ -17,6 +17,9 @@ public final class ChunkPool {
     /// Leaves space for a slab's header within a power of two.
     static final int CHUNK_BYTES = (1 << CHUNK_BITS) - SlabSize.HEADER_BYTES;
 
+    /// A memtable takes no chunk for its first bytes, as there may be thousands with a few rows.
+    final long unpooledBytesMax;
+
     private final int slabChunks;
     private final List<byte @Nullable []> slabs = new ArrayList<>();
     private final BitSet free = new BitSet();
@@ -26,6 +29,7 @@ public final class ChunkPool {
 
     /// @param budgetBytes of all memtables, which determines the size of slabs
     public ChunkPool(long budgetBytes) {
+        unpooledBytesMax = Math.clamp(budgetBytes / 512, 8 << 10, 256 << 10);
         slabChunks = SlabSize.forBudget(budgetBytes, 1 << CHUNK_BITS) >> CHUNK_BITS;
     }
 

@@ -2,11 +2,12 @@
 /// bytes that the commit log holds; reads are [io.helenus.sstable.model.RowCursor]s or look-ups of
 /// single rows.
 ///
-/// Event loops read and write memtables, so nothing here blocks, parks or does I/O, and a typical read or write
+/// Event loops read and write memtables, so nothing here does I/O or waits for more than a new chunk, and a typical read or write
 /// allocates no garbage. [io.helenus.engine.storage.memtable.Memtable] describes the concurrency control. The
 /// package depends on mutations and the stored data model, but not on tables, files or the commit log.
 ///
 /// `MemtableMemory` is the node's budget for all memtables, and `CountedMemtable` a memtable's share of it.
+/// `ChunkPool` owns the slabs, and a memtable's `ChunkArena` returns its chunks when its last View and write have ended.
 ///
 /// `MemtableCursor` is one job: it merges entries and deletion bounds across stripes and partitions. Both directions
 /// and all three levels share one position, which a scan updates for every row.

@@ -22,7 +22,7 @@ public final class Configuration implements Part {
         Chance chance = plan.chance("settings");
         settings.put("num_tokens", chance.oneOf("1", "1", "2", "4"));
         settings.put("native_transport_event_loops", chance.oneOf("1", "1", "2"));
-        settings.put("block_cache_size", chance.oneOf("0MiB", "8MiB"));
+        settings.put("block_cache_size", chance.oneOf("0MiB", "3KiB", "32KiB", "8MiB"));
         settings.put("auto_snapshot", chance.oneOf("true", "false"));
         settings.put(
                 "commitlog_sync",
