@@ -9,10 +9,11 @@ from pathlib import Path
 LAUNCHER = str(Path(__file__).resolve().parents[2] / "tools/bin/helenus")
 
 
-def start_node(stack: ExitStack, helenus: str, work: Path, address: str, seed: str) -> int:
+def start_node(stack: ExitStack, helenus: str, work: Path, address: str, seed: str, *settings: str) -> int:
     log = work / f"{address}.out"
     command = [helenus, "server", "--data", str(work / address), "--address", address, "--seeds", seed]
-    command += ["--set", f"admin_address={address}"]
+    for setting in (f"admin_address={address}", *settings):
+        command += ["--set", setting]
     node = subprocess.Popen(command, stdout=stack.enter_context(log.open("w")), stderr=subprocess.STDOUT)
     stack.callback(node.wait)
     stack.callback(node.terminate)

@@ -14,5 +14,5 @@ mkdir -p "${1%/*}"
 partial=$(realpath "$(mktemp -d "$1.XXXXXX")")
 trap 'rm -rf "$partial"' EXIT
 mvn -q -B -f "$here/cassandra/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies \
-  -DincludeScope=runtime -DoutputDirectory="$partial" >&2
+  -Dcassandra.version="${PEER_VERSION:-5.0.6}" -DincludeScope=runtime -DoutputDirectory="$partial" >&2
 mv -T "$partial" "$1"

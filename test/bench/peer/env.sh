@@ -5,7 +5,7 @@ peer_dir=$(cd "${BASH_SOURCE[0]%/*}" && pwd)
 : "${PEER_PROFILE:=default}" "${PEER_HEAP:=4G}" "${PEER_SKIP_GOSSIP_WAIT:=-1}"
 : "${PEER_ADDR:=127.0.0.1}" "${PEER_SEED:=$PEER_ADDR}"
 : "${PEER_CQL_PORT:=9042}" "${PEER_STORAGE_PORT:=7000}" "${PEER_JMX_PORT:=7199}"
-: "${PEER_WORK:=${XDG_CACHE_HOME:-$HOME/.cache}/helenus-peer}"
+: "${PEER_WORK:=${XDG_CACHE_HOME:-$HOME/.cache}/helenus-peer${PEER_VERSION:+-$PEER_VERSION}}"
 cass_lib=$PEER_WORK/lib
 cass_home=$PEER_WORK/node-$PEER_PROFILE${PEER_NODE:+-$PEER_NODE}
 
