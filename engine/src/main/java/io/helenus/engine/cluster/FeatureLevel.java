@@ -20,7 +20,7 @@ public final class FeatureLevel {
     /// Every node supports internode version 6, change feeds, transactions and siblings.
     public static final int FIVE = 5;
 
-    /// Every node supports internode version 7, table incarnations and restores that all nodes run.
+    /// Every node supports internode version 7, table incarnations, dictionary compression and restores that all nodes run.
     public static final int SIX = 6;
 
     /// The highest level that this release supports.

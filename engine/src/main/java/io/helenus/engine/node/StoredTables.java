@@ -316,7 +316,7 @@ final class StoredTables implements TableLifecycle {
 
     private TableSettings settings(TableSchema table, KeyspaceSchema keyspace) {
         return new TableSettings(
-                FileOptions.of(table),
+                FileOptions.of(table, storage::nanoTime),
                 new Headers(table, SchemaHeader.encode(table)),
                 table.dropped().isEmpty() ? null : table.droppedCells(),
                 keyspace.durableWrites(),

@@ -151,7 +151,7 @@ public record TableOptions(
 
     /// The lowest cluster feature level at which every node can read these options.
     public int requiredFeatureLevel() {
-        int level = 1;
+        int level = compression.requiredFeatureLevel();
         for (TableOption<?> option : TableOption.ALL) {
             if (option.featureLevel() > level && option.isSetIn(this)) {
                 level = option.featureLevel();

@@ -64,7 +64,7 @@ public final class TableImport {
 
     /// @param check runs after the other checks, and throws an `IllegalArgumentException` to refuse a file
     public TableImport checkingContent(Consumer<SSTableReader> check) {
-        contentCheck = check;
+        contentCheck = contentCheck.andThen(check);
         return this;
     }
 

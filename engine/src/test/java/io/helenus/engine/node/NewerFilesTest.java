@@ -134,7 +134,7 @@ class NewerFilesTest {
     void anSSTableOfALaterReleaseEndsTheStart() throws IOException {
         Path path = file("data/ks/t-[^/]*/[0-9]+[.]sst");
         makeLaterSSTable(path);
-        assertEndsTheStart(path, "9.sst.tmp", 2);
+        assertEndsTheStart(path, "9.sst.tmp", 3);
     }
 
     /// In a running node: from elsewhere, put beside its files, or streamed.
@@ -155,7 +155,7 @@ class NewerFilesTest {
                 assertThat(table.importer().foundInPlace()).containsExactly(beside);
                 assertThatThrownBy(() -> table.importer().run(List.of(source)))
                         .hasMessage(
-                                "%1$s cannot be imported into %2$s: %1$s is of a newer version 9, this build reads up to 2"
+                                "%1$s cannot be imported into %2$s: %1$s is of a newer version 9, this build reads up to 3"
                                         .formatted(source, table.name()));
             }
             assertThat(beside).hasSameBinaryContentAs(path);

@@ -3,10 +3,12 @@ package io.helenus.engine.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.engine.schema.options.DictionaryTraining;
 import io.helenus.engine.schema.options.Properties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -34,6 +36,28 @@ final class TableOptionTest {
     @Test
     void theDefaultsNeedNoFeatureLevel() {
         assertThat(TableOptions.DEFAULT.requiredFeatureLevel()).isEqualTo(1);
+    }
+
+    @Test
+    void dictionaryCompressionNeedsLevelSixAndValidTrainingOptions() {
+        String type = "ZstdDictionaryCompressor";
+        TableOptions options =
+                with(Map.of("compression", Map.of("class", type, "training_min_frequency", "2h")));
+        assertThat(options.requiredFeatureLevel()).isEqualTo(6);
+        assertThat(DictionaryTraining.of(options.compression().options()))
+                .isEqualTo(new DictionaryTraining(64 << 10, 10 << 20, Duration.ofHours(2)));
+        for (String size : List.of("0B", "-1KiB", "64", "2GiB", "1h")) {
+            assertThatThrownBy(() ->
+                            with(
+                                    Map.of(
+                                            "compression",
+                                            Map.of(
+                                                    "class",
+                                                    type,
+                                                    "training_max_dictionary_size",
+                                                    size))))
+                    .hasMessageContaining("training_max_dictionary_size: " + size);
+        }
     }
 
     @Test

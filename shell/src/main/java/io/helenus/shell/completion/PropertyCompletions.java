@@ -91,7 +91,8 @@ final class PropertyCompletions {
                                     "LZ4Compressor",
                                     "NoopCompressor",
                                     "SnappyCompressor",
-                                    "ZstdCompressor"));
+                                    "ZstdCompressor",
+                                    "ZstdDictionaryCompressor"));
 
     /// The keys of a map, by option.
     private static final Map<String, List<String>> KEYS =
@@ -122,28 +123,36 @@ final class PropertyCompletions {
     /// The further keys of a map, by its class.
     private static final Map<String, List<String>> CLASS_KEYS =
             Map.of(
-                    "ZstdCompressor", List.of("compression_level"),
-                    "LeveledCompactionStrategy", List.of("fanout_size", "sstable_size_in_mb"),
+                    "ZstdCompressor",
+                    List.of("compression_level"),
+                    "ZstdDictionaryCompressor",
+                    List.of(
+                            "compression_level",
+                            "training_max_dictionary_size",
+                            "training_max_total_sample_size",
+                            "training_min_frequency"),
+                    "LeveledCompactionStrategy",
+                    List.of("fanout_size", "sstable_size_in_mb"),
                     "SizeTieredCompactionStrategy",
-                            List.of(
-                                    "bucket_high",
-                                    "bucket_low",
-                                    "max_threshold",
-                                    "min_sstable_size",
-                                    "min_threshold"),
+                    List.of(
+                            "bucket_high",
+                            "bucket_low",
+                            "max_threshold",
+                            "min_sstable_size",
+                            "min_threshold"),
                     "TimeWindowCompactionStrategy",
-                            List.of(
-                                    "compaction_window_size",
-                                    "compaction_window_unit",
-                                    "max_threshold",
-                                    "min_threshold",
-                                    "timestamp_resolution"),
+                    List.of(
+                            "compaction_window_size",
+                            "compaction_window_unit",
+                            "max_threshold",
+                            "min_threshold",
+                            "timestamp_resolution"),
                     "UnifiedCompactionStrategy",
-                            List.of(
-                                    "base_shard_count",
-                                    "expired_sstable_check_frequency_seconds",
-                                    "scaling_parameters",
-                                    "target_sstable_size"));
+                    List.of(
+                            "base_shard_count",
+                            "expired_sstable_check_frequency_seconds",
+                            "scaling_parameters",
+                            "target_sstable_size"));
 
     private static final Map<String, List<String>> KEY_VALUES =
             Map.of(

@@ -1,9 +1,10 @@
 package io.helenus.sstable.file;
 
+import io.helenus.sstable.columnar.ColumnDecoder;
 import io.helenus.sstable.model.ByteWriter;
 
 /// Encodes the items of one block (format: see the package). Reusable; not thread-safe.
-final class BlockBuilder {
+final class BlockBuilder implements ColumnDecoder.Sink {
     /// Hint and offset.
     private static final int RESTART_BYTES = Long.BYTES + Integer.BYTES;
 
@@ -14,7 +15,7 @@ final class BlockBuilder {
     /// Of each restart: where its key begins in the block, and its length.
     private final ByteWriter restartKeys = new ByteWriter();
 
-    private final int restartInterval;
+    private int restartInterval;
 
     private int itemsSinceRestart;
     private int restartCount;
@@ -30,7 +31,8 @@ final class BlockBuilder {
     }
 
     /// Adds an item whose key is greater than the one before and shares its first `shared` bytes.
-    void add(
+    @Override
+    public void add(
             int code,
             int shared,
             byte[] key,
@@ -67,12 +69,17 @@ final class BlockBuilder {
         out.writeBytes(value, valueOffset, valueLength);
     }
 
+    int restartCount() {
+        return restartCount;
+    }
+
     boolean isEmpty() {
         return restartCount == 0;
     }
 
     /// Bytes so far, as they will be before compression.
-    int size() {
+    @Override
+    public int size() {
         return out.length() + RESTART_BYTES * restartCount + BlockView.TAIL_BYTES;
     }
 
@@ -94,6 +101,11 @@ final class BlockBuilder {
             count |= BlockView.BOUNDARIES_FLAG;
         }
         return out.writeByte(prefix).writeInt(count);
+    }
+
+    void clear(int newRestartInterval) {
+        restartInterval = newRestartInterval;
+        clear();
     }
 
     void clear() {

@@ -1,6 +1,7 @@
 package io.helenus.sstable.file;
 
 import io.helenus.sstable.codec.Snappy;
+import io.helenus.sstable.codec.ZstdDictionary;
 import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 
@@ -18,7 +19,8 @@ final class BlockDecompressor {
         long lengthMax =
                 switch (codec) {
                     case SSTableFormat.CODEC_LZ4 -> (long) payload * SSTableFormat.LZ4_RATIO_MAX;
-                    case SSTableFormat.CODEC_ZSTD -> SSTableFormat.BLOCK_BYTES_MAX;
+                    case SSTableFormat.CODEC_ZSTD, SSTableFormat.CODEC_ZSTD_DICTIONARY ->
+                            SSTableFormat.BLOCK_BYTES_MAX;
                     case SSTableFormat.CODEC_SNAPPY -> (long) payload * Snappy.RATIO_MAX;
                     case SSTableFormat.CODEC_DEFLATE ->
                             (long) payload * SSTableFormat.DEFLATE_RATIO_MAX;
@@ -69,6 +71,16 @@ final class BlockDecompressor {
                     got =
                             Compression.decompress(
                                     codec, source, sourceAt, length, target, targetAt, rawLength);
+            case SSTableFormat.CODEC_ZSTD_DICTIONARY -> {
+                ZstdDictionary dictionary = reader.dictionary();
+                if (dictionary == null) {
+                    throw new CorruptSSTableException(
+                            reader.path(), offset, "the compression dictionary is missing");
+                }
+                got =
+                        ZstdBlockDecoder.decode(
+                                dictionary, source, sourceAt, length, target, targetAt, rawLength);
+            }
             default ->
                     throw new CorruptSSTableException(
                             reader.path(), offset, "codec %d is unknown".formatted(codec));

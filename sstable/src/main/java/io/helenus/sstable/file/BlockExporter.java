@@ -1,5 +1,6 @@
 package io.helenus.sstable.file;
 
+import io.helenus.sstable.codec.ZstdDictionary;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import java.util.Arrays;
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// they are stored; only the two at its edges are decoded and trimmed. Does I/O; one thread at a time.
 ///
 /// A range must not split a partition, except at a position that [#export] has returned. Each exported block is a u32
-/// payload length, followed by the block as in a file without its checksum.
+/// payload length, followed by the block as in a file without its checksum. If the file has a compression
+/// dictionary, its block precedes the first data block.
 public final class BlockExporter implements AutoCloseable {
     private final SSTableReader reader;
     private final SSTableOptions options;
@@ -20,12 +22,28 @@ public final class BlockExporter implements AutoCloseable {
     private final BlockIterator data = new BlockIterator();
     private final ByteWriter previousKey = new ByteWriter();
     private @Nullable BlockCompressor compressor;
+    private @Nullable ZstdDictionary unsentDictionary;
 
     /// @param options for the trimmed blocks
     public BlockExporter(SSTableReader reader, SSTableOptions options) {
         this.reader = reader;
         this.options = options;
         indexFetcher.readAhead(0); // its pages lie far apart
+        unsentDictionary = reader.dictionary();
+    }
+
+    /// For an exporter that continues the output of another one.
+    public void omitDictionary() {
+        unsentDictionary = null;
+    }
+
+    private void writeDictionary(ByteWriter out) {
+        ZstdDictionary dictionary = unsentDictionary;
+        if (dictionary != null) {
+            out.writeInt(dictionary.stored().length).writeBytes(dictionary.stored());
+            out.writeInt(dictionary.length()).writeByte(SSTableFormat.CODEC_DICTIONARY_BLOCK);
+            unsentDictionary = null;
+        }
     }
 
     /// The stored bytes of `[start, end)`. Reads only the index, and assumes that tokens are spread evenly in a block.
@@ -76,6 +94,7 @@ public final class BlockExporter implements AutoCloseable {
             BlockIterator next = isInPage ? page : root.next() ? root : null;
             boolean endsInside = end == null || next != null && compare(next, end) <= 0;
             if (startsInside && endsInside) {
+                writeDictionary(out);
                 out.writeInt(length - SSTableFormat.BLOCK_TRAILER_BYTES);
                 dataFetcher.copyStored(reader, offset, length, out);
             } else {
@@ -150,6 +169,7 @@ public final class BlockExporter implements AutoCloseable {
             }
         }
         if (!trimmed.isEmpty()) {
+            writeDictionary(out);
             write(trimmed.finish(), out);
         }
     }

@@ -1,9 +1,13 @@
 package io.helenus.sstable.file;
 
+import io.helenus.sstable.codec.DictionaryCache;
+import io.helenus.sstable.codec.ZstdDictionary;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
+import java.util.Arrays;
 import net.jpountz.lz4.LZ4Exception;
+import org.jspecify.annotations.Nullable;
 
 /// Writes the blocks of a [BlockExporter] to a new SSTable without compressing them again. Each block is decoded once,
 /// to check it and to build the index, the Bloom filter and the statistics. One thread.
@@ -14,6 +18,7 @@ public final class BlockImporter {
     private final SSTableWriter writer;
     private final BlockIterator items = new BlockIterator();
     private byte[] raw = new byte[0];
+    private @Nullable ZstdDictionary dictionary;
 
     /// @param writer that gets nothing else
     public BlockImporter(SSTableWriter writer) {
@@ -34,12 +39,26 @@ public final class BlockImporter {
             int payloadAt = at + Integer.BYTES;
             int rawLength = ByteWriter.getInt(blocks, payloadAt + payload);
             int codec = blocks[payloadAt + payload + Integer.BYTES];
+            at += FRAME_BYTES + payload;
+            if (codec == SSTableFormat.CODEC_DICTIONARY_BLOCK) {
+                importDictionary(
+                        Arrays.copyOfRange(blocks, payloadAt, payloadAt + payload), rawLength);
+                continue;
+            }
             decode(codec, blocks, payloadAt, payload, rawLength);
             items.view.wrap(null, 0, raw, rawLength);
             items.reset(RowCursor.NO_DELETION, 0);
             writer.appendBlock(items, blocks, payloadAt, payload, rawLength, codec);
-            at += FRAME_BYTES + payload;
         }
+    }
+
+    private void importDictionary(byte[] stored, int length) {
+        if (dictionary != null || !writer.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "An imported compression dictionary must be the first block");
+        }
+        dictionary = new ZstdDictionary(stored, length, DictionaryCache.SHARED);
+        writer.importDictionary(dictionary);
     }
 
     private void decode(int codec, byte[] source, int offset, int length, int rawLength) {
@@ -56,6 +75,11 @@ public final class BlockImporter {
                         yield length;
                     }
                     case SSTableFormat.CODEC_LZ4 -> lz4(source, offset, length, rawLength);
+                    case SSTableFormat.CODEC_ZSTD_DICTIONARY ->
+                            dictionary == null
+                                    ? -1
+                                    : ZstdBlockDecoder.decode(
+                                            dictionary, source, offset, length, raw, 0, rawLength);
                     default ->
                             Compression.decompress(
                                     codec, source, offset, length, raw, 0, rawLength);

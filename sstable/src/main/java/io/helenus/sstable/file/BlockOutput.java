@@ -1,11 +1,15 @@
 package io.helenus.sstable.file;
 
+import io.helenus.sstable.codec.Checksums;
+import io.helenus.sstable.codec.ZstdDictionary;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
-/// Compresses, checksums and writes blocks sequentially, through one buffer. Does not own the file. Not thread-safe.
+/// Compresses, checksums and writes blocks sequentially, through one buffer, with the header before the first one.
+/// Does not own the file. Not thread-safe.
 final class BlockOutput implements AutoCloseable {
     private static final int BUFFER_BYTES = 128 << 10;
 
@@ -24,6 +28,7 @@ final class BlockOutput implements AutoCloseable {
     private final CRC32C fileCrc = new CRC32C();
     private final ByteWriter trailer = new ByteWriter();
 
+    private @Nullable ZstdDictionary dictionary;
     private long position;
     private int lastLength;
     private int unforcedBytes;
@@ -39,6 +44,71 @@ final class BlockOutput implements AutoCloseable {
         this.file = file;
         this.compression = compression;
         compressor = new BlockCompressor(compression);
+    }
+
+    /// What a file of this version begins with.
+    static ByteWriter header(int version) {
+        ByteWriter header = new ByteWriter(SSTableFormat.HEADER_BYTES);
+        header.writeLong(SSTableFormat.MAGIC).writeInt(version);
+        return header.writeInt(Checksums.crc32c(header.array(), 0, header.length()));
+    }
+
+    /// Gives the file a dictionary, before its first block. This object closes it.
+    void useDictionary(ZstdDictionary given) {
+        dictionary = given;
+    }
+
+    private int version() {
+        return dictionary == null ? SSTableFormat.VERSION : SSTableFormat.DICTIONARY_VERSION;
+    }
+
+    private void writeDictionary() throws IOException {
+        if (dictionary != null) {
+            byte[] stored = dictionary.stored();
+            long _ =
+                    write(
+                            stored,
+                            stored.length,
+                            dictionary.length(),
+                            SSTableFormat.CODEC_DICTIONARY_BLOCK);
+        }
+    }
+
+    /// Writes what follows the index pages.
+    ///
+    /// @return where the statistics are
+    long writeEnd(ByteWriter root, byte[] schemaHeader, byte[] statistics) throws IOException {
+        ByteWriter footer = new ByteWriter(SSTableFormat.FOOTER_BYTES);
+        footer.writeLong(writeCompressed(root)).writeInt(lastLength);
+        footer.writeLong(writeRaw(schemaHeader, schemaHeader.length)).writeInt(lastLength);
+        long statisticsOffset = writeRaw(statistics, statistics.length);
+        footer.writeLong(statisticsOffset).writeInt(lastLength);
+        writeDictionary();
+        footer.writeLong(position + SSTableFormat.FOOTER_BYTES);
+        footer.writeInt(SSTableFormat.FOOTER_BYTES);
+        footer.writeInt(0).writeInt(version()).writeLong(SSTableFormat.MAGIC);
+        footer.setInt(SSTableFormat.FOOTER_CRC_AT, SSTableFormat.footerCrc(footer.array()));
+        writeBytes(footer.array(), footer.length());
+        flush();
+        return statisticsOffset;
+    }
+
+    /// Writes a data block.
+    ///
+    /// @param encoder null if the file has no dictionary
+    /// @return its offset
+    long writeData(ByteWriter raw, @Nullable DictionaryEncoder encoder) throws IOException {
+        if (encoder == null) {
+            return writeCompressed(raw);
+        }
+        ByteWriter payload = encoder.encode(raw.array(), raw.length());
+        return payload == null
+                ? writeRaw(raw.array(), raw.length())
+                : write(
+                        payload.array(),
+                        payload.length(),
+                        raw.length(),
+                        SSTableFormat.CODEC_ZSTD_DICTIONARY);
     }
 
     /// Where the next byte goes: the file's length so far.
@@ -84,6 +154,10 @@ final class BlockOutput implements AutoCloseable {
     ///
     /// @return its offset
     long write(byte[] payload, int from, int length, int rawLength, int codec) throws IOException {
+        if (position == 0) {
+            writeBytes(header(version()).array(), SSTableFormat.HEADER_BYTES);
+            writeDictionary();
+        }
         long offset = position;
         trailer.clear().writeInt(rawLength).writeByte(codec);
         blockCrc.reset();
@@ -111,7 +185,7 @@ final class BlockOutput implements AutoCloseable {
     }
 
     /// Writes bytes that are no block: header and footer.
-    void writeBytes(byte[] bytes, int length) throws IOException {
+    private void writeBytes(byte[] bytes, int length) throws IOException {
         writeBytes(bytes, 0, length);
     }
 
@@ -144,5 +218,8 @@ final class BlockOutput implements AutoCloseable {
     @Override
     public void close() {
         compressor.close();
+        if (dictionary != null) {
+            dictionary.close();
+        }
     }
 }

@@ -1,10 +1,7 @@
 package io.helenus.sstable.file;
 
-import com.github.luben.zstd.Zstd;
-import com.github.luben.zstd.ZstdException;
+import io.helenus.sstable.codec.DictionaryTrainer;
 import io.helenus.sstable.codec.Snappy;
-import io.helenus.sstable.codec.ZstdLibrary;
-import java.io.IOException;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 import net.jpountz.lz4.LZ4Compressor;
@@ -36,8 +33,19 @@ public final class Compression {
     private final @Nullable LZ4Factory lz4;
     private final int level;
     private final double ratio;
+    private final @Nullable DictionaryTrainer trainer;
 
     private Compression(int codec, @Nullable LZ4Factory lz4, int level, double ratio) {
+        this(codec, lz4, level, ratio, null);
+    }
+
+    private Compression(
+            int codec,
+            @Nullable LZ4Factory lz4,
+            int level,
+            double ratio,
+            @Nullable DictionaryTrainer trainer) {
+        this.trainer = trainer;
         this.codec = codec;
         this.lz4 = lz4;
         this.level = level;
@@ -92,9 +100,20 @@ public final class Compression {
         return new Compression(SSTableFormat.CODEC_ZSTD, null, level, RATIO_MIN);
     }
 
+    /// Zstandard, with a dictionary for the data blocks of each file.
+    public static Compression zstdDictionary(int level, DictionaryTrainer trainer) {
+        return new Compression(
+                SSTableFormat.CODEC_ZSTD, null, zstd(level).level, RATIO_MIN, trainer);
+    }
+
+    /// Null unless files get a dictionary.
+    @Nullable DictionaryTrainer trainer() {
+        return trainer;
+    }
+
     /// The same, for blocks that shrink at least by this factor; others are stored as they are.
     public Compression withRatioMin(double ratioMin) {
-        return new Compression(codec, lz4, level, Math.max(RATIO_MIN, ratioMin));
+        return new Compression(codec, lz4, level, Math.max(RATIO_MIN, ratioMin), trainer);
     }
 
     /// Native code if the JVM permits it, as in [#lz4()].
@@ -161,7 +180,8 @@ public final class Compression {
             int rawLength) {
         return switch (codec) {
             case SSTableFormat.CODEC_ZSTD ->
-                    decompressZstd(source, offset, length, target, targetAt, rawLength);
+                    ZstdBlockDecoder.decode(
+                            null, source, offset, length, target, targetAt, rawLength);
             case SSTableFormat.CODEC_SNAPPY ->
                     decompressSnappy(source, offset, length, target, targetAt, rawLength);
             case SSTableFormat.CODEC_DEFLATE ->
@@ -202,25 +222,6 @@ public final class Compression {
                             || inflater.inflate(new byte[1]) == 0 && inflater.finished();
             return hasEnded ? got : -1;
         } catch (DataFormatException e) {
-            return -1;
-        }
-    }
-
-    /// @return how many bytes came out, or -1 if these are no Zstandard data that fit
-    static int decompressZstd(
-            byte[] source, int offset, int length, byte[] target, int targetAt, int rawLength) {
-        try {
-            ZstdLibrary.load();
-        } catch (
-                IOException
-                        e) { // not an I/O error of the file, which must not be marked as damaged
-            throw new IllegalStateException(e.getMessage(), e);
-        }
-        try {
-            long got =
-                    Zstd.decompressByteArray(target, targetAt, rawLength, source, offset, length);
-            return Zstd.isError(got) ? -1 : (int) got;
-        } catch (ZstdException e) {
             return -1;
         }
     }

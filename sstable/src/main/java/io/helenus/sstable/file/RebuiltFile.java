@@ -17,7 +17,14 @@ final class RebuiltFile implements BlockFile {
         this.original = original;
         this.end = end;
         originalBytes = original.size();
-        header = SSTableWriter.header().toArray();
+        header =
+                BlockOutput.header(
+                                ByteWriter.getInt(
+                                        end,
+                                        end.length
+                                                - SSTableFormat.FOOTER_BYTES
+                                                + SSTableFormat.FOOTER_VERSION_AT))
+                        .toArray();
     }
 
     @Override

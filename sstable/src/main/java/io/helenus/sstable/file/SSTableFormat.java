@@ -2,10 +2,14 @@ package io.helenus.sstable.file;
 
 import io.helenus.sstable.model.ByteWriter;
 import java.util.HexFormat;
+import java.util.zip.CRC32C;
 
 /// Constants of the file layout that the package describes.
 final class SSTableFormat {
     static final int VERSION = 2;
+
+    /// The version of files with a dictionary. Other files keep [#VERSION], so that earlier releases can read them.
+    static final int DICTIONARY_VERSION = 3;
 
     /// `HELENSST`.
     static final long MAGIC = 0x48454C454E535354L;
@@ -38,7 +42,15 @@ final class SSTableFormat {
     static final int CODEC_ZSTD = 2;
     static final int CODEC_SNAPPY = 3;
     static final int CODEC_DEFLATE = 4;
-    static final int CODEC_MAX = CODEC_DEFLATE;
+    static final int CODEC_ZSTD_DICTIONARY = 5;
+
+    /// Marks the block that holds the dictionary itself.
+    static final int CODEC_DICTIONARY_BLOCK = 6;
+
+    static final int CODEC_MAX = CODEC_DICTIONARY_BLOCK;
+
+    /// The first byte of a payload of [#CODEC_ZSTD_DICTIONARY] that is not in columns.
+    static final int ROW_LAYOUT = 0;
 
     /// LZ4 cannot do better, so a larger claim is a lie.
     static final int LZ4_RATIO_MAX = 255;
@@ -136,5 +148,13 @@ final class SSTableFormat {
         int shown = Math.min(length, HEX_BYTES_MAX);
         String hex = HexFormat.of().formatHex(array, offset, offset + shown);
         return shown == length ? hex : hex + "... (" + length + " bytes)";
+    }
+
+    /// Of all of the footer but the checksum itself.
+    static int footerCrc(byte[] footer) {
+        CRC32C crc = new CRC32C();
+        crc.update(footer, 0, FOOTER_CRC_AT);
+        crc.update(footer, FOOTER_VERSION_AT, FOOTER_BYTES - FOOTER_VERSION_AT);
+        return (int) crc.getValue();
     }
 }

@@ -2,6 +2,8 @@ package io.helenus.sstable.file;
 
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.codec.Checksums;
+import io.helenus.sstable.codec.DictionaryCache;
+import io.helenus.sstable.codec.ZstdDictionary;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /// An open SSTable. Any thread may read it, with its own [SSTableCursor] or [SSTablePoint].
 ///
-/// Opening reads the footer and the statistics. The index root is read on first use and kept; all other blocks go
+/// Opening reads the footer, the statistics and the compression dictionary.
+/// The index root is read on first use and kept; all other blocks go
 /// through the cache. The reader is reference-counted: a user that pins the file (a View) retains and releases it, and
 /// the last release closes it. Closing does not delete the file.
 public final class SSTableReader implements AutoCloseable {
@@ -29,6 +32,10 @@ public final class SSTableReader implements AutoCloseable {
     private final long schemaOffset;
     private final int schemaLength;
     private final SSTableMetadata metadata;
+    private final @Nullable ZstdDictionary dictionary;
+
+    /// The length of each of the dictionary's two blocks, or 0.
+    private final int dictionaryLength;
 
     private volatile byte @Nullable [] root;
 
@@ -104,9 +111,11 @@ public final class SSTableReader implements AutoCloseable {
         schemaLength = sectionLength(footer, SSTableFormat.FOOTER_SCHEMA_AT);
         long statisticsOffset = ByteWriter.getLong(footer, SSTableFormat.FOOTER_STATISTICS_AT);
         int statisticsLength = sectionLength(footer, SSTableFormat.FOOTER_STATISTICS_AT);
+        dictionaryLength =
+                hasDictionary() ? (int) (footerOffset() - statisticsOffset - statisticsLength) : 0;
         if (schemaOffset != rootOffset + rootLength
                 || statisticsOffset != schemaOffset + schemaLength
-                || statisticsOffset + statisticsLength != footerOffset()) {
+                || statisticsOffset + statisticsLength != dictionaryCopyOffset()) {
             throw new CorruptSSTableException(
                     path(),
                     footerOffset(),
@@ -116,6 +125,46 @@ public final class SSTableReader implements AutoCloseable {
         BlockFetcher fetcher = new BlockFetcher();
         fetcher.read(this, statisticsOffset, statisticsLength, true, false);
         metadata = new SSTableMetadata(fetcher.bytes(), path(), statisticsOffset);
+        dictionary = hasDictionary() ? readEitherDictionary() : null;
+    }
+
+    private ZstdDictionary readEitherDictionary() {
+        try {
+            return readDictionary(dictionaryCopyOffset(), dictionaryLength);
+        } catch (CorruptSSTableException | UncheckedIOException e) {
+            return readDictionary(SSTableFormat.HEADER_BYTES, dictionaryLength);
+        }
+    }
+
+    /// @throws CorruptSSTableException if the block is damaged or is not a dictionary
+    ZstdDictionary readDictionary(long offset, int length) {
+        ByteWriter block = new ByteWriter();
+        new BlockFetcher().copyStored(this, offset, length, block);
+        int payload = length - SSTableFormat.BLOCK_TRAILER_BYTES;
+        int rawLength = ByteWriter.getInt(block.array(), payload);
+        if (block.array()[payload + Integer.BYTES] != SSTableFormat.CODEC_DICTIONARY_BLOCK
+                || !ZstdDictionary.isWithinLimit(payload, rawLength)) {
+            throw new CorruptSSTableException(path(), offset, "not a compression dictionary");
+        }
+        return new ZstdDictionary(
+                block.setLength(payload).toArray(), rawLength, DictionaryCache.SHARED);
+    }
+
+    /// Whether the file has the format of `ZstdDictionaryCompressor`, even if its dictionary is empty.
+    public boolean hasDictionary() {
+        return version == SSTableFormat.DICTIONARY_VERSION;
+    }
+
+    @Nullable ZstdDictionary dictionary() {
+        return dictionary;
+    }
+
+    int dictionaryLength() {
+        return dictionaryLength;
+    }
+
+    long dictionaryCopyOffset() {
+        return footerOffset() - dictionaryLength;
     }
 
     private void checkHeader() throws IOException {
@@ -146,7 +195,7 @@ public final class SSTableReader implements AutoCloseable {
             throw new CorruptSSTableException(
                     path(), footerOffset(), "the magic number is missing: the file is truncated");
         }
-        int crc = SSTableWriter.footerCrc(footer);
+        int crc = SSTableFormat.footerCrc(footer);
         int expected = ByteWriter.getInt(footer, SSTableFormat.FOOTER_CRC_AT);
         if (crc != expected) {
             throw CorruptSSTableException.checksum(path(), footerOffset(), crc, expected);
@@ -167,8 +216,8 @@ public final class SSTableReader implements AutoCloseable {
 
     private void checkVersion(byte[] section, long offset, int at) {
         int version = ByteWriter.getInt(section, at);
-        if (Integer.compareUnsigned(version, SSTableFormat.VERSION) > 0) {
-            throw new SSTableVersionException(path(), version, SSTableFormat.VERSION);
+        if (Integer.compareUnsigned(version, SSTableFormat.DICTIONARY_VERSION) > 0) {
+            throw new SSTableVersionException(path(), version, SSTableFormat.DICTIONARY_VERSION);
         }
         if (version == 0) {
             throw new CorruptSSTableException(path(), offset + at, "version is 0");
@@ -196,9 +245,9 @@ public final class SSTableReader implements AutoCloseable {
         return fileBytes;
     }
 
-    /// Whether it has the format version that this release writes.
+    /// Whether it has a format version that this release writes.
     public boolean isCurrentVersion() {
-        return version == SSTableFormat.VERSION;
+        return version >= SSTableFormat.VERSION;
     }
 
     /// What the file says about its content.
@@ -216,7 +265,7 @@ public final class SSTableReader implements AutoCloseable {
     /// Memory that the open file holds outside the block cache.
     public long pinnedBytes() {
         byte[] loaded = root;
-        long pinned = metadata.encoded().length;
+        long pinned = metadata.encoded().length + (long) dictionaryLength;
         return loaded == null ? pinned : pinned + loaded.length;
     }
 
@@ -286,6 +335,9 @@ public final class SSTableReader implements AutoCloseable {
             throw new IllegalStateException(path() + ": released more often than retained");
         }
         if (left == 0) {
+            if (dictionary != null) {
+                dictionary.close();
+            }
             cache.invalidate(id);
             id = cache.nextReaderId(); // a late read fails whether or not its block was cached
 

@@ -1,6 +1,7 @@
 package io.helenus.sstable.file;
 
 import io.helenus.sstable.cache.BlockCache;
+import io.helenus.sstable.codec.ZstdDictionary;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
@@ -52,6 +53,8 @@ public final class SSTableRecovery {
     private boolean isComplete; // its last bytes are those of a footer
 
     private byte @Nullable [] schema;
+    private @Nullable ZstdDictionary dictionary;
+    private long dataOffset = SSTableFormat.HEADER_BYTES;
 
     /// A data block as an index page names it, with the deletion in force at its start.
     private record Child(int length, long timestamp, int time) {}
@@ -102,6 +105,7 @@ public final class SSTableRecovery {
             size = file.size();
             isComplete = endsWithMagic(file, size);
         }
+        findDictionary(places);
         try (SSTableReader plain = openWith(provisionalEnd())) {
             classify(plain, withNamed(plain, places), size);
         }
@@ -115,6 +119,24 @@ public final class SSTableRecovery {
                     path, 0, "its schema cannot be read, so its columns are unknown");
         }
         return openWith(end(header));
+    }
+
+    /// The copies of a dictionary are the first and the last block of the file.
+    private void findDictionary(List<BlockScanner.Place> places) throws IOException {
+        if (places.isEmpty()) {
+            return;
+        }
+        try (SSTableReader plain = openWith(provisionalEnd())) {
+            for (BlockScanner.Place place : List.of(places.getFirst(), places.getLast())) {
+                try {
+                    dictionary = plain.readDictionary(place.offset(), place.length());
+                    dataOffset += place.length();
+                    return;
+                } catch (CorruptSSTableException e) {
+                    // another kind of block
+                }
+            }
+        }
     }
 
     private static boolean endsWithMagic(BlockFile file, long size) throws IOException {
@@ -147,7 +169,11 @@ public final class SSTableRecovery {
 
     private BlockOutput output(RebuiltFile.End to) throws IOException {
         try (BlockFile file = files.open(path)) {
-            return new BlockOutput(to, Compression.none(), file.size());
+            BlockOutput out = new BlockOutput(to, Compression.none(), file.size());
+            if (dictionary != null) {
+                out.useDictionary(dictionary);
+            }
+            return out;
         }
     }
 
@@ -162,7 +188,7 @@ public final class SSTableRecovery {
         root.add(SSTableFormat.CODE_PLAIN, new ByteWriter(), new ByteWriter().writeVarint(0));
         RebuiltFile.End end = new RebuiltFile.End(path);
         try (BlockOutput out = output(end)) {
-            var _ = SSTableWriter.writeEnd(out, root.finish(), new byte[0], section.toArray());
+            var _ = out.writeEnd(root.finish(), new byte[0], section.toArray());
         }
         return end.toArray();
     }
@@ -226,7 +252,7 @@ public final class SSTableRecovery {
     }
 
     private void classify(SSTableReader plain, Collection<BlockScanner.Place> places, long size) {
-        long soundTo = SSTableFormat.HEADER_BYTES;
+        long soundTo = dataOffset;
         Kind before = null;
         for (BlockScanner.Place place : places) {
             Kind kind = kind(plain, place);
@@ -277,7 +303,7 @@ public final class SSTableRecovery {
         if (!pages
                 .isEmpty()) { // the root is sound: between the pages and filters that it names are
             // data
-            long from = SSTableFormat.HEADER_BYTES;
+            long from = dataOffset;
             for (Map.Entry<Long, Page> page : pages.entrySet()) {
                 long to = page.getKey() - page.getValue().filterLength();
                 if (hole.from() < to && hole.to() > from) {
@@ -445,7 +471,7 @@ public final class SSTableRecovery {
             boolean _ = lose(index, before, blocks.getLast().place.end(), Long.MAX_VALUE, null);
             ByteWriter section = new ByteWriter();
             statistics.finish(0, rawBytes, blocks.size(), index.pages, section);
-            var _ = SSTableWriter.writeEnd(out, index.finish(), header, section.toArray());
+            var _ = out.writeEnd(index.finish(), header, section.toArray());
         }
         return end.toArray();
     }

@@ -46,6 +46,11 @@ public final class SSTableVerifier {
             return what;
         }
 
+        /// False if the file has an intact copy of the damaged part.
+        public boolean affectsKeys() {
+            return toKey == null || toKey.length > 0;
+        }
+
         /// First key that may be concerned; empty for the beginning of the table.
         public byte[] fromKey() {
             return fromKey.clone();
@@ -92,6 +97,7 @@ public final class SSTableVerifier {
 
     public SSTableVerifier(SSTableReader reader) {
         this.reader = reader;
+        position += reader.dictionaryLength();
     }
 
     /// Checks everything once.
@@ -114,7 +120,20 @@ public final class SSTableVerifier {
         } catch (CorruptSSTableException | UncheckedIOException e) {
             add(e, reader.rootOffset(), new byte[0], null);
         }
+        if (reader.hasDictionary()) {
+            verifyDictionary(SSTableFormat.HEADER_BYTES);
+            verifyDictionary(reader.dictionaryCopyOffset());
+        }
         return new Report(blocks, items, damage);
+    }
+
+    /// The reader has an intact copy, so damage here affects no keys.
+    private void verifyDictionary(long offset) {
+        try {
+            reader.readDictionary(offset, reader.dictionaryLength()).close();
+        } catch (CorruptSSTableException | UncheckedIOException e) {
+            add(e, offset, new byte[0], new byte[0]);
+        }
     }
 
     /// Reads everything except the data blocks, and checks its checksums.

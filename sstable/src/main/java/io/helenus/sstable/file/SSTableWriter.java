@@ -1,16 +1,18 @@
 package io.helenus.sstable.file;
 
-import io.helenus.sstable.codec.Checksums;
+import io.helenus.sstable.codec.DictionaryTrainer;
+import io.helenus.sstable.codec.ZstdDictionary;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.RowKeys;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /// Writes one SSTable from items in key order. Not thread-safe. Memory is bounded by the block, page and filter sizes,
-/// except for the index root, which takes about 40 bytes for every few megabytes of data.
+/// except for the index root, which takes about 40 bytes for every few megabytes of data, and for the sample
+/// that a compression dictionary is trained on.
 ///
 /// Takes ownership of the file and closes it. After any exception, only [#abort] may be called. The caller is
 /// responsible for deleting the file, or for publishing a finished one.
@@ -36,7 +38,11 @@ public final class SSTableWriter implements AutoCloseable {
     private final ByteWriter indexValue = new ByteWriter();
     private final ByteWriter boundaryValue = new ByteWriter();
     private final ByteWriter filter = new ByteWriter(0);
-    private final StatisticsCollector statistics = new StatisticsCollector();
+    private StatisticsCollector statistics = new StatisticsCollector();
+    private final @Nullable DictionaryEncoder encoder;
+
+    /// The encoder, while blocks go to its sample instead of the file.
+    private @Nullable DictionaryEncoder sampler;
 
     /// The block being filled: at or before its first key and after all keys before it.
     private final ByteWriter separator = new ByteWriter();
@@ -83,8 +89,9 @@ public final class SSTableWriter implements AutoCloseable {
         this.schemaHeader = checked(schemaHeader);
         out = new BlockOutput(file, options.compression());
         block = new BlockBuilder(options.restartInterval());
-        ByteWriter header = header();
-        out.writeBytes(header.array(), header.length());
+        DictionaryTrainer trainer = options.compression().trainer();
+        encoder = trainer == null ? null : new DictionaryEncoder(options, trainer);
+        sampler = encoder;
     }
 
     private byte[] checked(byte[] header) {
@@ -99,13 +106,6 @@ public final class SSTableWriter implements AutoCloseable {
     /// Replaces the schema header, which is written at the end.
     public void describeAs(byte[] header) {
         schemaHeader = checked(header);
-    }
-
-    /// What each file begins with.
-    static ByteWriter header() {
-        ByteWriter header = new ByteWriter(SSTableFormat.HEADER_BYTES);
-        header.writeLong(SSTableFormat.MAGIC).writeInt(SSTableFormat.VERSION);
-        return header.writeInt(Checksums.crc32c(header.array(), 0, header.length()));
     }
 
     /// Appends an entry; its key must be greater than all before.
@@ -242,12 +242,41 @@ public final class SSTableWriter implements AutoCloseable {
         if (!block.isEmpty()) {
             throw new IllegalStateException(file.path() + ": a block cannot follow single items");
         }
+        sampler = null;
+        addBlock(items, payload, offset, length, rawLength, codec);
+        state = State.OPEN;
+    }
+
+    /// Takes ownership of the dictionary of the blocks that will be appended; for [BlockImporter].
+    void importDictionary(ZstdDictionary dictionary) {
+        out.useDictionary(dictionary);
+    }
+
+    /// Trains the dictionary, and starts the file again from the sampled blocks.
+    private void endSample(DictionaryEncoder sampled, boolean isWholeFile) throws IOException {
+        if (!block.isEmpty()) {
+            flushBlock();
+        }
+        sampler = null;
+        statistics = new StatisticsCollector();
+        lastLength = 0;
+        hashCount = 0;
+        blockPartitions = 0;
+        deletionTimestamp = RowCursor.NO_DELETION;
+        deletionTime = 0;
+        out.useDictionary(sampled.train(isWholeFile));
+        sampled.replaySample(this);
+    }
+
+    /// Writes and indexes an encoded data block.
+    void addBlock(
+            BlockIterator items, byte[] payload, int offset, int length, int rawLength, int codec)
+            throws IOException {
         flushPageIfFull(lastLength);
         for (boolean isFirst = true; items.next(); isFirst = false) {
             importItem(items, isFirst);
         }
         indexBlock(out.write(payload, offset, length, rawLength, codec), rawLength);
-        state = State.OPEN;
     }
 
     /// Checks and counts an item of an imported block, as [#item] does with one that it adds.
@@ -297,7 +326,8 @@ public final class SSTableWriter implements AutoCloseable {
 
     /// Roughly the file's length if it were finished now: where to cut compaction's output.
     public long bytesWritten() {
-        return out.position() + block.size();
+        long sampled = sampler == null ? 0 : sampler.estimatedSampleBytes();
+        return Math.max(out.position(), SSTableFormat.HEADER_BYTES) + sampled + block.size();
     }
 
     /// Writes what is left, the index's root, schema, statistics and footer, forces and closes.
@@ -313,40 +343,22 @@ public final class SSTableWriter implements AutoCloseable {
                     "%s: deletion %d is still in force at the end"
                             .formatted(file.path(), deletionTimestamp));
         }
-        if (!block.isEmpty()) {
+        if (sampler != null) {
+            endSample(sampler, true);
+        } else if (!block.isEmpty()) {
             flushBlock();
         }
         flushPage();
         ByteWriter section = new ByteWriter(512);
         statistics.finish(options.repairedAt(), rawBytes, blocks, indexPages, section);
         byte[] encoded = section.toArray();
-        long statisticsOffset = writeEnd(out, root.finish(), schemaHeader, encoded);
-        out.close();
+        long statisticsOffset = out.writeEnd(root.finish(), schemaHeader, encoded);
+        freeCompressors();
         file.force();
         file.close();
         fileChecksum = out.fileChecksum();
         state = State.FINISHED;
         return new SSTableMetadata(encoded, file.path(), statisticsOffset);
-    }
-
-    /// Writes what follows the index pages.
-    ///
-    /// @return where the statistics are
-    static long writeEnd(BlockOutput out, ByteWriter root, byte[] schemaHeader, byte[] statistics)
-            throws IOException {
-        ByteWriter footer = new ByteWriter(SSTableFormat.FOOTER_BYTES);
-        footer.writeLong(out.writeCompressed(root)).writeInt(out.lastLength());
-        footer.writeLong(out.writeRaw(schemaHeader, schemaHeader.length));
-        footer.writeInt(out.lastLength());
-        long statisticsOffset = out.writeRaw(statistics, statistics.length);
-        footer.writeLong(statisticsOffset).writeInt(out.lastLength());
-        footer.writeLong(out.position() + SSTableFormat.FOOTER_BYTES);
-        footer.writeInt(SSTableFormat.FOOTER_BYTES);
-        footer.writeInt(0).writeInt(SSTableFormat.VERSION).writeLong(SSTableFormat.MAGIC);
-        footer.setInt(SSTableFormat.FOOTER_CRC_AT, footerCrc(footer.array()));
-        out.writeBytes(footer.array(), footer.length());
-        out.flush();
-        return statisticsOffset;
     }
 
     /// Length of the finished file.
@@ -371,7 +383,7 @@ public final class SSTableWriter implements AutoCloseable {
     public void abort() throws IOException {
         if (state != State.FINISHED && state != State.ABORTED) {
             state = State.ABORTED;
-            out.close();
+            freeCompressors();
             file.close();
         }
     }
@@ -379,6 +391,13 @@ public final class SSTableWriter implements AutoCloseable {
     @Override
     public void close() throws IOException {
         abort();
+    }
+
+    private void freeCompressors() {
+        out.close();
+        if (encoder != null) {
+            encoder.close();
+        }
     }
 
     /// Every step fails the writer unless it comes to its end.
@@ -406,6 +425,9 @@ public final class SSTableWriter implements AutoCloseable {
                     "%s: key is %d bytes, limit is %d"
                             .formatted(file.path(), keyLength, SSTableFormat.KEY_BYTES_MAX));
         }
+        if (sampler != null && !sampler.canSample((long) block.size() + keyLength + valueLength)) {
+            endSample(sampler, false);
+        }
         int shared = Arrays.mismatch(lastKey, 0, lastLength, key, keyOffset, keyOffset + keyLength);
         boolean ascends =
                 shared == lastLength
@@ -421,8 +443,8 @@ public final class SSTableWriter implements AutoCloseable {
         }
         int bytes = keyLength - shared + valueLength + 4;
         if (block.isEmpty()) {
-            beginBlock(key, keyOffset, 0);
-        } else if (block.size() + bytes > blockBytesMax()
+            beginBlock(key, keyOffset, lastLength == 0 ? 0 : shared + 1);
+        } else if (block.size() + bytes > blockBytesMax(beginsPartition)
                 && block.size() >= bytesMinBefore(shared)) {
             flushBlock();
             flushPageIfFull(shared);
@@ -487,7 +509,12 @@ public final class SSTableWriter implements AutoCloseable {
 
     private void flushBlock() throws IOException {
         ByteWriter raw = block.finish();
-        indexBlock(out.writeCompressed(raw), raw.length());
+        if (sampler != null) {
+            sampler.addSample(raw);
+            block.clear();
+            return;
+        }
+        indexBlock(out.writeData(raw, encoder), raw.length());
         if (smallBlocksLeft > 0) {
             smallBlocksLeft--;
         } else if (blockPartitions >= SMALL_BLOCK_PARTITIONS_MIN
@@ -500,8 +527,11 @@ public final class SSTableWriter implements AutoCloseable {
 
     /// A read that misses the cache reads, checks and decompresses a whole block. Large blocks pay for that by compressing
     /// better or by holding the rows of a slice; small partitions that hardly compress get neither benefit.
-    private int blockBytesMax() {
+    private int blockBytesMax(boolean beginsPartition) {
         int full = options.blockBytes();
+        if (encoder != null && beginsPartition && block.restartCount() > blockPartitions) {
+            return full / 3; // values repeat within a wide partition, so avoid splitting it
+        }
         return smallBlocksLeft == 0
                 ? full
                 : Math.max(full / 4, Math.min(full, SMALL_BLOCK_BYTES_MIN));
@@ -553,14 +583,5 @@ public final class SSTableWriter implements AutoCloseable {
         indexValue.writeVarint(filterLength);
         root.add(SSTableFormat.CODE_PLAIN, page.first(), indexValue);
         page.clear();
-    }
-
-    /// Of all of the footer but the checksum itself.
-    static int footerCrc(byte[] footer) {
-        CRC32C crc = new CRC32C();
-        crc.update(footer, 0, SSTableFormat.FOOTER_CRC_AT);
-        int rest = SSTableFormat.FOOTER_VERSION_AT;
-        crc.update(footer, rest, SSTableFormat.FOOTER_BYTES - rest);
-        return (int) crc.getValue();
     }
 }

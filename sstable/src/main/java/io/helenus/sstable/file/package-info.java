@@ -20,16 +20,18 @@
 /// | part        | bytes | content                                                           |
 /// |-------------|------:|-------------------------------------------------------------------|
 /// | header      |    16 | see below                                                         |
+/// | dictionary  |     n | block, only in version 3                                          |
 /// | page groups |     n | for each index page: its data blocks, its filter, the page itself |
 /// | root        |     n | block: one entry for each index page                              |
 /// | schema      |     n | block: the engine's description of the columns                    |
 /// | statistics  |     n | block: see below                                                  |
+/// | dictionary  |     n | a copy of that block, only in version 3                           |
 /// | footer      |    64 | see below                                                         |
 ///
 /// | header       | at | bytes | meaning                                                           |
 /// |--------------|---:|------:|-------------------------------------------------------------------|
 /// | magic        |  0 |     8 | `HELENSST`                                                        |
-/// | version      |  8 |     4 | 2; 1 is the same without counters; a higher one is refused        |
+/// | version      |  8 |     4 | 2; 1 lacks counters; 3 has a dictionary; a higher one is refused  |
 /// | checksum     | 12 |     4 | CRC32C of bytes 0 to 11                                           |
 ///
 /// | footer       | at | bytes | meaning                                                           |
@@ -49,7 +51,7 @@
 /// |------------|------:|-------------------------------------------------------------------------------------|
 /// | payload    |     n | the raw bytes, or their compressed form if that is worth while                      |
 /// | raw length |     4 | of the payload before compression                                                   |
-/// | codec      |     1 | 0 none, 1 LZ4, 2 Zstandard, 3 Snappy, 4 Deflate in zlib's frame; others are refused |
+/// | codec      |     1 | 0 none, 1 LZ4, 2 Zstandard, 3 Snappy, 4 Deflate in zlib's frame; 5 and 6 see below  |
 /// | checksum   |     4 | CRC32C of the three fields above and the block's offset (8 bytes)                   |
 ///
 /// Data blocks, index pages and the root have the same inner layout:
@@ -94,6 +96,18 @@
 ///
 /// Readers accept blocks of any size. The writer closes data blocks at a quarter of the configured size, but at no less than
 /// 4 KiB, while they hold many partitions and compression saves less than an eighth.
+///
+/// # Dictionary compression
+///
+/// The dictionary block has codec 6. Its payload is the dictionary as a Zstandard frame, or empty. Data blocks of codec 5
+/// contain a Zstandard frame that uses the dictionary and has no magic number:
+///
+/// | layout  | payload |
+/// |---------|---------|
+/// | rows    | byte 0, frame of the raw block |
+/// | columns | varints: restart interval, text length, length of the numbers; the numbers; frame of the text, unless that is empty |
+///
+/// [io.helenus.sstable.columnar] describes numbers and text. Both layouts decode to the same raw block.
 ///
 /// # Bloom filter
 ///

@@ -1,6 +1,7 @@
 package io.helenus.sstable.file;
 
 import io.helenus.sstable.cache.BlockCache;
+import io.helenus.sstable.codec.DictionaryTrainer;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
@@ -9,6 +10,7 @@ import io.helenus.sstable.model.RowWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -233,6 +235,11 @@ final class Items {
         return SSTableReader.open(files, PATH, cache());
     }
 
+    static Compression dictionary(int sampleBytes) {
+        return Compression.zstdDictionary(
+                3, new DictionaryTrainer(4096, sampleBytes, Duration.ZERO, () -> 0));
+    }
+
     static SSTableOptions smallOptions() {
         return SSTableOptions.defaults().withBlockBytes(64).withIndexPageBytes(64);
     }
@@ -246,8 +253,9 @@ final class Items {
                 .withIndexPageBytes(pageBytes[random.nextInt(pageBytes.length)])
                 .withRestartInterval(intervals[random.nextInt(intervals.length)])
                 .withCompression(
-                        switch (random.nextInt(3)) {
+                        switch (random.nextInt(4)) {
                             case 0 -> Compression.none();
+                            case 3 -> dictionary(1 << random.nextInt(16));
                             case 1 -> Compression.zstd(1);
                             default -> Compression.lz4();
                         })

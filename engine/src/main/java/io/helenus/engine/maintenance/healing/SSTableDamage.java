@@ -23,6 +23,8 @@ record SSTableDamage(SSTable file, RangeSet lost, boolean isObjectLost) {
             return null;
         }
         RangeSet lost = RangeSet.EMPTY;
+        boolean isLocated = false; // a damaged copy of a dictionary loses no range
+
         try {
             if (hasLostObject(file)) {
                 return new SSTableDamage(file, SSTableSlice.span(file), true);
@@ -31,13 +33,14 @@ record SSTableDamage(SSTable file, RangeSet lost, boolean isObjectLost) {
                 for (SSTableVerifier.Damage each :
                         new SSTableVerifier(file.reader()).verify().damage()) {
                     lost = lost.plus(tokens(each));
+                    isLocated |= !lost.isEmpty() || !each.affectsKeys();
                 }
             }
         } finally {
             file.release();
         }
         RangeSet span = SSTableSlice.span(file);
-        if (!lost.isEmpty()) {
+        if (isLocated) {
             return new SSTableDamage(file, lost.intersect(span), false);
         }
         return file.table().recheck(file) == null ? null : new SSTableDamage(file, span, false);

@@ -79,6 +79,9 @@ public record SSTableSlice(SSTable file, RangeSet ranges) {
         out.ensure((int) Math.min(CHUNK_BYTES + SPARE_BYTES, file.file().bytes()));
         try (BlockExporter blocks =
                 new BlockExporter(file.reader(), file.table().settings().sstable())) {
+            if (position.length > 0) {
+                blocks.omitDictionary();
+            }
             for (TokenRange range : ranges.ranges()) {
                 byte[] start = RangeSet.startKey(range);
                 byte[] end = RangeSet.endKey(range);

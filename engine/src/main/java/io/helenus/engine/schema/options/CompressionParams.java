@@ -29,13 +29,15 @@ public record CompressionParams(
         LZ4_HIGH,
         ZSTD,
         SNAPPY,
-        DEFLATE
+        DEFLATE,
+        ZSTD_DICTIONARY
     }
 
     private static final String PACKAGE = "org.apache.cassandra.io.compress.";
     private static final String LZ4 = PACKAGE + "LZ4Compressor";
     private static final String NOOP = PACKAGE + "NoopCompressor";
     private static final String ZSTD = PACKAGE + "ZstdCompressor";
+    private static final String ZSTD_DICTIONARY = PACKAGE + "ZstdDictionaryCompressor";
     private static final String SNAPPY = PACKAGE + "SnappyCompressor";
     private static final String DEFLATE = PACKAGE + "DeflateCompressor";
 
@@ -48,6 +50,7 @@ public record CompressionParams(
     private static final String LZ4_LEVEL = "lz4_high_compressor_level";
     private static final int LZ4_LEVEL_DEFAULT = 9;
     private static final String ZSTD_LEVEL = "compression_level";
+    private static final int DICTIONARY_FEATURE_LEVEL = 6;
     private static final int CHUNK_LENGTH_DEFAULT_KB = 16;
     private static final int CHUNK_LENGTH_MAX_KB = 16 << 10;
 
@@ -56,6 +59,11 @@ public record CompressionParams(
 
     public CompressionParams {
         options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
+    }
+
+    /// The lowest cluster feature level at which every node has this compressor.
+    public int requiredFeatureLevel() {
+        return algorithm == Algorithm.ZSTD_DICTIONARY ? DICTIONARY_FEATURE_LEVEL : 1;
     }
 
     private static void noWarning(String warning) {
@@ -100,7 +108,16 @@ public record CompressionParams(
                 level = high;
             }
         } else if (algorithm == Algorithm.ZSTD) {
-            level = zstdLevel(left, shown);
+            level = zstdLevel(ZSTD, left, shown);
+        } else if (algorithm == Algorithm.ZSTD_DICTIONARY) {
+            level = zstdLevel(ZSTD_DICTIONARY, left, shown);
+            var _ = DictionaryTraining.of(left);
+            for (String name : DictionaryTraining.NAMES) {
+                String value = left.remove(name);
+                if (value != null) {
+                    shown.put(name, value);
+                }
+            }
         }
         if (!left.isEmpty()) {
             throw CqlException.config(
@@ -150,6 +167,7 @@ public record CompressionParams(
         return switch (fullName) {
             case LZ4 -> Algorithm.LZ4;
             case ZSTD -> Algorithm.ZSTD;
+            case ZSTD_DICTIONARY -> Algorithm.ZSTD_DICTIONARY;
             case SNAPPY -> Algorithm.SNAPPY;
             case DEFLATE -> Algorithm.DEFLATE;
             case NOOP -> Algorithm.NONE;
@@ -234,7 +252,8 @@ public record CompressionParams(
                                 Compression.LZ4_HIGH_LEVEL_MAX));
     }
 
-    private static int zstdLevel(Map<String, String> left, Map<String, String> shown) {
+    private static int zstdLevel(
+            String className, Map<String, String> left, Map<String, String> shown) {
         String text = left.remove(ZSTD_LEVEL);
         if (text == null) {
             return Compression.ZSTD_LEVEL_DEFAULT;
@@ -244,18 +263,22 @@ public record CompressionParams(
         try {
             level = Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw zstdError(e);
+            throw zstdError(className, e);
         }
         if (level < Compression.ZSTD_LEVEL_MIN || level > Compression.ZSTD_LEVEL_MAX) {
             throw zstdError(
+                    className,
                     new IllegalArgumentException("%s=%d is invalid".formatted(ZSTD_LEVEL, level)));
         }
         return level;
     }
 
-    private static CqlException zstdError(IllegalArgumentException cause) {
+    private static CqlException zstdError(String className, IllegalArgumentException cause) {
         return CqlException.config(
-                "ZstdCompressor.create() threw an error: %s %s"
-                        .formatted(cause.getClass().getName(), cause.getMessage()));
+                "%s.create() threw an error: %s %s"
+                        .formatted(
+                                className.substring(PACKAGE.length()),
+                                cause.getClass().getName(),
+                                cause.getMessage()));
     }
 }

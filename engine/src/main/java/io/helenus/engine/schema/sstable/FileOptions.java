@@ -2,31 +2,50 @@ package io.helenus.engine.schema.sstable;
 
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.CompressionParams;
+import io.helenus.engine.schema.options.DictionaryTraining;
+import io.helenus.sstable.codec.DictionaryTrainer;
 import io.helenus.sstable.codec.ZstdLibrary;
 import io.helenus.sstable.file.Compression;
 import io.helenus.sstable.file.SSTableOptions;
 import java.io.IOException;
+import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 
 /// Derives the SSTable options from a table's options. Stateless.
 public final class FileOptions {
     private FileOptions() {}
 
+    /// For one bulk job, during which `training_min_frequency` does not elapse.
     public static SSTableOptions of(TableSchema table) {
+        return of(table, () -> 0);
+    }
+
+    public static SSTableOptions of(TableSchema table, LongSupplier nanoClock) {
         CompressionParams compression = table.options().compression();
         return SSTableOptions.defaults()
                 .withBlockBytes(compression.chunkLengthKb() << 10)
                 .withFilterFpChance(table.options().bloomFilterFpChance())
                 .withCompression(
-                        compression(compression).withRatioMin(compression.minCompressRatio()));
+                        compression(compression, nanoClock)
+                                .withRatioMin(compression.minCompressRatio()));
     }
 
-    private static Compression compression(CompressionParams params) {
+    private static Compression compression(CompressionParams params, LongSupplier nanoClock) {
         return switch (params.algorithm()) {
             case NONE -> Compression.none();
             case LZ4 -> Compression.lz4();
             case LZ4_HIGH -> Compression.lz4High(params.level());
-            case ZSTD -> zstdOrLz4(params.level());
+            case ZSTD -> zstdOrLz4(Compression.zstd(params.level()));
+            case ZSTD_DICTIONARY -> {
+                DictionaryTraining training = DictionaryTraining.of(params.options());
+                var trainer =
+                        new DictionaryTrainer(
+                                training.dictionaryBytesMax(),
+                                training.sampleBytesMax(),
+                                training.interval(),
+                                nanoClock);
+                yield zstdOrLz4(Compression.zstdDictionary(params.level(), trainer));
+            }
             case SNAPPY -> Compression.snappy();
             case DEFLATE -> Compression.deflate();
         };
@@ -34,10 +53,10 @@ public final class FileOptions {
 
     /// A table that cannot flush would block all writes in the end. Every block names its own codec, so LZ4 can
     /// stand in.
-    private static Compression zstdOrLz4(int level) {
+    private static Compression zstdOrLz4(Compression zstd) {
         try {
             ZstdLibrary.load();
-            return Compression.zstd(level);
+            return zstd;
         } catch (IOException e) {
             LoggerFactory.getLogger(FileOptions.class)
                     .warn("Compressing with LZ4 instead of Zstandard: {}", e.getMessage());

@@ -314,6 +314,7 @@ final class StreamReceiver implements AutoCloseable {
                 .importer()
                 .checkingHeaders(header ->
                         SchemaHeader.requireFits(SchemaHeader.decode(header), into.schema()))
+                .checkingContent(new FormatCheck(state.featureLevel()))
                 .checkingContent(
                         new OwnershipCheck(state, keyspace(state), tables.hostId(), advice));
     }

@@ -355,6 +355,9 @@ public final class SstableCommand implements Command {
 
     /// @param decoder null if keys cannot be named
     static String text(SSTableVerifier.Damage damage, @Nullable SstableDecoder decoder) {
+        if (!damage.affectsKeys()) {
+            return damage.what() + "; no keys are affected";
+        }
         byte[] from = damage.fromKey();
         byte[] to = damage.toKey();
         return "%s; keys from %s to %s"

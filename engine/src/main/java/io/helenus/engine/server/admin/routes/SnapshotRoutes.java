@@ -10,6 +10,7 @@ import io.helenus.engine.server.admin.AdminRequest;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.server.admin.TableSelection;
+import io.helenus.engine.server.bulkload.FormatCheck;
 import io.helenus.engine.server.bulkload.OwnershipCheck;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
@@ -287,6 +288,7 @@ public final class SnapshotRoutes {
                                         SchemaHeader.decode(header), table.schema()));
         ClusterState state = node.cluster().state();
         KeyspaceSchema keyspace = state.schema().keyspace(table.schema().keyspace());
+        importer = importer.checkingContent(new FormatCheck(state.featureLevel()));
         if (!checksTokens || keyspace == null) {
             return importer;
         }

@@ -15,6 +15,9 @@ public final class Configuration implements Part {
     static final List<String> STRATEGIES =
             List.of("SizeTiered", "Leveled", "TimeWindow", "Unified");
 
+    private static final String DICTIONARY =
+            "{'class': 'ZstdDictionaryCompressor', 'chunk_length_in_kb': 1, 'training_max_total_sample_size': '16KiB'}";
+
     private final Map<String, String> settings = new TreeMap<>();
 
     public Configuration(Scenario scenario) {
@@ -39,6 +42,9 @@ public final class Configuration implements Part {
                 scenario.workloads.forEach(
                         each -> each.options.put("compaction", compaction(strategy)));
             }
+        }
+        if (plan.chance("compression").happens(0.25)) {
+            scenario.workloads.forEach(each -> each.options.putIfAbsent("compression", DICTIONARY));
         }
         if (hasShortGrace) {
             scenario.workloads.forEach(each -> each.options.put("gc_grace_seconds", "30"));

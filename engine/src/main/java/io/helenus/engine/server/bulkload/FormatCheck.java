@@ -1,0 +1,17 @@
+package io.helenus.engine.server.bulkload;
+
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.sstable.file.SSTableReader;
+import java.util.function.Consumer;
+
+/// Refuses to import an SSTable that some node of the cluster could not read when it is streamed there.
+public record FormatCheck(int featureLevel) implements Consumer<SSTableReader> {
+    @Override
+    public void accept(SSTableReader reader) {
+        if (reader.hasDictionary() && featureLevel < FeatureLevel.SIX) {
+            throw new IllegalArgumentException(
+                    "ZstdDictionaryCompressor requires feature level %d, but the cluster is at level %d"
+                            .formatted(FeatureLevel.SIX, featureLevel));
+        }
+    }
+}

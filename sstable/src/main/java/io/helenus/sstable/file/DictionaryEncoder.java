@@ -1,0 +1,199 @@
+package io.helenus.sstable.file;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
+import io.helenus.sstable.codec.DictionaryCache;
+import io.helenus.sstable.codec.DictionaryTrainer;
+import io.helenus.sstable.codec.ZstdDictionary;
+import io.helenus.sstable.columnar.ColumnDecoder;
+import io.helenus.sstable.columnar.ColumnEncoder;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowCursor;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Compresses the data blocks of one file with a dictionary. It collects the file's first blocks as a sample, trains the
+/// dictionary, and then encodes each block by rows or by columns, whichever was smaller when both were last tried. Holds
+/// native memory until it is closed. Not thread-safe.
+final class DictionaryEncoder implements AutoCloseable {
+    /// Both layouts are tried for one block in so many.
+    private static final int PROBE_PERIOD = 32;
+
+    /// Estimates the stored size of the sample.
+    private static final int TYPICAL_RATIO = 4;
+
+    private final SSTableOptions options;
+    private final DictionaryTrainer trainer;
+    private final ColumnEncoder columns = new ColumnEncoder();
+    private final ColumnDecoder checker = new ColumnDecoder();
+    private final BlockBuilder checked;
+    private final BlockIterator items = new BlockIterator();
+    private final ByteWriter text = new ByteWriter();
+    private final ByteWriter byRows = new ByteWriter();
+    private final ByteWriter byColumns = new ByteWriter();
+    private final ArrayDeque<byte[]> sample = new ArrayDeque<>();
+    private final ZstdCompressCtx context = new ZstdCompressCtx();
+    private long sampleBytes;
+    private long blocks;
+
+    /// Bytes that columns have saved over rows in recent probes.
+    private long columnGain;
+
+    DictionaryEncoder(SSTableOptions options, DictionaryTrainer trainer) {
+        this.options = options;
+        this.trainer = trainer;
+        checked = new BlockBuilder(options.restartInterval());
+        context.setLevel(options.compression().level())
+                .setMagicless(true)
+                .setDictID(false)
+                .setContentSize(false);
+    }
+
+    boolean canSample(long bytes) {
+        return sampleBytes + bytes <= trainer.sampleBytesMax();
+    }
+
+    void addSample(ByteWriter raw) {
+        sample.add(raw.toArray());
+        sampleBytes += raw.length();
+    }
+
+    long estimatedSampleBytes() {
+        return sampleBytes / TYPICAL_RATIO;
+    }
+
+    /// Trains the dictionary on the bytes that it will compress in the better layout.
+    ZstdDictionary train(boolean isWholeFile) {
+        int index = 0;
+        for (byte[] raw : sample) {
+            if (index++ % PROBE_PERIOD == 0) {
+                var _ = encodeBothWays(raw, raw.length);
+            }
+        }
+        List<byte[]> inputs = new ArrayList<>();
+        for (byte[] raw : sample) {
+            inputs.add(columnGain > 0 && split(raw, raw.length) != null ? text.toArray() : raw);
+        }
+        byte[] content = trainer.dictionaryFor(inputs, isWholeFile);
+        context.loadDict(content);
+        return ZstdDictionary.of(content, DictionaryCache.SHARED);
+    }
+
+    /// Passes the sampled blocks to the writer, encoded, and forgets them.
+    void replaySample(SSTableWriter writer) throws IOException {
+        for (byte[] raw = sample.poll(); raw != null; raw = sample.poll()) {
+            ByteWriter payload = encode(raw, raw.length);
+            rewind(raw, raw.length);
+            if (payload == null) {
+                writer.addBlock(items, raw, 0, raw.length, raw.length, SSTableFormat.CODEC_NONE);
+            } else {
+                writer.addBlock(
+                        items,
+                        payload.array(),
+                        0,
+                        payload.length(),
+                        raw.length,
+                        SSTableFormat.CODEC_ZSTD_DICTIONARY);
+            }
+        }
+    }
+
+    /// @return the payload, valid until the next call; null if too little is saved
+    @Nullable ByteWriter encode(byte[] raw, int length) {
+        ByteWriter payload;
+        if (blocks++ % PROBE_PERIOD == 0) {
+            payload = encodeBothWays(raw, length);
+        } else {
+            payload =
+                    columnGain > 0 && encodeColumns(raw, length)
+                            ? byColumns
+                            : encodeRows(raw, length);
+        }
+        return payload.length() <= options.compression().lengthMax(length) ? payload : null;
+    }
+
+    private ByteWriter encodeBothWays(byte[] raw, int length) {
+        int rowBytes = encodeRows(raw, length).length();
+        if (!encodeColumns(raw, length)) {
+            return byRows;
+        }
+        columnGain = columnGain / 2 + rowBytes - byColumns.length();
+        return byColumns.length() < rowBytes ? byColumns : byRows;
+    }
+
+    private ByteWriter encodeRows(byte[] raw, int length) {
+        compress(raw, length, byRows.clear().writeByte(SSTableFormat.ROW_LAYOUT));
+        return byRows;
+    }
+
+    private boolean encodeColumns(byte[] raw, int length) {
+        ByteWriter numbers = split(raw, length);
+        if (numbers == null || !decodesTo(numbers, raw, length)) {
+            return false;
+        }
+        byColumns.clear().writeVarint(options.restartInterval()).writeVarint(text.length());
+        byColumns.writeVarint(numbers.length()).writeBytes(numbers.array(), 0, numbers.length());
+        if (text.length() > 0) {
+            compress(text.array(), text.length(), byColumns);
+        }
+        return true;
+    }
+
+    /// Fills [#text] and returns the numbers; null if the block is too large for columns.
+    private @Nullable ByteWriter split(byte[] raw, int length) {
+        columns.clear();
+        rewind(raw, length);
+        long bytes = length;
+        while (items.next()) {
+            bytes += items.shared;
+            if (bytes > ColumnDecoder.BYTES_MAX) {
+                return null;
+            }
+            columns.add(
+                    items.code,
+                    items.keyArray,
+                    items.keyLength,
+                    raw,
+                    items.valueOffset,
+                    items.valueLength);
+        }
+        ByteWriter numbers = columns.finish(text.clear());
+        return numbers.length() < length ? numbers : null;
+    }
+
+    /// Columns do not preserve every spelling of a row, such as a padded varint.
+    private boolean decodesTo(ByteWriter numbers, byte[] raw, int length) {
+        System.arraycopy(text.array(), 0, checker.textBuffer(text.length()), 0, text.length());
+        checked.clear();
+        if (!checker.decode(numbers.array(), 0, numbers.length(), checked)) {
+            return false;
+        }
+        ByteWriter decoded = checked.finish();
+        return Arrays.equals(decoded.array(), 0, decoded.length(), raw, 0, length);
+    }
+
+    private void rewind(byte[] raw, int length) {
+        items.view.wrap(null, 0, raw, length);
+        items.reset(RowCursor.NO_DELETION, 0);
+    }
+
+    private void compress(byte[] from, int length, ByteWriter to) {
+        int bound = Math.toIntExact(Zstd.compressBound(length));
+        to.ensure(bound);
+        to.setLength(
+                to.length()
+                        + context.compressByteArray(
+                                to.array(), to.length(), bound, from, 0, length));
+    }
+
+    /// Idempotent.
+    @Override
+    public void close() {
+        sample.clear();
+        context.close();
+    }
+}
