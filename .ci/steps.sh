@@ -10,7 +10,7 @@ all_stages() {
   stage slow-tests packages
   stage simulation injected-bugs
   # One lane has the steps that listen on 127.0.0.1. The others have addresses of their own; the longest come first.
-  local clusters='soak operations backup upgrade-1a5a83f upgrade-780edd56 resize secure-switch migration secure-clients
+  local clusters='soak operations backup upgrade-1a5a83f upgrade-780edd56 resize compression secure-switch migration secure-clients
     encryption old-backups cold changes transactions large-requests monitoring console load spring host-limits'
   stage "nine-nodes drivers tour manual $clusters" "$clusters"
   stage start
@@ -172,6 +172,9 @@ step_operations() { test/cluster/operations.py --first-address 127.0.30.1; }
 
 step resize 900 'three nodes grow to six and shrink to four under load'
 step_resize() { short_lived test/cluster/resize.sh --rows 50000 --first-address 127.0.31.1; }
+
+step compression 600 'dictionary compression through bootstrap, cold storage and restore'
+step_compression() { short_lived test/cluster/compression.sh 127.0.48.1; }
 
 step backup 1200 'backups to S3, restored into two nodes and into five'
 step_backup() { test/cluster/backup.py s3; }
