@@ -3,10 +3,11 @@
 
     compression.py [--servers helenus,5.0.6,6.0-alpha2] [--scale N] [--address IP] [--peer DIR]
 
-The tables are JSON documents, a numeric time series and an inbox. Bytes are those of all SSTable files, including
-indexes, filters and dictionaries. Cassandra runs the "latest" profile, and trains its dictionaries by nodetool.
-Reads choose rows at random, with a block cache so small that nearly each one decompresses a block from the page
-cache. Rounds alternate between the settings, and the first third is warm-up. Fails if a read returns a wrong value."""
+The tables are JSON documents, a numeric time series and an inbox. Bytes are those of all SSTable files,
+including indexes, filters and dictionaries. Cassandra runs the "latest" profile, and trains its
+dictionaries by nodetool. Reads choose rows at random, with a block cache so small that nearly each one
+decompresses a block from the page cache. Rounds alternate between the settings, and the first third is
+warm-up. Fails if a read returns a wrong value."""
 
 import argparse
 import os
@@ -26,7 +27,7 @@ from nodes import LAUNCHER, cpu_nanos, nanos_since, start_node
 # Compressor, chunk length in KiB and level.
 CASSANDRA_5 = ["LZ4:16", "Deflate:64", "Zstd:16:3", "Zstd:64:19"]
 CASSANDRA_6 = ["ZstdDictionary:16:3", "ZstdDictionary:16:19", "ZstdDictionary:64:19"]
-HELENUS = ["LZ4:16", "Zstd:16:3", "ZstdDictionary:16:3", "ZstdDictionary:8:19", "ZstdDictionary:16:19"]
+HELENUS = ["LZ4:16", "ZstdDictionary:16:3", "ZstdDictionary:4:19", "ZstdDictionary:8:19"]
 IN_FLIGHT = 64
 READS = 3000
 ERROR, STARTUP, QUERY, PREPARE, EXECUTE = 0, 1, 7, 9, 10
@@ -62,12 +63,14 @@ class Client:
         prepared = self.call(PREPARE, [sized(text.encode())])[0]
         head = prepared[4:6 + prepared[5]] + struct.pack(">HBH", 1, 3, len(rows[0]))
         bodies = [head + b"".join(map(sized, row)) for row in rows]
-        return [each for at in range(0, len(rows), IN_FLIGHT) for each in self.call(EXECUTE, bodies[at:at + IN_FLIGHT])]
+        return [each for at in range(0, len(rows), IN_FLIGHT)
+                for each in self.call(EXECUTE, bodies[at:at + IN_FLIGHT])]
 
 
 def option(setting: str) -> str:
     name, *values = setting.split(":")
-    return str({"class": f"{name}Compressor", **dict(zip(["chunk_length_in_kb", "compression_level"], values))})
+    return str({"class": f"{name}Compressor",
+                **dict(zip(["chunk_length_in_kb", "compression_level"], values))})
 
 
 def names(table: Table) -> list[str]:
@@ -75,10 +78,12 @@ def names(table: Table) -> list[str]:
 
 
 def load(client: Client, keyspace: str, data: list[Table], setting: str) -> None:
-    client.query(f"CREATE KEYSPACE {keyspace} WITH replication = {{'class': 'SimpleStrategy', 'replication_factor': 1}}")
+    client.query(f"CREATE KEYSPACE {keyspace}"
+                 " WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}")
     for table in data:
         client.query(f"CREATE TABLE {keyspace}.{table.name} ({', '.join(table.columns)},"
-                     f" PRIMARY KEY ({', '.join(names(table)[:table.key_columns])})) WITH compression = {option(setting)}"
+                     f" PRIMARY KEY ({', '.join(names(table)[:table.key_columns])}))"
+                     f" WITH compression = {option(setting)}"
                      " AND compaction = {'class': 'SizeTieredCompactionStrategy'}")
         client.execute(f"INSERT INTO {keyspace}.{table.name} ({', '.join(names(table))})"
                        f" VALUES ({', '.join('?' * len(table.columns))}) USING TIMESTAMP ?", table.rows)
@@ -110,9 +115,11 @@ def measure_helenus(stack: ExitStack, options: argparse.Namespace, data: list[Ta
     keyspaces = {f"k{number}": setting for number, setting in enumerate(options.settings.split(","))}
     for keyspace, setting in keyspaces.items():
         load(client, keyspace, data, setting)
-        subprocess.run([LAUNCHER, "node", "--host", options.address, "flush"], check=True, stdout=subprocess.DEVNULL)
+        subprocess.run([LAUNCHER, "node", "--host", options.address, "flush"],
+                       check=True, stdout=subprocess.DEVNULL)
     rounds = [
-        {(keyspace, table.name): micros_per_read(client, pid, keyspace, table) for table in data for keyspace in keyspaces}
+        {(keyspace, table.name): micros_per_read(client, pid, keyspace, table)
+         for table in data for keyspace in keyspaces}
         for _ in range(options.rounds)
     ][options.rounds // 3:]
     for table in data:
@@ -120,19 +127,22 @@ def measure_helenus(stack: ExitStack, options: argparse.Namespace, data: list[Ta
             micros = statistics.median(each[keyspace, table.name] for each in rounds)
             ratio = statistics.median(each[keyspace, table.name] / each["k0", table.name] for each in rounds)
             size = bytes_per_row(work, keyspace, table, "*.sst")
-            print(f"{'helenus':<12}{table.name:<11}{setting:<22}{size:>7.1f} bytes{micros:>7.1f} µs{ratio:>6.2f}")
+            print(f"{'helenus':<12}{table.name:<11}{setting:<22}{size:>7.1f} bytes"
+                  f"{micros:>7.1f} µs{ratio:>6.2f}")
 
 
 def measure_cassandra(stack: ExitStack, options: argparse.Namespace, data: list[Table], version: str) -> None:
     work = Path(stack.enter_context(tempfile.TemporaryDirectory()))
     environment = os.environ | {
-        "PEER_VERSION": "" if version == "5.0.6" else version, "PEER_PROFILE": "latest", "PEER_NODE": "compression",
-        "PEER_ADDR": options.address, "PEER_SKIP_GOSSIP_WAIT": "0", "PEER_JVM_EXTRA": "-XX:TieredStopAtLevel=1",
+        "PEER_VERSION": "" if version == "5.0.6" else version, "PEER_PROFILE": "latest",
+        "PEER_NODE": "compression", "PEER_ADDR": options.address, "PEER_SKIP_GOSSIP_WAIT": "0",
+        "PEER_JVM_EXTRA": "-XX:TieredStopAtLevel=1",
         "PEER_YAML_EXTRA": f"data_file_directories: [{work}]\nwrite_request_timeout: 60s",
     }
 
     def peer(script: str, *arguments: str) -> None:
-        subprocess.run([options.peer / script, *arguments], env=environment, check=True, stdout=subprocess.DEVNULL)
+        subprocess.run([options.peer / script, *arguments], env=environment,
+                       check=True, stdout=subprocess.DEVNULL)
 
     peer("cassandra-start.sh", "--fresh")
     stack.callback(peer, "cassandra-stop.sh")
@@ -155,9 +165,10 @@ def measure_cassandra(stack: ExitStack, options: argparse.Namespace, data: list[
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("--servers", default="helenus,5.0.6,6.0-alpha2")
-    parser.add_argument("--settings", default=",".join(HELENUS), help="of Helenus; CPU ratios refer to the first")
+    parser.add_argument("--settings", default=",".join(HELENUS),
+                        help="of Helenus; CPU ratios refer to the first")
     parser.add_argument("--scale", type=int, default=1, help="multiplies the number of rows")
-    parser.add_argument("--rounds", type=int, default=12)
+    parser.add_argument("--rounds", type=int, default=9)
     parser.add_argument("--address", default="127.0.0.21")
     parser.add_argument("--peer", type=Path, default=Path(__file__).resolve().parent / "peer")
     options = parser.parse_args()

@@ -25,12 +25,14 @@ class Table:
 
 
 class Language:
-    """5,000 words with English letter frequencies and Zipf's distribution. Half of the words follow from the last."""
+    """5,000 words with English letter frequencies and Zipf's distribution. Half depend on the last word."""
 
     def __init__(self, rng: random.Random) -> None:
         self.rng = rng
-        letters = "eeeeeeeeeeeetttttttttaaaaaaaaooooooooiiiiiiinnnnnnnsssssshhhhhhrrrrrrddddllllcccuuummwwffggyyppbvk"
-        self.words = ["".join(rng.choices(letters, k=rng.randint(2, 2 + 2 * len(str(rank))))) for rank in range(5000)]
+        letters = ("eeeeeeeeeeeetttttttttaaaaaaaaooooooooiiiiiiinnnnnnn"
+                   "sssssshhhhhhrrrrrrddddllllcccuuummwwffggyyppbvk")
+        self.words = ["".join(rng.choices(letters, k=rng.randint(2, 2 + 2 * len(str(rank)))))
+                      for rank in range(5000)]
         self.weights = list(itertools.accumulate(1 / rank for rank in range(1, 5001)))
         self.successors = {word: [self.word() for _ in range(3)] for word in self.words}
 
@@ -40,7 +42,8 @@ class Language:
     def text(self, count: int) -> str:
         words = [self.word()]
         while len(words) < count:
-            words.append(self.rng.choice(self.successors[words[-1]]) if self.rng.random() < 0.5 else self.word())
+            likely = self.successors[words[-1]]
+            words.append(self.rng.choice(likely) if self.rng.random() < 0.5 else self.word())
         return " ".join(words).capitalize()
 
 
@@ -56,7 +59,8 @@ def documents(rng: random.Random, count: int) -> Iterator[Row]:
     """Orders of a shop with 1,000 products."""
     language = Language(rng)
     names = [word.capitalize() for word in language.words[1000:1600]]
-    products = [(f"SKU-{rng.randrange(10**6):06}", language.text(3), rng.randrange(200) + 0.99) for _ in range(1000)]
+    products = [(f"SKU-{rng.randrange(10**6):06}", language.text(3), rng.randrange(200) + 0.99)
+                for _ in range(1000)]
     cities = [(rng.choice(names), rng.choice(["US", "US", "DE", "GB", "FR"])) for _ in range(200)]
     for _ in range(count):
         micros = START_MICROS + rng.randrange(MONTH_MICROS)
@@ -68,18 +72,21 @@ def documents(rng: random.Random, count: int) -> Iterator[Row]:
             "status": rng.choice(["delivered", "delivered", "shipped", "paid", "cancelled"]),
             "customer": {"id": rng.randrange(10**7), "name": f"{first} {last}",
                          "email": f"{first}.{last}@example.{rng.choice(['com', 'org', 'net'])}".lower()},
-            "shipping_address": {"street": f"{rng.randrange(1, 300)} {rng.choice(names)} Street", "city": city,
+            "shipping_address": {"street": f"{rng.randrange(1, 300)} {rng.choice(names)} Street",
+                                 "city": city,
                                  "postal_code": f"{rng.randrange(10**5):05}", "country": country},
-            "items": [{"sku": sku, "title": title, "unit_price": price, "quantity": rng.choice([1, 1, 1, 2, 3])}
+            "items": [{"sku": sku, "title": title, "unit_price": price,
+                       "quantity": rng.choice([1, 1, 1, 2, 3])}
                       for sku, title, price in items],
-            "payment": {"method": rng.choice(["card", "card", "invoice"]), "amount": rng.randrange(50000) / 100},
+            "payment": {"method": rng.choice(["card", "card", "invoice"]),
+                        "amount": rng.randrange(50000) / 100},
             "note": language.text(8) if rng.random() < 0.2 else None,
         }
         yield random_uuid(rng), json.dumps(order, separators=(",", ":")).encode(), bigint(micros)
 
 
 def readings(rng: random.Random, count: int) -> Iterator[Row]:
-    """Sensors that report random walks about every ten seconds. The load has full precision, the others are rounded."""
+    """Sensors that report about every ten seconds: rounded random walks, a random double and a counter."""
     for _ in range(count // 1000):
         sensor, millis = random_uuid(rng), START_MICROS // 1000 + rng.randrange(10_000)
         temperature, humidity, packets = rng.uniform(5, 30), rng.uniform(30, 70), rng.randrange(10**9)
@@ -89,8 +96,8 @@ def readings(rng: random.Random, count: int) -> Iterator[Row]:
             humidity += rng.gauss(0, 0.3)
             packets += rng.randrange(2000)
             yield (sensor, bigint(millis), struct.pack(">d", round(temperature, 2)),
-                   struct.pack(">f", round(humidity, 1)), struct.pack(">d", rng.expovariate(1)), bigint(packets),
-                   bigint(millis * 1000 + rng.randrange(50_000)))
+                   struct.pack(">f", round(humidity, 1)), struct.pack(">d", rng.expovariate(1)),
+                   bigint(packets), bigint(millis * 1000 + rng.randrange(50_000)))
 
 
 def inbox(rng: random.Random, count: int) -> Iterator[Row]:
@@ -105,8 +112,8 @@ def inbox(rng: random.Random, count: int) -> Iterator[Row]:
             ticks = micros // 1000 * 10_000 + UUID_EPOCH
             at = struct.pack(">IHH", ticks & 0xFFFFFFFF, ticks >> 32 & 0xFFFF, ticks >> 48 | 0x1000)
             body = language.text(2 + int(rng.expovariate(1 / 12))) + rng.choice("..?!")
-            yield (user, at + rng.choice(servers), rng.choice(contacts), bytes([rng.random() < 0.8]), body.encode(),
-                   bigint(micros))
+            yield (user, at + rng.choice(servers), rng.choice(contacts), bytes([rng.random() < 0.8]),
+                   body.encode(), bigint(micros))
 
 
 def tables(scale: int) -> list[Table]:

@@ -173,7 +173,8 @@ public final class ColumnDecoder {
     }
 
     private void writeValue(long span) {
-        value.writeVarint((int) span).writeFew(bytes.array(), offset(span), (int) span);
+        int length = (int) span;
+        value.writeVarint(length).writeFew(bytes.array(), offset(span), length);
     }
 
     private int writeCellTimes(int flags, int previous) {

@@ -125,7 +125,7 @@ final class SequenceEncoder {
             int slot = (int) (values[i] * 0x9e3779b97f4a7c15L >>> Long.SIZE - bits);
             int known = hashTable[slot]; // stale entries fail the comparison
             if (known < found && distinct[known] == values[i]) {
-                distances[i] = found - known;
+                distances[i] = (long) found - known;
             } else {
                 distances[i] = 0;
                 hashTable[slot] = found;

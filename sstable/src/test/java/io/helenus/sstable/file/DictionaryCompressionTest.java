@@ -14,7 +14,6 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
