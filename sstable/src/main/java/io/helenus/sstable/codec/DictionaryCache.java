@@ -1,8 +1,5 @@
 package io.helenus.sstable.codec;
 
-import com.github.luben.zstd.Zstd;
-import com.github.luben.zstd.ZstdDictDecompress;
-import com.github.luben.zstd.ZstdException;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -41,19 +38,14 @@ public final class DictionaryCache {
 
     /// A reference-counted native dictionary.
     final class Entry {
-        final ZstdDictDecompress dictionary;
+        final long address;
         private final int bytes;
 
         /// At first the cache and the thread that loaded it.
         private final AtomicInteger pins = new AtomicInteger(2);
 
         private Entry(byte[] content) {
-            try {
-                dictionary = new ZstdDictDecompress(content);
-            } catch (IllegalStateException e) {
-                throw new ZstdException(
-                        Zstd.errDictionaryCorrupted(), String.valueOf(e.getMessage()));
-            }
+            address = DictionaryContext.createDictionary(content);
             bytes = content.length + TABLE_BYTES;
             allocatedBytes.addAndGet(bytes);
         }
@@ -64,7 +56,7 @@ public final class DictionaryCache {
 
         void unpin() {
             if (pins.decrementAndGet() == 0) {
-                dictionary.close();
+                DictionaryContext.freeDictionary(address);
                 allocatedBytes.addAndGet(-bytes);
             }
         }

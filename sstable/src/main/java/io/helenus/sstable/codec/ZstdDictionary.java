@@ -1,8 +1,6 @@
 package io.helenus.sstable.codec;
 
 import com.github.luben.zstd.Zstd;
-import com.github.luben.zstd.ZstdDecompressCtx;
-import com.github.luben.zstd.ZstdException;
 
 /// The Zstandard dictionary of one SSTable, which may be empty. It stays on the heap in its stored, compressed form. The
 /// native form that decompression needs is built on demand, without I/O, and kept in a [DictionaryCache]. Thread-safe.
@@ -49,12 +47,12 @@ public final class ZstdDictionary implements AutoCloseable {
         return length;
     }
 
-    /// Decompresses a frame that has no magic number, and resets the context.
+    /// Decompresses a frame that has no magic number.
     ///
-    /// @return the decompressed length
-    /// @throws ZstdException if the frame or the dictionary is malformed, or the target too small
+    /// @return the decompressed length, or -1 if the frame is malformed or does not fit
+    /// @throws com.github.luben.zstd.ZstdException if the dictionary is malformed
     public int decompress(
-            ZstdDecompressCtx context,
+            DictionaryContext context,
             byte[] source,
             int sourceAt,
             int sourceLength,
@@ -63,14 +61,15 @@ public final class ZstdDictionary implements AutoCloseable {
             int targetLength) {
         DictionaryCache.Entry entry = length == 0 ? null : slot.pin();
         try {
-            if (entry != null) {
-                context.loadDict(entry.dictionary);
-            }
-            return context.setMagicless(true)
-                    .decompressByteArray(
-                            target, targetAt, targetLength, source, sourceAt, sourceLength);
+            return context.decompress(
+                    entry == null ? 0 : entry.address,
+                    source,
+                    sourceAt,
+                    sourceLength,
+                    target,
+                    targetAt,
+                    targetLength);
         } finally {
-            context.reset();
             if (entry != null) {
                 entry.unpin();
             }

@@ -69,10 +69,6 @@ final class BlockBuilder implements ColumnDecoder.Sink {
         out.writeBytes(value, valueOffset, valueLength);
     }
 
-    int restartCount() {
-        return restartCount;
-    }
-
     boolean isEmpty() {
         return restartCount == 0;
     }

@@ -444,7 +444,7 @@ public final class SSTableWriter implements AutoCloseable {
         int bytes = keyLength - shared + valueLength + 4;
         if (block.isEmpty()) {
             beginBlock(key, keyOffset, lastLength == 0 ? 0 : shared + 1);
-        } else if (block.size() + bytes > blockBytesMax(beginsPartition)
+        } else if (block.size() + bytes > blockBytesMax()
                 && block.size() >= bytesMinBefore(shared)) {
             flushBlock();
             flushPageIfFull(shared);
@@ -527,11 +527,8 @@ public final class SSTableWriter implements AutoCloseable {
 
     /// A read that misses the cache reads, checks and decompresses a whole block. Large blocks pay for that by compressing
     /// better or by holding the rows of a slice; small partitions that hardly compress get neither benefit.
-    private int blockBytesMax(boolean beginsPartition) {
+    private int blockBytesMax() {
         int full = options.blockBytes();
-        if (encoder != null && beginsPartition && block.restartCount() > blockPartitions) {
-            return full / 3; // values repeat within a wide partition, so avoid splitting it
-        }
         return smallBlocksLeft == 0
                 ? full
                 : Math.max(full / 4, Math.min(full, SMALL_BLOCK_BYTES_MIN));

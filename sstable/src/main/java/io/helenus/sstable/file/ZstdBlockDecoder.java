@@ -2,6 +2,7 @@ package io.helenus.sstable.file;
 
 import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
+import io.helenus.sstable.codec.DictionaryContext;
 import io.helenus.sstable.codec.ZstdDictionary;
 import io.helenus.sstable.codec.ZstdLibrary;
 import io.helenus.sstable.columnar.ColumnDecoder;
@@ -11,7 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/// Decodes Zstandard blocks, with or without a dictionary. An instance owns a native context and is used by one thread at a
+/// Decodes Zstandard blocks, with or without a dictionary. An instance owns native contexts and is used by one thread at a
 /// time. Instances are pooled, so their number depends on the CPUs and not on files, cursors or threads.
 final class ZstdBlockDecoder {
     /// Slots are this far apart, to be in separate cache lines.
@@ -25,7 +26,16 @@ final class ZstdBlockDecoder {
     private final ColumnDecoder columns = new ColumnDecoder();
     private final BlockBuilder block = new BlockBuilder(1);
 
+    private @Nullable DictionaryContext dictionaryContext;
+
     private ZstdBlockDecoder() {}
+
+    private DictionaryContext dictionaryContext() {
+        if (dictionaryContext == null) {
+            dictionaryContext = new DictionaryContext();
+        }
+        return dictionaryContext;
+    }
 
     /// @param dictionary null for a block of [SSTableFormat#CODEC_ZSTD]
     /// @return the decoded length, or -1 if the payload is malformed or does not fit
@@ -45,7 +55,13 @@ final class ZstdBlockDecoder {
                         target, targetAt, rawLength, source, at, length);
             } else if (source[at] == SSTableFormat.ROW_LAYOUT) {
                 return dictionary.decompress(
-                        decoder.context, source, at + 1, length - 1, target, targetAt, rawLength);
+                        decoder.dictionaryContext(),
+                        source,
+                        at + 1,
+                        length - 1,
+                        target,
+                        targetAt,
+                        rawLength);
             }
             ByteWriter raw = decoder.decodeColumns(dictionary, source, at, at + length);
             if (raw == null || raw.length() != rawLength) {
@@ -74,7 +90,13 @@ final class ZstdBlockDecoder {
         byte[] text = columns.textBuffer(textLength);
         if (textLength > 0
                 && dictionary.decompress(
-                                context, source, frameAt, end - frameAt, text, 0, textLength)
+                                dictionaryContext(),
+                                source,
+                                frameAt,
+                                end - frameAt,
+                                text,
+                                0,
+                                textLength)
                         != textLength) {
             return null;
         }
@@ -106,5 +128,8 @@ final class ZstdBlockDecoder {
             }
         }
         context.close();
+        if (dictionaryContext != null) {
+            dictionaryContext.close();
+        }
     }
 }

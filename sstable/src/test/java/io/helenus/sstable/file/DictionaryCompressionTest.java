@@ -234,4 +234,13 @@ final class DictionaryCompressionTest {
         nanos.set(10);
         assertThat(trainer.dictionaryFor(samples, false)).isNotEmpty().isNotSameAs(first);
     }
+
+    @Test
+    void aRowLargerThanTheSampleAndAllBuffersIsRead() throws IOException {
+        List<Item> rows = new ArrayList<>(ROWS.subList(0, 100));
+        rows.add(Items.row(Items.partition(99, "k"), "38", 1, "large".repeat(60_000)));
+        try (SSTableReader reader = Items.writeAndOpen(rows, OPTIONS)) {
+            assertThat(Items.readAll(reader, false, ReadMode.SCAN)).isEqualTo(rows);
+        }
+    }
 }
