@@ -67,6 +67,7 @@ public final class ChangeQueries {
         boolean isInFuture =
                 start.time() > Math.max(horizon, wallMicros.getAsLong()) + FUTURE_MICROS_MAX;
         if (since instanceof SinceClause.AtTime) {
+            retention.requireWithinTtl(start.time());
             warnOfGaps(table, start.time(), isInFuture, request);
         } else if (isInFuture) {
             // The consumer would skip every change until then.

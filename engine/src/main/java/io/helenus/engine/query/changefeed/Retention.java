@@ -19,6 +19,13 @@ record Retention(TableSchema table, LongSupplier wallMicros) {
         return feed().startMicros(wallMicros.getAsLong());
     }
 
+    /// For `SINCE` with a timestamp, which must be within the TTL however young the feed is.
+    void requireWithinTtl(long micros) {
+        if (micros < feed().oldestRetainedMicros(wallMicros.getAsLong())) {
+            throw expired(micros);
+        }
+    }
+
     /// Before a page.
     void requireRetained(long micros) {
         require(micros, 0);
@@ -30,7 +37,7 @@ record Retention(TableSchema table, LongSupplier wallMicros) {
     }
 
     private void require(long micros, long marginMicros) {
-        if (micros < feed().oldestRetainedMicros(wallMicros.getAsLong() - marginMicros)) {
+        if (!feed().retains(micros, wallMicros.getAsLong() - marginMicros)) {
             throw expired(micros);
         }
     }

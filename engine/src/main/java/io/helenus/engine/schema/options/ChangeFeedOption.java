@@ -47,6 +47,9 @@ public record ChangeFeedOption(
     private static final int GRACE_SECONDS_MAX = 60;
     private static final int CLOCK_SKEW_SECONDS = 20;
 
+    /// By which a change time can precede the enabling of its feed: more than the clocks of a cluster can differ.
+    private static final long EARLY_CHANGE_MICROS_MAX = TimeUnit.MINUTES.toMicros(2);
+
     /// A node that learns of a longer TTL late still writes with the shorter one.
     private static final long PROPAGATION_MICROS = TimeUnit.SECONDS.toMicros(10);
 
@@ -166,6 +169,13 @@ public record ChangeFeedOption(
     /// consumer's first position does not expire at once.
     public long oldestRetainedMicros(long nowMicros) {
         return oldestMicros(nowMicros, withGrace(ttlSeconds), withGrace(history.shortTtlSeconds));
+    }
+
+    /// Whether no change after a position has expired. `SINCE null` can yield a position from long before the feed was
+    /// enabled, which lasts as long as the feed's first change.
+    public boolean retains(long positionMicros, long nowMicros) {
+        return Math.max(positionMicros, history.enabledMicros - EARLY_CHANGE_MICROS_MAX)
+                >= oldestRetainedMicros(nowMicros);
     }
 
     private long oldestMicros(long nowMicros, int seconds, int shortSeconds) {

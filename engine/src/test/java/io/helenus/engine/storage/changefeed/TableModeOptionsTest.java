@@ -127,4 +127,16 @@ final class TableModeOptionsTest {
                 .isEqualTo(SECONDS.toMicros(19_960));
         assertThat(ChangeFeedOption.ofStored(raisedTwice.asStored())).isEqualTo(raisedTwice);
     }
+
+    @Test
+    void theFirstPositionOfANewFeedLastsAsLongAsItsFirstChange() {
+        long enabled = SECONDS.toMicros(10_000);
+        ChangeFeedOption feed =
+                ChangeFeedOption.of(Map.of("enabled", "true", "ttl", "1000"))
+                        .following(ChangeFeedOption.OFF, enabled, () -> new UUID(1, 1));
+        long position = feed.startMicros(enabled);
+
+        assertThat(feed.retains(position, SECONDS.toMicros(10_900))).isTrue();
+        assertThat(feed.retains(position, SECONDS.toMicros(11_000))).isFalse();
+    }
 }
