@@ -19,14 +19,18 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Whether the parts of a node's directory belong together. An operator may have lost, moved or not mounted
 /// one of them, or restored it from another day or another node. A start would then take what it does not
 /// know for nothing, and what comes back later would no longer fit: so the start ends, before it has
 /// changed anything, and says what is to be done.
 ///
-/// Of the thread that starts the node; does I/O.
+/// Any thread; does I/O.
 final class DirectoryParts {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryParts.class);
+
     private final NodeFiles files;
     private final Path metadata;
     private final Path data;
@@ -106,6 +110,22 @@ final class DirectoryParts {
             return false;
         } catch (RecordFound | CorruptSegmentException e) {
             return true;
+        }
+    }
+
+    /// Creates a keyspace's directory before the metadata log has the keyspace. Otherwise [#requireKnown] would take it
+    /// for lost after a crash between storing and applying that change.
+    void addKeyspace(String keyspace) {
+        if (SchemaNames.isSystem(keyspace)) {
+            return;
+        }
+        try {
+            files.storage().createDirectories(data.resolve(keyspace));
+        } catch (IOException e) {
+            LOG.warn(
+                    "Cannot create the directory of keyspace {} ({}); retrying when the change is applied",
+                    keyspace,
+                    e.toString());
         }
     }
 

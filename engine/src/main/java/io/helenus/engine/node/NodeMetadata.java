@@ -116,6 +116,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         timer = NodeThreads.timer(owner);
         this.tasks = tasks.withTimer(timer);
         applier = executors.bounded("helenus-metadata-apply", 1, Integer.MAX_VALUE, 0);
+        Consumer<String> prepare = new DirectoryParts(options, environment.files())::addKeyspace;
         service =
                 new MetadataService(
                         log,
@@ -124,7 +125,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                         views,
                         options.cluster().agreement(),
                         new MetadataEnvironment(
-                                owner, applier, timer, nanoTime, random, this.tasks));
+                                owner, applier, timer, nanoTime, random, this.tasks, prepare));
         member = new LocalMember(options, identity, service, random);
         servingStop = new ServingStop(files, this::leaveLog, options.death());
         service.whenForked(servingStop::stopAndBlockRestart);

@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,22 +33,25 @@ final class AgreementLog {
     private final Agreement agreement;
     private final LongSupplier nanoTime;
     private final Runnable retryLater;
+    private final Consumer<String> onNewKeyspace;
     private final List<ByteBuffer> unwritten = new ArrayList<>();
     private long first; // sequence
     private long last; // sequence, 0 if everything is durable
     private boolean writesAgain;
+    private Set<String> reportedKeyspaces = Set.of();
 
     /// @param retryLater schedules a call of [#retry]
     AgreementLog(
             MetadataLog log,
             NodeIdentity identity,
             Agreement agreement,
-            LongSupplier nanoTime,
+            MetadataEnvironment environment,
             Runnable retryLater) {
         this.log = log;
         this.identity = identity;
         this.agreement = agreement;
-        this.nanoTime = nanoTime;
+        nanoTime = environment.nanoTime();
+        onNewKeyspace = environment.onNewKeyspace();
         this.retryLater = retryLater;
     }
 
@@ -77,6 +82,7 @@ final class AgreementLog {
             }
             throw history.corrupt(offset, String.valueOf(e.getMessage()));
         }
+        reportedKeyspaces = keyspaces();
         return beginning.get() == null ? agreement.state() : beginning.get();
     }
 
@@ -108,6 +114,7 @@ final class AgreementLog {
         boolean isNews = durableEpoch != agreement.epoch() || last != 0;
         List<ByteBuffer> bytes =
                 content.stream().map(each -> ByteBuffer.wrap(each.toBytes())).toList();
+        reportNewKeyspaces();
         try {
             log.rewrite(
                     List.of(
@@ -130,6 +137,7 @@ final class AgreementLog {
         if (last == 0) {
             return List.of();
         }
+        reportNewKeyspaces();
         try {
             if (!unwritten.isEmpty()) {
                 log.append(new MetadataRecord.Agreed(unwritten));
@@ -171,5 +179,16 @@ final class AgreementLog {
         unwritten.clear();
         first = 0;
         last = 0;
+    }
+
+    private void reportNewKeyspaces() {
+        Set<String> present = keyspaces();
+        present.stream().filter(name -> !reportedKeyspaces.contains(name)).forEach(onNewKeyspace);
+        reportedKeyspaces = present;
+    }
+
+    private Set<String> keyspaces() {
+        ClusterState state = agreement.state();
+        return state == null ? Set.of() : state.schema().keyspaces().keySet();
     }
 }

@@ -3,6 +3,7 @@ package io.helenus.engine.cluster.metadata;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.util.background.BackgroundTasks;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -12,10 +13,12 @@ import java.util.random.RandomGenerator;
 /// @param applier likewise, for what follows from a change
 /// @param timer runs its actions anywhere
 /// @param random for ballots and ids of proposals
+/// @param onNewKeyspace called on the owner with the name of a keyspace, before the log stores its creation
 public record MetadataEnvironment(
         Executor owner,
         Executor applier,
         Timer timer,
         LongSupplier nanoTime,
         RandomGenerator random,
-        BackgroundTasks tasks) {}
+        BackgroundTasks tasks,
+        Consumer<String> onNewKeyspace) {}

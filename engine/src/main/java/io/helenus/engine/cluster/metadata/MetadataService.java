@@ -118,9 +118,7 @@ public final class MetadataService implements ClusterMetadata {
                         self,
                         environment.random(),
                         views);
-        this.log =
-                new AgreementLog(
-                        log, identity, agreement, environment.nanoTime(), this::retryWriteLater);
+        this.log = new AgreementLog(log, identity, agreement, environment, this::retryWriteLater);
         upgrade = new FeatureLevelUpgrade(this, environment.tasks(), this::runsAtLevel);
         listeners.add(upgrade);
     }

@@ -21,6 +21,7 @@ import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.storage.metadatalog.MetadataLog;
 import io.helenus.engine.storage.metadatalog.NioMetadataFiles;
 import io.helenus.engine.storage.metadatalog.NodeIdentity;
+import io.helenus.engine.util.background.BackgroundTasks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -85,7 +86,20 @@ final class EarlierLevelMetadataTest {
                             new Random(1),
                             List.of());
             agreement.restore(first, 0, (_, _) -> {});
-            AgreementLog records = new AgreementLog(log, identity, agreement, () -> 0, () -> {});
+            AgreementLog records =
+                    new AgreementLog(
+                            log,
+                            identity,
+                            agreement,
+                            new MetadataEnvironment(
+                                    Runnable::run,
+                                    Runnable::run,
+                                    (_, _) -> {},
+                                    () -> 0,
+                                    new Random(1),
+                                    new BackgroundTasks((_, _) -> {}, () -> 0),
+                                    _ -> {}),
+                            () -> {});
             assertThat(records.rewrite(1, first, null, 0)).isNull();
             for (String cql : AFTER_SNAPSHOT) {
                 LogEntry entry =

@@ -261,7 +261,8 @@ final class MetadataServiceTest {
                                     (_, _) -> {},
                                     () -> 0,
                                     new Random(9),
-                                    new BackgroundTasks((_, _) -> {}, () -> 0)));
+                                    new BackgroundTasks((_, _) -> {}, () -> 0),
+                                    _ -> {}));
             restarted.restore(history);
             return history.dropped(restarted.state().schema()).stream()
                     .map(dropped -> dropped.table().id())

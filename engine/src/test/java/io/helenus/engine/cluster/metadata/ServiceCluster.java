@@ -179,7 +179,8 @@ final class ServiceCluster implements AutoCloseable {
                                     ServiceCluster.this::after,
                                     () -> nanos,
                                     new Random(number + 31 * order),
-                                    new BackgroundTasks(ServiceCluster.this::after, () -> nanos)));
+                                    new BackgroundTasks(ServiceCluster.this::after, () -> nanos),
+                                    _ -> {}));
             messenger =
                     new Messenger(
                             this,

@@ -105,8 +105,8 @@ final class MetadataFixture implements Closeable {
                                 (_, action) -> timers.add(action),
                                 () -> nanos,
                                 new Random(7 + history.agreed().size()),
-                                new BackgroundTasks(
-                                        (_, action) -> timers.add(action), () -> nanos)));
+                                new BackgroundTasks((_, action) -> timers.add(action), () -> nanos),
+                                _ -> {}));
         if (history.agreed().isEmpty()) {
             create(history.schema());
         } else {

@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.cluster.directed.writes;
 
+import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.machine.World.SECOND;
@@ -183,5 +184,27 @@ final class RestartTest {
                         return result.join();
                     });
         }
+    }
+
+    @Test
+    void aNodeStartsAfterACrashBeforeItCreatedAKeyspaceDirectory(Script script) {
+        script.start(3);
+        SimulatedNode node = script.node(2);
+        node.disk.setObserver(path -> {
+            if (path.endsWith("other")) {
+                script.sleep(600 * SECOND);
+            }
+        });
+        script.execute(
+                script.node(0),
+                QUORUM,
+                "CREATE KEYSPACE other WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
+        script.execute(script.node(0), QUORUM, "CREATE TABLE other.t (k int PRIMARY KEY)");
+        node.losePower();
+        node.disk.setObserver(null);
+
+        script.startAll();
+
+        assertThat(script.execute(node, ALL, "SELECT * FROM other.t")).isEmpty();
     }
 }
