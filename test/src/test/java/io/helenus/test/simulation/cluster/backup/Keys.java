@@ -3,6 +3,7 @@ package io.helenus.test.simulation.cluster.backup;
 import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
+import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.storage.encryption.MasterKey;
 import io.helenus.test.simulation.cluster.Part;
 import io.helenus.test.simulation.cluster.Scenario;
@@ -88,7 +89,9 @@ final class Keys implements Part {
         Set<Path> keys = new TreeSet<>();
         rings.values().forEach(ring -> keys.addAll(ring.files));
         rings.forEach((node, ring) -> {
-            if (!node.isRetired() && node.isMember()) {
+            if (!node.isRetired()
+                    && node.isMember()
+                    && scenario.cluster.state().node(node.hostId()).state() != NodeState.DEPARTED) {
                 keys.removeAll(ring.files);
             }
         });

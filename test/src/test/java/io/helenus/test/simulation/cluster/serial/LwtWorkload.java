@@ -81,6 +81,10 @@ public final class LwtWorkload extends ListWorkload {
         Map<ListRow, Version> content = main.decode(rowsOf(observation));
         lists.checkValues(observation.asOf(), content);
         lists.checkComplete(observation.asOf(), main, content, _ -> true);
-        lists.checkWhole(observation.asOf(), List.of(main), content);
+        // Until replicas have converged, one may have a single row of a batch from read repair.
+        if (observation.level() != ConsistencyLevel.ONE
+                || observation.asOf().end() != Long.MAX_VALUE) {
+            lists.checkWhole(observation.asOf(), List.of(main), content);
+        }
     }
 }
