@@ -235,6 +235,7 @@ public final class StorageEngine implements AutoCloseable {
     public void detachTable(TableStore table) throws IOException {
         tables.remove(table.name().id());
         table.close();
+        table.flusher().tableDropped();
         markClean(table.name().id(), logPosition());
     }
 

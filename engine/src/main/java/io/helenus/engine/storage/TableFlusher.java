@@ -36,6 +36,7 @@ public final class TableFlusher {
     private final Deque<Step> steps = new ArrayDeque<>(); // guarded by the viewLock
     private final AtomicBoolean running = new AtomicBoolean();
     private volatile boolean failed;
+    private volatile boolean isDropped;
 
     /// Something to be done in order.
     private abstract class Step {
@@ -200,19 +201,40 @@ public final class TableFlusher {
         }
     }
 
+    /// The table is closed and its data is no longer needed. No tick retries its steps any more, so this ends them.
+    void tableDropped() {
+        isDropped = true;
+        retry();
+    }
+
+    /// Waits for a drop in progress, which deletes the file that a flush is writing.
+    private boolean wasDropped() {
+        synchronized (tracker.fileLock()) {
+            return isDropped;
+        }
+    }
+
+    private void complete(Step step) {
+        synchronized (tracker.viewLock()) {
+            steps.remove(step);
+        }
+        engine.flushes().noteEnd(null);
+        step.done.complete(null);
+    }
+
     private void runDue() {
         while (isDue() && running.compareAndSet(false, true)) {
             Step step = next();
             try {
                 if (step != null && step.isDue() && step.run()) {
-                    synchronized (tracker.viewLock()) {
-                        steps.remove(step);
-                    }
-                    engine.flushes().noteEnd(null);
-                    step.done.complete(null);
+                    complete(step);
                 }
             } catch (IOException | RuntimeException e) {
-                fail(step, e);
+                if (step != null && wasDropped()) {
+                    complete(step);
+                } else {
+                    fail(step, e);
+                }
             } catch (Error e) {
                 fail(step, new IllegalStateException("Flushing met " + e, e));
             } finally {
@@ -291,7 +313,7 @@ public final class TableFlusher {
 
     private boolean isDue() {
         Step step = next();
-        return step != null && !failed && step.isDue();
+        return step != null && (!failed || isDropped) && step.isDue();
     }
 
     private final class Flush extends Step {

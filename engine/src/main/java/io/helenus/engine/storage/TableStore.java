@@ -581,6 +581,7 @@ public final class TableStore {
                 sstable.remove();
             }
             close();
+            flusher.tableDropped();
         }
         remains.deleteIfEmpty();
     }
