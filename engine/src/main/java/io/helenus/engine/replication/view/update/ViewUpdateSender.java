@@ -8,6 +8,7 @@ import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.cluster.placement.ViewReplicaPairing;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replication.batchlog.BatchIds;
 import io.helenus.engine.replication.batchlog.Batchlog;
 import io.helenus.engine.replication.batchlog.BatchlogEntry;
@@ -34,9 +35,12 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Routes view updates to the view replicas that [ViewReplicaPairing] chooses. An update for another node is stored in this
-/// node's batchlog, in the same commit log record as the base write, until that node has acknowledged it or has a hint. Any
-/// thread.
+/// node's batchlog, in the same commit log record as the base write, until that node has acknowledged it or its hint is
+/// fsynced. Any thread.
 public final class ViewUpdateSender {
+    /// The view updates that are hinted within one such period share an fsync at its end.
+    private static final long HINT_SYNC_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final StorageEngine storage;
     private final ReplicaClient calls;
     private final Batchlog batchlog;
@@ -146,6 +150,8 @@ public final class ViewUpdateSender {
         private int graceSeconds = Integer.MAX_VALUE;
         private int open; // guarded by this, as the next
         private boolean isLost;
+        private boolean hasHints;
+        private long firstHintNanos;
         private @Nullable Runnable onSettled;
 
         private Sending(UUID id) {
@@ -208,6 +214,12 @@ public final class ViewUpdateSender {
         }
 
         private void keep(ReplicaNode node, byte[] payload, long begunMillis) {
+            synchronized (this) {
+                if (!hasHints) {
+                    hasHints = true;
+                    firstHintNanos = calls.admission().nanoTime();
+                }
+            }
             boolean isBeingKept =
                     calls.keep(node, payload, begunMillis, graceSeconds, this::settled);
             if (!isBeingKept) {
@@ -227,12 +239,31 @@ public final class ViewUpdateSender {
                 isWritten = !isLost;
                 then = onSettled;
             }
-            if (isWritten) {
+            if (isWritten && hasHints) {
+                removeEntryAfterHintSync();
+            } else if (isWritten) {
                 batchlog.isWritten(id);
             }
             if (then != null) {
                 then.run();
             }
+        }
+
+        /// A hint may be the update's only other copy, which no repair could restore after a power loss.
+        private void removeEntryAfterHintSync() {
+            long delay =
+                    HINT_SYNC_NANOS - Math.floorMod(calls.admission().nanoTime(), HINT_SYNC_NANOS);
+            calls.admission().timer().after(delay, this::syncHints);
+        }
+
+        private void syncHints() {
+            Callbacks.whenComplete(
+                    calls.forceKept(firstHintNanos),
+                    (isSynced, failure) -> {
+                        if (failure == null && isSynced) {
+                            batchlog.isWritten(id);
+                        }
+                    });
         }
 
         private final class Answer implements ResponseHandler {

@@ -10,14 +10,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -240,5 +243,39 @@ final class ViewConvergenceTest {
             case 4 -> script.send(node, QUORUM, "SELECT x FROM by_g WHERE g = ?", group);
             default -> script.send(node, QUORUM, SET_G, group, k);
         };
+    }
+
+    @Test
+    void hintedViewUpdatesSurviveAPowerLoss(Script script) {
+        script.settings.put("commitlog_sync", "batch");
+        script.start(3, BASE, VIEW);
+        alterToOneReplica(script);
+        try (var _ = script.faults.drop(Verb.WRITE)) {
+            for (int k = 0; k < KEYS; k++) {
+                script.execute(script.topology.replicas(k).getFirst(), ONE, SET_G, k % GROUPS, k);
+            }
+            script.sleep(3_000 * MILLI); // the view updates time out
+            script.nodes().forEach(SimulatedNode::losePower);
+        }
+        script.startAll();
+        script.awaitReplay();
+
+        assertConverged(script, KEYS);
+    }
+
+    @Tag("ci")
+    @Test
+    void unsyncedHintsLoseViewUpdates() throws IOException {
+        Directed.assertExposes(
+                KnownBug.of(
+                        "a view update leaves the batchlog before its hint is fsynced",
+                        0,
+                        "",
+                        "replication/view/update/ViewUpdateSender.java",
+                        "isWritten && hasHints",
+                        "false"),
+                "Expected size",
+                getClass(),
+                "hintedViewUpdatesSurviveAPowerLoss");
     }
 }
