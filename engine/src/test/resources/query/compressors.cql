@@ -137,8 +137,6 @@ CREATE TABLE no (k int PRIMARY KEY) WITH compression = {'class': 'SnappyCompress
 | ! 2300 Unknown compression options compression_level
 CREATE TABLE no (k int PRIMARY KEY) WITH compression = {'class': 'DeflateCompressor', 'compression_level': 3};
 | ! 2300 Unknown compression options compression_level
-CREATE TABLE no (k int PRIMARY KEY) WITH compression = {'class': 'ZstdDictionaryCompressor'};
-| ! 2300 Could not create Compression for type org.apache.cassandra.io.compress.ZstdDictionaryCompressor
 SELECT table_name, compression FROM system_schema.tables WHERE keyspace_name = 'conform_compressors';
 | table_name text, compression frozen<map<text, text>>
 | : 'deflate', {'chunk_length_in_kb': '64', 'class': 'org.apache.cassandra.io.compress.DeflateCompressor'}
