@@ -117,6 +117,10 @@ final class SessionOptions {
                 .withDuration(DefaultDriverOption.CONNECTION_SET_KEYSPACE_TIMEOUT, timeout)
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_TIMEOUT, timeout)
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, timeout);
+        // The timer retains completed requests until its next tick. At the default of 100 ms,
+        // copying
+        // them paused the client for longer than the latencies that it measures.
+        config.withDuration(DefaultDriverOption.NETTY_TIMER_TICK_DURATION, Duration.ofMillis(5));
         if (protocol != null) {
             config.withString(DefaultDriverOption.PROTOCOL_VERSION, "V" + protocol);
         }
