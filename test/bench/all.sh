@@ -20,6 +20,9 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 tables='
 single              30  compare.sh --rounds 1 --rows 1000000 --only write,read,scan,tail,timeseries,latest20,counter,lwt,uncached --warmup 10 --max-warmup 50 --seconds 12 --flushes 1 --tail-seconds 90 --peer PEER --results RESULTS
 large               15  compare.sh --rounds 1 --only read,scan,timeseries,latest20 --rows 6000000 --heap 1G --profiles default --warmup 10 --seconds 20 --peer PEER --results RESULTS
+large-table         35  large-table.sh --peer PEER --results RESULTS
+disk-reads           5  disk-reads.sh
+cores                4  cores.sh
 tls                  8  tls.sh --warmup 10 --seconds 15 --peer PEER --results RESULTS
 replicated          15  replicated.sh --warmup 10 --max-warmup 60 --seconds 10 --peer PEER --results RESULTS
 transactions         8  transactions.sh --peer PEER --results RESULTS

@@ -22,7 +22,7 @@ make_group helenus-disk-reads
 [ -n "$group" ] || fail "cannot create a memory control group"
 rows=$((limit * 4200)) hot_rows=$((limit * 160))
 device=/sys/dev/block/$(findmnt -rno MAJ:MIN -T "$work")/stat
-bench=(tools/bin/helenus bench --host "$address" --port "$port" --protocol 4 --value-size 1000)
+bench=(tools/bin/helenus bench --host "$address:$port" --protocol 4 --value-size 1000)
 nodetool=(tools/bin/nodetool --host "$address")
 
 stop_background() {

@@ -35,6 +35,7 @@ final class FlushWriter {
                 return null;
             }
             try (SSTableDraft draft = begun) {
+                draft.keepInPageCache();
                 draft.writer().appendAll(sources.content);
                 if (sources.dropped != null && sources.dropped.hasRest()) {
                     draft.nameDropped();

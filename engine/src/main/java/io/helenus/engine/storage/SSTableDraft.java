@@ -23,6 +23,7 @@ public final class SSTableDraft implements AutoCloseable {
     private final Path path;
     private final Path temporary;
     private final long repairedAt;
+    private final BlockFile file;
     private final SSTableWriter writer;
     private final List<Component> components = new ArrayList<>();
     private boolean finished;
@@ -36,8 +37,14 @@ public final class SSTableDraft implements AutoCloseable {
         path = table.directory().resolve(generation + ".sst");
         table.tracker().drafts().add(generation);
         temporary = table.directory().resolve(generation + ".sst" + StorageFiles.TEMPORARY_ENDING);
-        BlockFile file = files.create(temporary);
+        file = files.create(temporary);
+        file.sparePageCache(true);
         writer = new SSTableWriter(file, options, table.settings().schemaHeader().get());
+    }
+
+    /// For a flush, because recent writes are likely to be read.
+    void keepInPageCache() {
+        file.sparePageCache(false);
     }
 
     public SSTableWriter writer() {
@@ -96,7 +103,7 @@ public final class SSTableDraft implements AutoCloseable {
     }
 
     private SSTable opened(SSTableMetadata metadata, int level) throws IOException {
-        ManifestFile file =
+        ManifestFile entry =
                 new ManifestFile(
                         generation,
                         writer.fileBytes(),
@@ -109,7 +116,7 @@ public final class SSTableDraft implements AutoCloseable {
                         metadata.lastKey(),
                         components);
         SSTableReader reader = table.engine().resources().open(path);
-        return new SSTable(table, file, reader, table.engine().wallMicros() / 1_000);
+        return new SSTable(table, entry, reader, table.engine().wallMicros() / 1_000);
     }
 
     @Override

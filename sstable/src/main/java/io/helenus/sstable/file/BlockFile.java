@@ -58,6 +58,9 @@ public interface BlockFile extends Closeable {
         return new SalvagingFile(this);
     }
 
+    /// Whether [#force] evicts a large file from a full page cache, where it would replace hot data.
+    default void sparePageCache(boolean spares) {}
+
     /// Appends all that remains in the buffer.
     void write(ByteBuffer source) throws IOException;
 

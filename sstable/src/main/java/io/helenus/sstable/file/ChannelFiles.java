@@ -52,6 +52,7 @@ public final class ChannelFiles implements SSTableFiles {
         private final boolean reopens;
         private volatile FileChannel channel;
         private volatile boolean closed;
+        private boolean sparesPageCache;
         private volatile boolean readsUncached = true;
 
         /// Of a file that is read. Nobody reads it when it is closed: whoever reads has it pinned.
@@ -130,6 +131,14 @@ public final class ChannelFiles implements SSTableFiles {
         @Override
         public void force() throws IOException {
             channel.force(true);
+            if (sparesPageCache && channel.size() >= BULK_FILE_BYTES_MIN) {
+                PageCache.evictIfFull(path);
+            }
+        }
+
+        @Override
+        public void sparePageCache(boolean spares) {
+            sparesPageCache = spares;
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.helenus.sstable.file;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -7,6 +8,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.FileSystems;
@@ -51,7 +53,46 @@ final class PageCache {
                             ValueLayout.JAVA_LONG,
                             ValueLayout.JAVA_INT));
 
+    /// Linked when the first large file is written.
+    private static final class Eviction {
+        static final int DONT_NEED = 4;
+        static final long FREE_BYTES_MIN = 128 << 20;
+        static final @Nullable MethodHandle ADVISE =
+                function(
+                        "posix_fadvise",
+                        FunctionDescriptor.of(
+                                ValueLayout.JAVA_INT,
+                                ValueLayout.JAVA_INT,
+                                ValueLayout.JAVA_LONG,
+                                ValueLayout.JAVA_LONG,
+                                ValueLayout.JAVA_INT));
+
+        /// Of the container, or else the host. Cached pages do not count as free.
+        static boolean isMemoryFull() {
+            return ManagementFactory.getOperatingSystemMXBean()
+                            instanceof OperatingSystemMXBean system
+                    && system.getFreeMemorySize()
+                            < Math.max(FREE_BYTES_MIN, system.getTotalMemorySize() / 16);
+        }
+    }
+
     private PageCache() {}
+
+    /// Drops the synced pages of a file, unless there is memory to spare.
+    static void evictIfFull(Path path) {
+        MethodHandle advise = Eviction.ADVISE;
+        if (advise == null || !Eviction.isMemoryFull()) {
+            return;
+        }
+        int descriptor = open(path);
+        try {
+            int _ = (int) advise.invokeExact(descriptor, 0L, 0L, Eviction.DONT_NEED);
+        } catch (Throwable e) {
+            throw unexpected(e);
+        } finally {
+            close(descriptor);
+        }
+    }
 
     @SuppressWarnings("restricted") // asked for only where the JVM was started with leave for it
     private static @Nullable MethodHandle function(

@@ -83,6 +83,11 @@ final class EncryptingFile implements BlockFile {
     }
 
     @Override
+    public void sparePageCache(boolean spares) {
+        stored.sparePageCache(spares);
+    }
+
+    @Override
     public void force() throws IOException {
         if (writer == null) {
             stored.force();
