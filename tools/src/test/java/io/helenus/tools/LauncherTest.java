@@ -260,9 +260,10 @@ class LauncherTest {
                 "memory_total: 8GiB # half                     | server                         | ''     | 7040m",
                 "memory_total: \"512MiB\"                      | server                         | ''     | 320m",
                 "memory_total: 8GiB                            | server --set memory_total=1GiB | ''     | 768m",
-                "memory_total: 48MiB                           | server                         | ''     | 128m",
+                "memory_total: 48MiB                           | server                         | ''     | 192m",
+                "memory_total: 192MiB                          | server                         | ''     | 256m",
                 "memory_total: 600MiB;memtable_space: 300MiB   | server                         | ''     | 800m",
-                "memory_total: 1GiB                            | server                         | -Xms1g | 8192m",
+                "memory_total: 1GiB                            | server                         | -Xms1g | 1024m",
                 "memory_total: 1GiB                            | server                         | -Xmx2g | 2g",
                 "memory_total: much                            | server                         | ''     | 8192m"
             })

@@ -51,6 +51,9 @@ public final class CountedMemtable {
 
     /// Counts it as being flushed.
     public synchronized void markFlushing() {
+        if (freed) {
+            return;
+        }
         long bytes = memtable.bytes();
         memory.flushing(bytes - flushingBytes);
         flushingBytes = bytes;
