@@ -73,7 +73,10 @@ public final class HintSender {
             left = WritePayload.withFsync(left);
         }
         ReplicaNode node = replicas.node(host);
-        if (node == null || !replay.isPlaceOf(node, left)) {
+        if (isLeaving && node != null && !node.isUp() && !replicas.keepersFor(node).isEmpty()) {
+            // Also if its range is moving: a replay would store the same hint here again.
+            forward(node, left, begunMillis, answer);
+        } else if (node == null || !replay.isPlaceOf(node, left)) {
             replay.write(
                     left,
                     begunMicros,
