@@ -8,6 +8,7 @@ import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.cluster.placement.SloppyQuorumSubstitutes;
 import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.replica.ReplicaTask;
 import io.helenus.engine.replication.replica.WriteOrigin;
@@ -433,7 +434,7 @@ public final class WriteRound implements ResponseHandler {
                                 payload,
                                 begunMillis,
                                 graceSeconds,
-                                mayCount ? this::kept : null);
+                                mayCount ? this::hintStored : null);
         boolean isLast;
         synchronized (this) {
             if (failure != null) {
@@ -460,6 +461,17 @@ public final class WriteRound implements ResponseHandler {
     /// Whether the local replica has written nothing because it takes no writes at present.
     private static boolean isRefusal(Throwable failure) {
         return failure instanceof StorageFullException || failure instanceof WritesRefusedException;
+    }
+
+    /// A hint that is a client write's only copy is fsynced before it counts. A replay does that for all its hints.
+    private void hintStored(boolean isStored) {
+        if (isStored && origin == WriteOrigin.CLIENT && !isOver()) {
+            Callbacks.whenComplete(
+                    calls.forceKept(begunNanos),
+                    (isSynced, failure) -> kept(failure == null && isSynced));
+        } else {
+            kept(isStored);
+        }
     }
 
     /// At ANY, what is kept for a replica counts as if that had it.

@@ -1,6 +1,7 @@
 package io.helenus.test.simulation.cluster.directed.writes;
 
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
+import static io.helenus.engine.coordinator.ConsistencyLevel.ANY;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.machine.World.SECOND;
@@ -206,5 +207,20 @@ final class RestartTest {
         script.startAll();
 
         assertThat(script.execute(node, ALL, "SELECT * FROM other.t")).isEmpty();
+    }
+
+    @Test
+    void aWriteAtAnySurvivesThePowerLossOfItsCoordinator(Script script) {
+        script.start(3);
+        script.topology.alter(1);
+        SimulatedNode coordinator = script.topology.nonReplica(0);
+        script.stop(script.topology.replicas(0).getFirst());
+        script.insert(coordinator, ANY, 1);
+
+        coordinator.losePower();
+        script.startAll();
+        script.awaitReplay();
+
+        assertThat(script.finds(coordinator, ALL, 0)).isTrue();
     }
 }
