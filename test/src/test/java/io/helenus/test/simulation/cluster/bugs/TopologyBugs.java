@@ -49,14 +49,7 @@ final class TopologyBugs {
                             DIVERGENT + " three-replicas replace",
                             "cluster/placement/ClusterReplicas.java",
                             "members.add(replace.member());",
-                            ""),
-                    KnownBug.of(
-                            "a decommission overtakes a replication change and loses writes",
-                            367257,
-                            "plain plain-mixed-levels !hot-rows lossy-writes no-hints !spare-nodes retire-data-centre",
-                            "cluster/MembershipChange.java",
-                            "wait != null && node.state() == NodeState.NORMAL",
-                            "false"));
+                            ""));
 
     private TopologyBugs() {}
 }

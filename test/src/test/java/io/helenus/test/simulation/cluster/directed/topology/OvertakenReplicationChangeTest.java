@@ -10,10 +10,13 @@ import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
+import java.io.IOException;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,5 +126,23 @@ final class OvertakenReplicationChangeTest {
         assertThat(script.topology.beginRemovenode(single).join().error()).isNull();
 
         assertNoRowIsLostWhen(script, () -> !single.isMember());
+    }
+
+    /// Too rare for the search among random seeds.
+    @Tag("ci")
+    @Test
+    void injectedBugIsFound() throws IOException {
+        Directed.assertExposes(
+                KnownBug.of(
+                        "a decommission overtakes a replication change and loses writes",
+                        0,
+                        "",
+                        "cluster/MembershipChange.java",
+                        "wait != null && node.state() == NodeState.NORMAL",
+                        "false"),
+                "Expected size",
+                getClass(),
+                "aDecommissionWaitsUntilItsDatacenterIsRetired",
+                2);
     }
 }
