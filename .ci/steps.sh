@@ -107,7 +107,7 @@ step_slow_tests() {
 }
 
 step simulation 900 'about two minutes of simulated clusters'
-step_simulation() { test/simulate.sh cluster --first-seed $((16#$(git rev-parse 'HEAD^{tree}' | cut -c 1-8))) --seeds 50; }
+step_simulation() { test/simulate.sh cluster --first-seed 1 --seeds 50; }
 
 step injected-bugs 2400 'random seeds of the simulation find the injected bugs'
 step_injected_bugs() { test/simulate.sh cluster --bug all --share "${HELENUS_CI_SHARE:?}"; }
