@@ -68,10 +68,12 @@ restart_helenus() { # more options
 
 # The data is not needed again, so the nodes are killed rather than drained.
 stop_server() {
-  local node
+  local node pid
   if [ ${#server_pids[@]} -gt 0 ]; then
     kill -9 "${server_pids[@]}" 2>/dev/null || true
     wait "${server_pids[@]}" 2>/dev/null || true
+    # Cassandra is no child of this shell, and keeps its ports until its memory is freed.
+    for pid in "${server_pids[@]}"; do timeout 30 tail --pid "$pid" -f /dev/null || true; done
   fi
   if [[ $server == cassandra-* ]]; then
     for node in $(seq "$server_nodes"); do on_cassandra "$node" cassandra-stop.sh || true; done
