@@ -90,6 +90,10 @@
 # space is freed. Reads continue. Memtables are flushed early, while they still fit. 0 disables the check.
 # min_free_space_per_drive: 50MiB
 
+# Warn when the data disk is 80 % full, take no new token ranges at 85 %, and reject writes other than deletions at
+# 95 %. A node with little data on a large disk needs less free space; see tools/DISKS.md.
+# disk_protection_enabled: true
+
 ## Memory. The values below are for a heap of 1 GiB.
 
 # The memory of the whole process, from which the launcher derives the heap. Default: follows the heap, which is -Xmx,
@@ -342,6 +346,7 @@
 # items_per_collection_fail_threshold: -1
 # collection_size_warn_threshold: -1
 # collection_size_fail_threshold: -1
+# data_disk_usage_max_disk_size: -1
 # allow_filtering_enabled: true
 # drop_truncate_table_enabled: true
 # drop_keyspace_enabled: true

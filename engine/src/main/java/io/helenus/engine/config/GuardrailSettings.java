@@ -28,6 +28,8 @@ public final class GuardrailSettings {
     private final Map<String, Setting<List<ConsistencyLevel>>> levelSettings =
             new LinkedHashMap<>();
 
+    private final Setting<Long> maxDiskSize;
+
     GuardrailSettings() {
         ValueKind<Long> counts = new ValueKind<>(GuardrailSettings::count, String::valueOf, false);
         ValueKind<Long> sizes =
@@ -40,6 +42,7 @@ public final class GuardrailSettings {
                 thresholdSettings.put(name, Setting.of(name, kind, Threshold.NONE));
             }
         }
+        maxDiskSize = Setting.of("data_disk_usage_max_disk_size", sizes, Threshold.NONE);
         for (Feature feature : Feature.values()) {
             featureSettings.put(feature, Setting.of(feature.setting(), ValueKind.booleans(), true));
         }
@@ -55,6 +58,7 @@ public final class GuardrailSettings {
 
     private List<Setting<?>> all() {
         List<Setting<?>> all = new ArrayList<>(thresholdSettings.values());
+        all.add(maxDiskSize);
         all.addAll(featureSettings.values());
         all.addAll(levelSettings.values());
         return all;
@@ -123,7 +127,7 @@ public final class GuardrailSettings {
         Map<String, String> texts = new LinkedHashMap<>();
         all().forEach(setting -> texts.put(setting.name(), values.text(setting)));
         return new GuardrailLimits(
-                thresholds, disabled, levelsOf(values, "read"), levelsOf(values, "write"), texts);
+                thresholds, disabled, levelsOf(values, "read"), levelsOf(values, "write"), values.get(maxDiskSize), texts);
     }
 
     private Setting<Long> setting(Threshold threshold, String suffix) {
@@ -149,7 +153,7 @@ public final class GuardrailSettings {
     private static long size(String text, Machine machine) throws InvalidValueException {
         return text.isEmpty() || text.equals("null") || text.equals("-1")
                 ? Threshold.NONE
-                : ValueKind.sizes(1, 1L << 40, 1).reader().read(text, machine);
+                : ValueKind.sizes(1, 1L << 50, 1).reader().read(text, machine);
     }
 
     private static String sizeText(long bytes) {

@@ -122,6 +122,8 @@ public final class Setting<T> {
                     CommitFailurePolicy.STOP);
     public static final Setting<Long> MIN_FREE_SPACE_PER_DRIVE =
             of("min_free_space_per_drive", sizes(0, 64 * TIB, 1), 50 * MIB);
+    public static final Setting<Boolean> DISK_PROTECTION_ENABLED =
+            of("disk_protection_enabled", booleans(), true);
 
     public static final Setting<Long> MEMORY_TOTAL =
             derived(

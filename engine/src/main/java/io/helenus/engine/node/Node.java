@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.node.maintenance.DiskMonitor;
 import io.helenus.engine.cluster.clock.ClockWatch;
 import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.messaging.Messenger;
@@ -119,7 +120,8 @@ public final class Node implements AutoCloseable {
         NodeReplicas replicas = NodeReplicas.follow(opened.agreed(), options, threads.requests());
         NodeCatalog catalog = opened.newCatalog(replicas);
         peers = services.add("peers", new NodePeers(opened, parts, ports));
-        node = opened.newContext(ports.loops(), replicas, catalog, hints, peers::isUp);
+        DiskMonitor disk = services.add("disk usage", new DiskMonitor(options, opened.stored().engine(), opened.tasks()));
+        node = opened.newContext(ports.loops(), replicas, catalog, hints, disk.disks(), peers::isUp);
         local = new LocalNode(options, node, ports::nativeAddress, peers::epochOf);
         services.add("system tables", new SystemTables(node, local));
         Duration slow = options.settings().get(Setting.SLOW_QUERY_LOG_TIMEOUT);
@@ -168,7 +170,7 @@ public final class Node implements AutoCloseable {
                 local,
                 views.status(),
                 repair.service(),
-                List.of(replicas, hints),
+                List.of(replicas, hints, node.disks()),
                 services::connect);
         upkeep.finishBatches(node.coordinator());
         services.add("cold storage", new NodeColdStorage(node, files));

@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.gossip.LocalState;
 import io.helenus.engine.cluster.messaging.connection.NettyTransport;
 import io.helenus.engine.schema.system.NodeInfo;
@@ -20,6 +21,7 @@ final class NodeGossip implements LocalState {
     private final Supplier<NodeInfo> info;
     private final LongSupplier epoch;
     private final StorageEngine storage;
+    private final Disks disks;
     private final BooleanSupplier servesClients;
     private final Supplier<String> unbuiltViews;
     private final LongSupplier nanoTime;
@@ -31,6 +33,7 @@ final class NodeGossip implements LocalState {
             Supplier<NodeInfo> info,
             LongSupplier epoch,
             StorageEngine storage,
+            Disks disks,
             BooleanSupplier servesClients,
             Supplier<String> unbuiltViews,
             LongSupplier nanoTime) {
@@ -38,6 +41,7 @@ final class NodeGossip implements LocalState {
         this.info = info;
         this.epoch = epoch;
         this.storage = storage;
+        this.disks = disks;
         this.servesClients = servesClients;
         this.nanoTime = nanoTime;
     }
@@ -54,6 +58,7 @@ final class NodeGossip implements LocalState {
         out.accept(StateKey.METADATA_EPOCH, Long.toString(applied));
         out.accept(StateKey.MESSAGING_VERSION, Integer.toString(NettyTransport.VERSION));
         out.accept(StateKey.LOAD, Long.toString(load()));
+        out.accept(StateKey.DISK_SPACE, disks.gossipState(nanoTime.getAsLong()));
         if (serving) {
             out.accept(StateKey.NATIVE_ADDRESS, address(now.rpcAddress(), now.rpcPort()));
         }

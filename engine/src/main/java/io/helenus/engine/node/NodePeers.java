@@ -120,6 +120,7 @@ final class NodePeers implements NodeService {
                         local::info,
                         node.cluster()::epoch,
                         node.storage(),
+                        node.disks(),
                         local::isServingClients,
                         viewBuilds::unbuilt,
                         node.nanoTime()));

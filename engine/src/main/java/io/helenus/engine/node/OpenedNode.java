@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.cql.CqlParser;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.clock.ClockGuard;
@@ -236,6 +237,7 @@ record OpenedNode(
             NodeReplicas replicas,
             NodeCatalog catalog,
             NodeHints hints,
+            Disks disks,
             Predicate<Endpoint> isUp) {
         ExecutorFactory executors = environment.executors();
         CoordinatorEnvironment requests =
@@ -274,6 +276,7 @@ record OpenedNode(
                 compacting.compactions(),
                 new Coordinator(stored.engine(), requests),
                 hints.hints(),
+                disks,
                 isUp);
     }
 

@@ -26,7 +26,9 @@ public enum StateKey {
     /// Newest version of the messages between nodes that it speaks.
     MESSAGING_VERSION(11),
     /// Ids of materialized views that have not got all rows of the node yet, with commas between them.
-    UNBUILT_VIEWS(12);
+    UNBUILT_VIEWS(12),
+    /// Capacity, free space and usage level of the data disk.
+    DISK_SPACE(13);
 
     private static final StateKey[] BY_NUMBER = new StateKey[values().length + 1];
 

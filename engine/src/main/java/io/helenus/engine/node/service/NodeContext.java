@@ -1,5 +1,6 @@
 package io.helenus.engine.node.service;
 
+import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.compaction.Compactions;
@@ -44,4 +45,5 @@ public record NodeContext(
         Compactions compactions,
         Coordinator coordinator,
         Hints hints,
+        Disks disks,
         Predicate<Endpoint> isUp) {}

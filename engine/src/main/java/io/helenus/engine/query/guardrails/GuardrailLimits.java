@@ -8,15 +8,17 @@ import java.util.Set;
 /// The configured guardrails. Immutable.
 ///
 /// @param thresholds only those that are set
+/// @param maxDiskBytes `data_disk_usage_max_disk_size`, or [Threshold#NONE]
 /// @param settings the same values by setting name, as they would be written in `helenus.yaml`
 public record GuardrailLimits(
         Map<Threshold, Bounds> thresholds,
         Set<Feature> disabled,
         Levels reads,
         Levels writes,
+        long maxDiskBytes,
         Map<String, String> settings) {
     public static final GuardrailLimits NONE =
-            new GuardrailLimits(Map.of(), Set.of(), Levels.NONE, Levels.NONE, Map.of());
+            new GuardrailLimits(Map.of(), Set.of(), Levels.NONE, Levels.NONE, Threshold.NONE, Map.of());
 
     /// Either may be [Threshold#NONE].
     public record Bounds(long warn, long fail) {}

@@ -196,6 +196,15 @@ public final class SystemCalls extends JdkCalls {
         }
     }
 
+    @Replaces("java/io/File.getTotalSpace")
+    public static long getTotalSpace(File file) {
+        try {
+            return Files.getFileStore(file.toPath()).getTotalSpace();
+        } catch (IOException _) {
+            return 0;
+        }
+    }
+
     @Replaces("java/io/File.getUsableSpace")
     public static long getUsableSpace(File file) {
         try {

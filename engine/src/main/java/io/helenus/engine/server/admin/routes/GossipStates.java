@@ -57,6 +57,7 @@ public final class GossipStates {
         return switch (key) {
             case null -> "X_" + number;
             case HOST_ID, RACK, RELEASE_VERSION, METADATA_EPOCH, LOAD, UNBUILT_VIEWS -> key.name();
+            case DISK_SPACE -> "DISK_SPACE";
             case DATA_CENTER -> "DC";
             case SCHEMA_VERSION -> "SCHEMA";
             case NATIVE_ADDRESS -> "NATIVE_ADDRESS_AND_PORT";

@@ -1,0 +1,54 @@
+package io.helenus.engine.cluster.disk;
+
+import org.jspecify.annotations.Nullable;
+/// One measurement of a node's data disk. Immutable.
+///
+/// @param capacityBytes the size of the file system, at most `data_disk_usage_max_disk_size`; positive
+/// @param freeBytes the free space of the file system, at most that setting minus `dataBytes`
+/// @param dataBytes the node's live SSTables on this disk
+/// @param level as the node itself has classified it
+public record DiskUsage(long capacityBytes, long freeBytes, long dataBytes, DiskLevel level) {
+    /// Whether the node may become a replica of further token ranges.
+    public boolean acceptsRanges() {
+        return !level.isAtLeast(DiskLevel.NO_NEW_RANGES);
+    }
+
+    /// The usage after the node has received more data.
+    public DiskUsage plus(long bytes) {
+        long free = Math.max(0, freeBytes - bytes);
+        long data = dataBytes + bytes;
+        return new DiskUsage(capacityBytes, free, data, level.next(capacityBytes, free, data));
+    }
+
+    /// The share of the capacity that is not free, from 0 to 1.
+    public double usedShare() {
+        return 1 - (double) freeBytes / capacityBytes;
+    }
+
+    /// What Cassandra's guardrail measures: the data as a percentage of data and free space, rounded up.
+    public long dataPercent() {
+        return dataBytes == 0 ? 0 : (long) Math.ceil(100.0 * dataBytes / ((double) dataBytes + freeBytes));
+    }
+
+    String encode() {
+        return capacityBytes + "," + freeBytes + "," + dataBytes + "," + level.name();
+    }
+
+    /// Parses a gossip state; null if it is malformed.
+    public static @Nullable DiskUsage decode(String text) {
+        String[] fields = text.split(",", -1);
+        if (fields.length < 4) {
+            return null;
+        }
+        try {
+            long capacity = Long.parseLong(fields[0]);
+            long free = Long.parseLong(fields[1]);
+            long data = Long.parseLong(fields[2]);
+            return capacity <= 0 || free < 0 || data < 0
+                    ? null
+                    : new DiskUsage(capacity, free, data, DiskLevel.valueOf(fields[3]));
+        } catch (IllegalArgumentException _) {
+            return null;
+        }
+    }
+}
