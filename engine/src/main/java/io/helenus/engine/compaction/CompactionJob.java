@@ -14,7 +14,6 @@ import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.ShadowedCursor;
-import io.helenus.sstable.model.TokensCursor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +33,11 @@ final class CompactionJob {
     /// A step ends after so many bytes at most.
     private static final int BYTES_PER_STEP = 2 << 20;
 
+    /// A step of a cleanup copies this much at most, and less if steps have few items.
+    private static final int COPY_BYTES_PER_STEP = 256 << 10;
+
+    private static final long COPY_BYTES_PER_ITEM = 256;
+
     private static final int ITEMS_PER_LOOK = 16;
 
     /// All cursors of a merge together read that much ahead, and each at least a block or two.
@@ -45,7 +49,7 @@ final class CompactionJob {
     ///
     /// @param files that are read
     /// @param expired that are not
-    /// @param owned only these tokens are kept; null for all
+    /// @param owned for a cleanup, the tokens of its one file that are copied; null for a merge
     record Plan(
             Compactions.Kind kind,
             List<SSTable> files,
@@ -85,11 +89,13 @@ final class CompactionJob {
     private volatile boolean stopped;
     private volatile long bytesDone;
     private volatile long bytesWritten;
+    private volatile long bytesNeeded;
 
     // Of the thread that runs a step.
     private State state = State.RUNNING;
     private @Nullable Exception failure;
     private @Nullable Work work;
+    private @Nullable Copy copy;
     private boolean merged;
     private List<SSTable> outputs = List.of();
     private long bytesPaid;
@@ -104,6 +110,9 @@ final class CompactionJob {
             Purge purge,
             List<SSTable> shadowing,
             CompactionOutput output) {}
+
+    /// The same for a cleanup.
+    private record Copy(CleanupCopy source, CompactionOutput output) {}
 
     /// @param finished told of the outputs before they come into the table
     CompactionJob(
@@ -125,6 +134,7 @@ final class CompactionJob {
                 plan.target().moves()
                         ? 0
                         : plan.files().stream().mapToLong(file -> file.file().bytes()).sum();
+        bytesNeeded = plan.owned() == null ? bytesTotal : 0;
         rowsBySources = new long[plan.files().size() + 1];
     }
 
@@ -155,7 +165,7 @@ final class CompactionJob {
 
     /// Whether it has not done anything yet.
     boolean isNew() {
-        return work == null && state == State.RUNNING;
+        return work == null && copy == null && state == State.RUNNING;
     }
 
     /// Has the first step fail.
@@ -172,9 +182,22 @@ final class CompactionJob {
         return bytesTotal;
     }
 
+    /// The disk space that its output may take. Reads the file of a cleanup.
+    long measureOutput() {
+        List<OwnedTokens.Range> owned = plan.owned();
+        if (owned != null) {
+            try (CleanupCopy source = new CleanupCopy(plan.files().getFirst(), owned)) {
+                bytesNeeded = source.hasForeignData() ? source.estimate() : 0;
+            } catch (RuntimeException _) {
+                bytesNeeded = bytesTotal; // the first step reports the error
+            }
+        }
+        return bytesNeeded;
+    }
+
     /// Room on the disk that it may still take.
     long bytesAhead() {
-        return Math.max(0, bytesTotal - bytesWritten);
+        return Math.max(0, bytesNeeded - bytesWritten);
     }
 
     long bytesOut() {
@@ -281,6 +304,10 @@ final class CompactionJob {
             table.setLevel(plan.files(), plan.target().level());
             return true;
         }
+        List<OwnedTokens.Range> owned = plan.owned();
+        if (owned != null) {
+            return copyOwned(owned, itemsPerStep);
+        }
         Work open = work;
         if (open == null) {
             open = open(nowSeconds);
@@ -293,17 +320,49 @@ final class CompactionJob {
             return false;
         }
         bytesDone = bytesTotal;
-        outputs = open.output().finish();
-        if (!open.output().index(itemsPerStep)) {
+        return publish(open.output(), open.purge().earliestUnverifiedSeconds(), itemsPerStep);
+    }
+
+    private boolean copyOwned(List<OwnedTokens.Range> owned, int itemsPerStep) throws IOException {
+        Copy open = copy;
+        if (open == null) {
+            open =
+                    new Copy(
+                            new CleanupCopy(plan.files().getFirst(), owned),
+                            new CompactionOutput(
+                                    table,
+                                    table.settings().flushed().withRepairedAt(repairedAt()),
+                                    plan.cut(),
+                                    plan.target().level(),
+                                    () -> false));
+            copy = open;
+            if (!open.source().hasForeignData()) {
+                outputs = plan.files();
+                return true;
+            }
+        }
+        int bytes = (int) Math.min(COPY_BYTES_PER_STEP, itemsPerStep * COPY_BYTES_PER_ITEM);
+        merged = merged || open.source().step(open.output(), bytes);
+        bytesWritten = open.output().bytesWritten();
+        bytesDone = Math.min(bytesWritten, bytesTotal);
+        return merged && publish(open.output(), Long.MAX_VALUE, itemsPerStep);
+    }
+
+    /// @return false while the outputs are being indexed
+    private boolean publish(
+            CompactionOutput output, long earliestUnverifiedSeconds, int itemsPerStep)
+            throws IOException {
+        outputs = output.finish();
+        if (!output.index(itemsPerStep)) {
             return false;
         }
         Arrivals inherited =
                 Arrivals.merge(
                         plan.files().stream().map(SSTable::arrivals).toList(),
-                        open.purge().earliestUnverifiedSeconds());
-        outputs.forEach(output -> output.setArrivals(inherited));
+                        earliestUnverifiedSeconds);
+        outputs.forEach(file -> file.setArrivals(inherited));
         finished.accept(outputs);
-        open.output().publish(plan.all());
+        output.publish(plan.all());
         return true;
     }
 
@@ -355,14 +414,6 @@ final class CompactionJob {
                         outside,
                         () -> stopped);
         RowCursor top = merge;
-        List<OwnedTokens.Range> owned = plan.owned();
-        if (owned != null) {
-            top =
-                    new TokensCursor(
-                            top,
-                            owned.stream().mapToLong(range -> range.start() + 1).toArray(),
-                            owned.stream().mapToLong(OwnedTokens.Range::end).toArray());
-        }
         List<SSTable> shadowing = shadowing();
         if (!shadowing.isEmpty()) {
             top =
@@ -434,6 +485,12 @@ final class CompactionJob {
     }
 
     private void close() {
+        Copy copying = copy;
+        copy = null;
+        if (copying != null) {
+            close(copying.source()::close);
+            close(copying.output()::close);
+        }
         Work open = work;
         work = null;
         if (open == null) {

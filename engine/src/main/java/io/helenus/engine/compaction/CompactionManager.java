@@ -73,7 +73,7 @@ public final class CompactionManager implements Compactions {
                 storage.options().dataDirectory().resolveSibling(CompactionHistory.FILE_NAME);
         records = new CompactionRecords(environment, new CompactionHistory(files, history));
         planner = new CompactionPlanner(environment);
-        diskSpace = new DiskSpaceBudget(this::bytesAhead, environment.listener());
+        diskSpace = new DiskSpaceBudget(this::bytesAhead, environment);
         runner = new CompactionRunner(environment, throttle, diskSpace, records, this::end);
     }
 
@@ -285,8 +285,8 @@ public final class CompactionManager implements Compactions {
                         : diskSpace.fitting(table.store, wanted.files(), target.needsAll());
         synchronized (this) {
             if (files.isEmpty() && wanted.expired().isEmpty()) {
-                rest(table);
-                return;
+                table.dirty = true;
+                return; // smaller candidates may still fit
             }
             Plan plan =
                     new Plan(

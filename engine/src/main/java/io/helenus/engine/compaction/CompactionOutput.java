@@ -4,6 +4,7 @@ import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.SSTableDraft;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.index.IndexBuild;
+import io.helenus.sstable.file.BlockImporter;
 import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.file.SSTableWriter;
 import io.helenus.sstable.model.ByteWriter;
@@ -25,6 +26,7 @@ final class CompactionOutput implements AutoCloseable {
     private @Nullable SSTableDraft draft;
     private @Nullable SSTableWriter writer;
     private @Nullable IndexBuild build;
+    private @Nullable BlockImporter importer;
     private int indexed; // of the finished files
 
     /// Key tokens, in the order of keys as unsigned numbers, at which the output is cut.
@@ -76,6 +78,17 @@ final class CompactionOutput implements AutoCloseable {
                 from.valueArray(),
                 from.valueOffset(),
                 from.valueLength());
+    }
+
+    /// Writes exported blocks of one SSTable, instead of items. The output is one file.
+    void appendBlocks(ByteWriter blocks, SSTable source) throws IOException {
+        if (importer == null) {
+            SSTableWriter to = begin();
+            // The blocks may have cells of columns that were dropped since.
+            to.describeAs(source.reader().schemaHeader());
+            importer = new BlockImporter(to);
+        }
+        importer.append(blocks.array(), 0, blocks.length());
     }
 
     private void cutBefore(long token) throws IOException {

@@ -237,12 +237,13 @@ final class CompactionPlanner {
                                     (facts.firstToken() > range.start()
                                                     || range.start() == Long.MIN_VALUE)
                                             && facts.lastToken() <= range.end());
-            boolean isForeign =
+            List<OwnedTokens.Range> kept =
                     owned.stream()
-                            .noneMatch(range ->
+                            .filter(range ->
                                     facts.lastToken() > range.start()
-                                            && facts.firstToken() <= range.end());
-            if (isForeign) {
+                                            && facts.firstToken() <= range.end())
+                            .toList();
+            if (kept.isEmpty()) {
                 plans.add(
                         new Plan(
                                 Kind.CLEANUP,
@@ -258,12 +259,16 @@ final class CompactionPlanner {
                                 Kind.CLEANUP,
                                 List.of(file),
                                 List.of(),
-                                CompactionStrategy.of(table.settings).cut(List.of(facts)),
+                                OutputBoundaries.NONE,
                                 sameLevel(file),
                                 Overlapping.NONE,
-                                owned));
+                                kept));
             }
         }
+        // The small files free the space that the large ones need.
+        plans.sort(
+                Comparator.comparingLong(plan ->
+                        plan.files().isEmpty() ? 0 : plan.files().getFirst().file().bytes()));
         return plans;
     }
 }

@@ -6,18 +6,25 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /// Keeps compactions within the free disk space. Each may need as much space as its input takes, and running
 /// compactions still need the part that they have not written yet. Called on any thread, without the manager's lock.
 final class DiskSpaceBudget {
+    private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private final LongSupplier bytesAhead;
     private final CompactionListener listener;
+    private final LongSupplier nanoTime;
+    private long nextReportNanos; // of the planning thread
 
     /// @param bytesAhead what those that run may still write
-    DiskSpaceBudget(LongSupplier bytesAhead, CompactionListener listener) {
+    DiskSpaceBudget(LongSupplier bytesAhead, CompactionEnvironment environment) {
         this.bytesAhead = bytesAhead;
-        this.listener = listener;
+        listener = environment.listener();
+        nanoTime = environment.nanoClock();
+        nextReportNanos = nanoTime.getAsLong();
     }
 
     private long usable(TableStore table) throws IOException {
@@ -49,7 +56,7 @@ final class DiskSpaceBudget {
                 }
                 files.removeFirst();
                 if (needsAll || files.size() < 2) {
-                    listener.onNoRoom(table, needed, usable);
+                    report(table, needed, usable);
                     return List.of();
                 }
             }
@@ -59,16 +66,25 @@ final class DiskSpaceBudget {
         return files;
     }
 
+    /// A candidate that does not fit comes up again after every flush.
+    private void report(TableStore table, long needed, long usable) {
+        long now = nanoTime.getAsLong();
+        if (now - nextReportNanos >= 0) {
+            nextReportNanos = now + REPORT_NANOS;
+            listener.onNoRoom(table, needed, usable);
+        }
+    }
+
     /// Refuses one that is among those that run, but has not begun, if there is too little room for it.
     void refuseWithout(CompactionJob job) {
-        long needed = job.bytesTotal();
+        long needed = job.measureOutput();
         long usable;
         try {
             usable = usable(job.table()) + job.bytesAhead(); // which is its own need
         } catch (IOException e) {
             return; // the next write says more
         }
-        if (needed > usable) {
+        if (needed > Math.max(0, usable)) {
             listener.onNoRoom(job.table(), needed, usable);
             job.refuse(
                     new IOException(

@@ -23,7 +23,7 @@ final class TableState {
     /// Compactions that run.
     int running;
 
-    /// Not before this; after there was too little room, or something failed.
+    /// Not before this; after something has failed.
     long restingUntilNanos;
 
     boolean resting;

@@ -17,6 +17,14 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
     private static final double FLUSH_BYTES_MIN = 1 << 20;
     private static final int SHARD_DOUBLINGS_MAX = 20;
 
+    /// A compaction leaves the rest of the free disk space to flushes.
+    private static final double FREE_SPACE_SHARE = 0.75;
+
+    /// So many outputs must fit into the free disk space, so that they can be merged again.
+    private static final int OUTPUTS_IN_FREE_SPACE = 8;
+
+    private static final int EXTRA_DOUBLINGS_MAX = 4;
+
     /// So many parts are made however small files get; more only if each has a mebibyte.
     private static final int SHARDS_OF_ANY_SIZE = 1_024;
 
@@ -58,6 +66,11 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
         Set<SSTableStats> taken = new HashSet<>();
         for (Bucket bucket : buckets) {
             List<SSTableStats> files = choose(bucket);
+            boolean fits =
+                    CompactionCandidate.bytes(files) <= situation.roomBytes() * FREE_SPACE_SHARE;
+            if (!fits) {
+                files = fitting(files, situation.roomBytes() * FREE_SPACE_SHARE);
+            }
             if (files.size() >= 2 && files.stream().noneMatch(taken::contains)) {
                 taken.addAll(files);
                 picks.add(
@@ -65,7 +78,7 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
                                 Compactions.Kind.COMPACTION,
                                 files,
                                 List.of(),
-                                cut(files),
+                                boundedCut(files, situation.roomBytes() / OUTPUTS_IN_FREE_SPACE),
                                 bucket.overlap(),
                                 CompactionCandidate.Target.NONE));
             }
@@ -78,6 +91,24 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
                     .ifPresent(file -> picks.add(SizeTieredStrategy.single(file)));
         }
         return picks;
+    }
+
+    /// The most files that overlap in one token and fit into some space; if no two fit, the smallest such pair.
+    private static List<SSTableStats> fitting(List<SSTableStats> files, double bytesMax) {
+        List<List<SSTableStats>> choices = new ArrayList<>();
+        for (List<SSTableStats> section : sections(files)) {
+            List<SSTableStats> smallest = new ArrayList<>(section);
+            smallest.sort(Comparator.comparingLong(SSTableStats::bytes));
+            while (smallest.size() > 2 && CompactionCandidate.bytes(smallest) > bytesMax) {
+                smallest.removeLast();
+            }
+            choices.add(smallest);
+        }
+        return choices.stream()
+                .min(
+                        Comparator.comparingInt((List<SSTableStats> each) -> -each.size())
+                                .thenComparingLong(CompactionCandidate::bytes))
+                .orElse(List.of());
     }
 
     /// Files by level.
@@ -210,6 +241,10 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
 
     @Override
     public OutputBoundaries cut(List<SSTableStats> files) {
+        return boundedCut(files, Long.MAX_VALUE);
+    }
+
+    private OutputBoundaries boundedCut(List<SSTableStats> files, long outputBytesMax) {
         if (files.isEmpty()) {
             return OutputBoundaries.NONE;
         }
@@ -233,7 +268,16 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
                         false,
                         0);
         int shards = shards(together.density());
-        return OutputBoundaries.shards(shards, first, last);
+        OutputBoundaries cut = OutputBoundaries.shards(shards, first, last);
+        for (int i = 0;
+                i < EXTRA_DOUBLINGS_MAX
+                        && shards <= SHARDS_MAX / 2
+                        && together.bytes() / (cut.tokens().size() + 1) > outputBytesMax;
+                i++) {
+            shards *= 2;
+            cut = OutputBoundaries.shards(shards, first, last);
+        }
+        return cut;
     }
 
     /// Into how many parts the token range is cut for files of a density: few while files are small,

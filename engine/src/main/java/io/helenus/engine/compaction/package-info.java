@@ -14,6 +14,9 @@
 /// SSTables being received, in any memtable, and in writes that a commit log replay would apply again. With
 /// `tombstone_gc` mode `repair` it must also be verified on all replicas ([io.helenus.engine.storage.verification]).
 ///
+/// **Cleanup** does not merge: `CleanupCopy` copies the blocks of the owned token ranges. An SSTable without owned rows is
+/// deleted, and one without foreign rows stays as it is.
+///
 /// **Resource use.** A step reads or writes about 2 MiB, including data that it drops, and then waits for the
 /// throttle. Reads use blocks that are already cached but do not fill the block cache, except with the Bloom
 /// filters of other SSTables that purging checks. SSTables that do not overlap are read sequentially. A compaction

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -508,6 +509,46 @@ class CompactionPurgeTest {
                 .allMatch(key -> key.substring(0, 16).compareTo(bound) <= 0);
         assertThat(run(t.compactions().cleanup(t.table()))).isEqualTo(Outcome.NOTHING);
         t.owned = List.of();
+        run(t.compactions().cleanup(t.table()));
+        assertThat(t.table().sstables()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    void cleanupCopiesExactlyTheOwnedRangesAndThenLeavesTheFileAlone(int seed) throws IOException {
+        Random random = new Random(seed);
+        for (int partition = 0; partition < 150; partition++) {
+            insert(partition, 40);
+            MutationWriter deletion = Cql.mutation(partition);
+            Deletion.values()[random.nextInt(Deletion.values().length)].add(deletion, 50, 990);
+            assertThat(t.node.write(t.table(), deletion.finish()).applied).isTrue();
+        }
+        t.flush();
+        long[] bounds =
+                random.ints(0, 150).mapToLong(Cql::token).distinct().limit(8).sorted().toArray();
+        t.owned =
+                IntStream.range(0, 4)
+                        .mapToObj(i -> new OwnedTokens.Range(bounds[2 * i], bounds[2 * i + 1]))
+                        .toList();
+        Map<String, NaiveTable.Item> expected = t.stored();
+        expected.keySet()
+                .removeIf(key -> {
+                    long token = HexFormat.fromHexDigitsToLong(key, 0, 16) ^ Long.MIN_VALUE;
+                    return t.owned.stream()
+                            .noneMatch(range -> token > range.start() && token <= range.end());
+                });
+        t.disk.setUsableBytes(newest().file().bytes() * 9 / 10);
+
+        run(t.compactions().cleanup(t.table()));
+        t.restart();
+        assertThat(t.stored()).isNotEmpty().isEqualTo(expected);
+
+        List<Long> cleaned = t.generations();
+        t.disk.setUsableBytes(0);
+        run(t.compactions().cleanup(t.table()));
+        assertThat(t.generations()).isEqualTo(cleaned);
+
+        t.owned = List.of(new OwnedTokens.Range(bounds[3], bounds[4]));
         run(t.compactions().cleanup(t.table()));
         assertThat(t.table().sstables()).isEmpty();
     }

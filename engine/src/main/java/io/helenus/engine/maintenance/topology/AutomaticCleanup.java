@@ -2,6 +2,7 @@ package io.helenus.engine.maintenance.topology;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationChecks;
 import io.helenus.engine.cluster.placement.OwnedRanges;
 import io.helenus.engine.compaction.Compactions;
@@ -38,7 +39,8 @@ import org.slf4j.LoggerFactory;
 /// range comes back. [StaleRanges] carries the obligation over a restart. If a range comes back first, [#dropStaleRows]
 /// removes its rows before it is streamed. Any thread.
 ///
-/// A range is lost only when its new replicas have it durably and serve its reads. Cleanup keeps pending ranges, and
+/// A range is lost only when its new replicas have it durably and serve its reads. Cleanup keeps pending ranges, so it
+/// runs while other nodes join or leave.
 /// [TableOwnership] stops it when ranges move again. A node that has left the cluster keeps all its data. So does a
 /// keyspace without replicas, such as one with replication factor 0: its former replicas have the only copies.
 final class AutomaticCleanup {
@@ -218,8 +220,8 @@ final class AutomaticCleanup {
         }
         ClusterState state = environment.cluster().current();
         ClusterNode node = state == null ? null : state.node(self);
-        if (state == null || node == null || !state.ringChanges().isEmpty()) {
-            return Next.IDLE; // the end of that change schedules it again
+        if (state == null || node == null || node.state() != NodeState.NORMAL) {
+            return Next.IDLE; // the end of its own operation schedules it again
         }
         try {
             for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
@@ -272,7 +274,7 @@ final class AutomaticCleanup {
         return isCurrent(scheduled);
     }
 
-    /// Cleanup rewrites nearly every file, so it is skipped where it would remove nothing.
+    /// Cleanup holds up the other compactions of the table, so it is skipped where it would remove nothing.
     private static boolean hasDataIn(TableStore table, RangeSet ranges) {
         List<SSTable> pinned = SSTableSlice.pinAll(table);
         try {

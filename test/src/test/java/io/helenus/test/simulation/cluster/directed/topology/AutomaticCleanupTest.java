@@ -5,6 +5,7 @@ import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
@@ -74,5 +75,32 @@ final class AutomaticCleanupTest {
                     .as("the rows of %s", node)
                     .isEqualTo(expected);
         }
+    }
+
+    @Test
+    void cleanupRunsWhileAnotherNodeIsJoining(Script script) {
+        script.start(3);
+        script.insert(script.node(0), ALL, ROWS);
+        script.postAll("/v1/flush");
+        List<SimulatedNode> members = List.copyOf(script.nodes());
+        script.topology.beginAlter(1);
+        script.awaitMoment("the change ends", script.cluster::isStable);
+        try (var _ = script.faults.drop(Verb.STREAM_PREPARE)) {
+            script.topology.beginBootstrap();
+            script.awaitMoment(
+                    "the join begins", () -> !script.cluster.state().ringChanges().isEmpty());
+            assertThat(storedRows(script, members)).isEqualTo(3 * ROWS);
+            script.await("cleanup", 20, () -> storedRows(script, members) == ROWS);
+            assertThat(script.cluster.isStable()).isFalse();
+        }
+        script.topology.awaitMovement();
+        assertThat(script.execute(ALL, "SELECT k FROM kv")).hasSize(ROWS);
+    }
+
+    private static long storedRows(Script script, List<SimulatedNode> nodes) {
+        return nodes.stream()
+                .flatMap(node -> script.table(node, "kv").sstables().stream())
+                .mapToLong(file -> file.reader().metadata().rows())
+                .sum();
     }
 }
