@@ -298,30 +298,30 @@
 # The total read rate of all compactions; 0 is unlimited.
 # compaction_throughput: 64MiB/s
 
-# The rate at which this node receives data for streaming; 0 is unlimited. Despite the name,
+# The most that this node receives by streaming; 0 leaves the rate to pacing_enabled. Despite the name,
 # which is Cassandra's, the limit applies on the receiving node.
-# stream_throughput_outbound: 24MiB/s
+# stream_throughput_outbound: 0/s
 
 # Run anti-entropy repair automatically: every range within a third of its table's gc_grace_seconds, and at
 # once after this node has missed writes. Tombstones are purged only after a repair; see tools/REPAIR.md.
 # auto_repair_enabled: true
 
-# The most that all automatic repairs together read on this node; 0 is unlimited. They read more slowly if
+# The most that all automatic repairs together read on this node; 0 sets no cap. They read more slowly if
 # that is enough to keep the schedule.
-# auto_repair_throughput: 16MiB/s
+# auto_repair_throughput: 0/s
 
 # Automatic repair skips unchanged data, but reads all of it this often to find corruption.
 # auto_repair_full_interval: 14d
 
-# The most that all repairs together read on this node, uncompressed; 0 is unlimited.
-# repair_throughput: 256MiB/s
+# The most that all repairs together read on this node, uncompressed; 0 leaves the rate to pacing_enabled.
+# repair_throughput: 0/s
 
 # Allow the table option unsafe_aggressive_sstable_expiration. It drops expired SSTables without checking
 # whether they shadow data in other SSTables, so deleted data can reappear.
 # allow_unsafe_aggressive_sstable_expiration: false
 
 # Guardrails (tools/GUARDRAILS.md) warn about or refuse the requests of everybody but superusers.
-# -1 is no limit; collection sizes have a unit, such as 1MiB.
+# -1 is no limit; sizes have a unit, such as 1MiB.
 # keyspaces_warn_threshold: -1
 # keyspaces_fail_threshold: -1
 # tables_warn_threshold: -1
@@ -346,6 +346,8 @@
 # items_per_collection_fail_threshold: -1
 # collection_size_warn_threshold: -1
 # collection_size_fail_threshold: -1
+# data_disk_usage_percentage_warn_threshold: -1
+# data_disk_usage_percentage_fail_threshold: -1
 # data_disk_usage_max_disk_size: -1
 # allow_filtering_enabled: true
 # drop_truncate_table_enabled: true
@@ -514,6 +516,9 @@
 # Disk space for commit log segments and SSTables that wait for their upload. Beyond it, or beyond half of the
 # free space, the node releases them and records a gap in the archive.
 # archive_max_backlog: 8GiB
+
+# Slow streaming and repair while they raise the p99 latency of clients by more than half; see tools/CLUSTERS.md.
+# pacing_enabled: true
 
 # How often the node deletes snapshots whose TTL has passed. "nodetool expiresnapshots" does it at once.
 # snapshot_expiry_interval: 10s

@@ -74,6 +74,20 @@ groups:
         annotations:
           summary: "The {{ $labels.directory }} disk of {{ $labels.instance }} has less than 1 GiB free, or will be full within a day"
 
+      - alert: HelenusDiskLow
+        expr: sum by (job, instance) (helenus_disk_level{level=~"warning|no_new_ranges"}) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The data disk of {{ $labels.instance }} is over 80 % full"
+
+      - alert: HelenusDiskFull
+        expr: helenus_disk_level{level="full"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The data disk of {{ $labels.instance }} is over 95 % full, so it rejects writes other than deletions"
+
       - alert: HelenusCompactionBacklog
         expr: sum by (job, instance) (helenus_table_pending_compactions) > 100
         for: 30m

@@ -193,4 +193,5 @@ def main() -> None:
     sys.exit(0 if is_within else 1)
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -1,1 +1,2 @@
+io.helenus.engine.node.maintenance.NodePacing$Declarations
 io.helenus.engine.node.expiry.SnapshotExpiry$Declarations

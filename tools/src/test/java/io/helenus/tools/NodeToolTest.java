@@ -301,6 +301,7 @@ class NodeToolTest {
                           NET_VERSION:7:7
                           LOAD:8:0
                           RPC_READY:9:false
+                          DISK_SPACE:\\d+:\\d+,\\d+,\\d+,[A-Z_]+
                           STATUS:\\d+:NORMAL,-?\\d+
                           STATUS_WITH_PORT:\\d+:NORMAL,-?\\d+
                           TOKENS:\\d+:<hidden>

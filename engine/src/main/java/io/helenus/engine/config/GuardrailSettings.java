@@ -37,7 +37,14 @@ public final class GuardrailSettings {
         ValueKind<List<ConsistencyLevel>> levels =
                 new ValueKind<>(GuardrailSettings::levels, GuardrailSettings::levelsText, true);
         for (Threshold threshold : Threshold.values()) {
-            ValueKind<Long> kind = threshold == Threshold.COLLECTION_SIZE ? sizes : counts;
+            ValueKind<Long> kind =
+                    switch (threshold) {
+                        case COLLECTION_SIZE -> sizes;
+                        case DATA_DISK_USAGE_PERCENTAGE ->
+                                new ValueKind<>(
+                                        GuardrailSettings::percentage, String::valueOf, false);
+                        default -> counts;
+                    };
             for (String name : List.of(threshold.label() + WARN, threshold.label() + FAIL)) {
                 thresholdSettings.put(name, Setting.of(name, kind, Threshold.NONE));
             }
@@ -127,7 +134,12 @@ public final class GuardrailSettings {
         Map<String, String> texts = new LinkedHashMap<>();
         all().forEach(setting -> texts.put(setting.name(), values.text(setting)));
         return new GuardrailLimits(
-                thresholds, disabled, levelsOf(values, "read"), levelsOf(values, "write"), values.get(maxDiskSize), texts);
+                thresholds,
+                disabled,
+                levelsOf(values, "read"),
+                levelsOf(values, "write"),
+                values.get(maxDiskSize),
+                texts);
     }
 
     private Setting<Long> setting(Threshold threshold, String suffix) {
@@ -146,6 +158,16 @@ public final class GuardrailSettings {
         } catch (InvalidValueException _) {
             throw new InvalidValueException(
                     "a whole number from 0 to 2147483647, or -1 for no limit");
+        }
+    }
+
+    private static long percentage(String text, Machine machine) throws InvalidValueException {
+        try {
+            return text.equals("-1")
+                    ? Threshold.NONE
+                    : ValueKind.integers(1, 100).reader().read(text, machine);
+        } catch (InvalidValueException _) {
+            throw new InvalidValueException("a whole number from 1 to 100, or -1 for no limit");
         }
     }
 

@@ -360,18 +360,18 @@ public final class Setting<T> {
     public static final Setting<Long> COMPACTION_THROUGHPUT =
             of("compaction_throughput", rates(0, 1_000_000L * MIB, MIB), 64 * MIB);
     public static final Setting<Long> STREAM_THROUGHPUT_OUTBOUND =
-            of("stream_throughput_outbound", rates(0, 1_000_000L * MIB, KIB), 24 * MIB);
+            of("stream_throughput_outbound", rates(0, 1_000_000L * MIB, KIB), 0L);
     public static final Setting<Boolean> AUTO_REPAIR_ENABLED =
             of("auto_repair_enabled", booleans(), true);
     public static final Setting<Long> AUTO_REPAIR_THROUGHPUT =
-            of("auto_repair_throughput", rates(0, 1_000_000L * MIB, MIB), 16 * MIB);
+            of("auto_repair_throughput", rates(0, 1_000_000L * MIB, MIB), 0L);
     public static final Setting<Duration> AUTO_REPAIR_FULL_INTERVAL =
             of(
                     "auto_repair_full_interval",
                     durations(Duration.ofSeconds(1), Duration.ofDays(36_500)),
                     Duration.ofDays(14));
     public static final Setting<Long> REPAIR_THROUGHPUT =
-            of("repair_throughput", rates(0, 1_000_000L * MIB, MIB), 256 * MIB);
+            of("repair_throughput", rates(0, 1_000_000L * MIB, MIB), 0L);
     public static final Setting<Boolean> ALLOW_UNSAFE_AGGRESSIVE_SSTABLE_EXPIRATION =
             of("allow_unsafe_aggressive_sstable_expiration", booleans(), false);
 

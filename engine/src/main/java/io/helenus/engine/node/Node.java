@@ -1,7 +1,7 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.node.maintenance.DiskMonitor;
 import io.helenus.engine.cluster.clock.ClockWatch;
+import io.helenus.engine.cluster.disk.DiskMeter;
 import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
@@ -14,7 +14,9 @@ import io.helenus.engine.node.backup.NodeRestore;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.node.expiry.SnapshotExpiry;
+import io.helenus.engine.node.maintenance.DiskMonitor;
 import io.helenus.engine.node.maintenance.NodeActivation;
+import io.helenus.engine.node.maintenance.NodePacing;
 import io.helenus.engine.node.maintenance.NodeRepair;
 import io.helenus.engine.node.maintenance.NodeTaskStatus;
 import io.helenus.engine.node.maintenance.NodeViewBuilds;
@@ -120,8 +122,11 @@ public final class Node implements AutoCloseable {
         NodeReplicas replicas = NodeReplicas.follow(opened.agreed(), options, threads.requests());
         NodeCatalog catalog = opened.newCatalog(replicas);
         peers = services.add("peers", new NodePeers(opened, parts, ports));
-        DiskMonitor disk = services.add("disk usage", new DiskMonitor(options, opened.stored().engine(), opened.tasks()));
-        node = opened.newContext(ports.loops(), replicas, catalog, hints, disk.disks(), peers::isUp);
+        DiskMeter disk = opened.newDiskMeter();
+        node =
+                opened.newContext(
+                        ports.loops(), replicas, catalog, hints, disk.measure(), peers::isUp);
+        services.add("disk usage", new DiskMonitor(node, disk));
         local = new LocalNode(options, node, ports::nativeAddress, peers::epochOf);
         services.add("system tables", new SystemTables(node, local));
         Duration slow = options.settings().get(Setting.SLOW_QUERY_LOG_TIMEOUT);
@@ -146,6 +151,7 @@ public final class Node implements AutoCloseable {
                                 restore.service(),
                                 local,
                                 statistics.metrics()));
+        queries.guardrails().onChange(limits -> disk.setMaxBytes(limits.maxDiskBytes()));
         parts.add("unlogged tables", opened.stored()::flushUnlogged);
         NodeUpkeep upkeep = new NodeUpkeep(threads, node.tasks());
         upkeep.watch(
@@ -164,6 +170,7 @@ public final class Node implements AutoCloseable {
                         new NodeAdmin(opened, node, parts, peers, statistics, queries));
         services.add("activation", new NodeActivation(node, peers::transfers));
         services.add("snapshot expiry", new SnapshotExpiry(node));
+        services.add("pacing", new NodePacing(node, ports::clients));
         services.add("task status", new NodeTaskStatus(node));
         peers.wire(
                 node,

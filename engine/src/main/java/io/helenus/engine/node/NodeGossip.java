@@ -58,11 +58,11 @@ final class NodeGossip implements LocalState {
         out.accept(StateKey.METADATA_EPOCH, Long.toString(applied));
         out.accept(StateKey.MESSAGING_VERSION, Integer.toString(NettyTransport.VERSION));
         out.accept(StateKey.LOAD, Long.toString(load()));
-        out.accept(StateKey.DISK_SPACE, disks.gossipState(nanoTime.getAsLong()));
         if (serving) {
             out.accept(StateKey.NATIVE_ADDRESS, address(now.rpcAddress(), now.rpcPort()));
         }
         out.accept(StateKey.NATIVE_READY, Boolean.toString(serving));
+        out.accept(StateKey.DISK_SPACE, disks.gossipState(nanoTime.getAsLong()));
         String views = unbuiltViews.get();
         hasToldViews |= !views.isEmpty();
         if (hasToldViews) {

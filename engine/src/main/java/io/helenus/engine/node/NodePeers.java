@@ -146,6 +146,8 @@ final class NodePeers implements NodeService {
                                 options.cluster().timeouts(),
                                 options.cluster().streamBytesPerSecond(),
                                 options.settings().freeSpaceMin(),
+                                node.disks(),
+                                node.pacer(),
                                 node.tasks()),
                         node.coordinator().sync(),
                         node.compactions(),

@@ -70,6 +70,7 @@ final class NodeQueries implements NodeService {
                         options.settings().readLimits(),
                         options.settings().batchLimits(),
                         guardrails,
+                        node.disks(),
                         options.addressForNodes(),
                         metrics);
         opened.timestamps().continueIn(processor);
@@ -77,6 +78,10 @@ final class NodeQueries implements NodeService {
 
     QueryProcessor processor() {
         return processor;
+    }
+
+    Guardrails guardrails() {
+        return guardrails;
     }
 
     TraceSampling sampling() {

@@ -1,6 +1,7 @@
 package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.threads.NodeThreads;
@@ -37,6 +38,7 @@ final class NodeStreams implements StreamTables, AutoCloseable {
     private final Predicate<Endpoint> isUp;
     private final Predicate<String> dropsStaleRows;
     private final long roomBytesMin;
+    private final Disks disks;
     private final ExecutorService workers;
     private final StreamService service;
 
@@ -53,6 +55,7 @@ final class NodeStreams implements StreamTables, AutoCloseable {
         isUp = node.isUp();
         this.dropsStaleRows = dropsStaleRows;
         this.roomBytesMin = roomBytesMin;
+        disks = node.disks();
         workers =
                 node.executors()
                         .bounded("helenus-stream", WORKERS, Integer.MAX_VALUE, IDLE_SECONDS);
@@ -76,6 +79,9 @@ final class NodeStreams implements StreamTables, AutoCloseable {
 
     @Override
     public @Nullable String refusal(String keyspace) {
+        if (disks.local().isFull()) {
+            return disks.local().describe();
+        }
         return dropsStaleRows.test(keyspace)
                 ? "it is removing stale rows of keyspace %s from token ranges that it regains; repeat the load when the topology change has ended"
                         .formatted(keyspace)

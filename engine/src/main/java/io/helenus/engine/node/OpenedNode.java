@@ -1,9 +1,11 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.cql.CqlParser;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.clock.ClockGuard;
+import io.helenus.engine.cluster.disk.DiskMeter;
+import io.helenus.engine.cluster.disk.DiskUsage;
+import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.fairness.SchedulerEnvironment;
 import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.cluster.fairness.SystemCpuLoad;
@@ -17,6 +19,7 @@ import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.node.environment.NodeLocation;
 import io.helenus.engine.node.log.StorageLog;
+import io.helenus.engine.node.maintenance.DiskMonitor;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.service.FailureGuard;
 import io.helenus.engine.node.service.NodeContext;
@@ -43,6 +46,7 @@ import io.helenus.engine.udf.FunctionRuntime;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.metrics.registry.MetricRegistry;
+import io.helenus.engine.util.throttle.LatencyPacer;
 import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -231,13 +235,17 @@ record OpenedNode(
                 stored.engine(), replicas.replicas(), definitions::current, functions);
     }
 
+    DiskMeter newDiskMeter() {
+        return DiskMonitor.newMeter(options, stored.engine(), compacting.compactions());
+    }
+
     /// Creates the coordinator, and the context of the node's services around it.
     NodeContext newContext(
             NodeLoops loops,
             NodeReplicas replicas,
             NodeCatalog catalog,
             NodeHints hints,
-            Disks disks,
+            DiskUsage disk,
             Predicate<Endpoint> isUp) {
         ExecutorFactory executors = environment.executors();
         CoordinatorEnvironment requests =
@@ -276,7 +284,8 @@ record OpenedNode(
                 compacting.compactions(),
                 new Coordinator(stored.engine(), requests),
                 hints.hints(),
-                disks,
+                new Disks(Endpoint.of(options.addressForNodes()), disk),
+                new LatencyPacer(environment.nanoTime(), timer()::sleep),
                 isUp);
     }
 

@@ -71,6 +71,11 @@ public final class Coordinator {
         parts.transactions.recover();
     }
 
+    /// See [io.helenus.engine.replication.replica.ReplicaWriter#acceptOnlyDeletions].
+    public void acceptOnlyDeletions(@Nullable String reason) {
+        parts.writes.acceptOnlyDeletions(reason);
+    }
+
     public Batchlog batchlog() {
         return parts.batchlog;
     }

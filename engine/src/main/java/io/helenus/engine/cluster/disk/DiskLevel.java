@@ -2,6 +2,8 @@ package io.helenus.engine.cluster.disk;
 
 /// How full a node's data disk is. Each level includes the effects of the lower ones. The names are part of gossip.
 public enum DiskLevel {
+    /// Disk protection is disabled on the node, which stays at this level.
+    UNPROTECTED(0),
     NORMAL(0),
     /// The node logs a warning.
     WARNING(80),
@@ -35,6 +37,9 @@ public enum DiskLevel {
     /// The level that follows this one after a measurement. A level ends one percent below its start, so that it does
     /// not flap.
     public DiskLevel next(long capacityBytes, long freeBytes, long dataBytes) {
+        if (this == UNPROTECTED) {
+            return this;
+        }
         DiskLevel reached = NORMAL;
         for (DiskLevel level : values()) {
             long margin = isAtLeast(level) ? relevantBytes(capacityBytes, dataBytes) / 100 : 0;

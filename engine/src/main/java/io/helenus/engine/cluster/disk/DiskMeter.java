@@ -1,32 +1,41 @@
 package io.helenus.engine.cluster.disk;
 
-import java.util.Collection;
+import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.storage.StorageEngine;
-import io.helenus.engine.storage.files.NioStorageFiles;
-import java.io.IOException;
-import io.helenus.engine.storage.lifecycle.TableFile;
-import java.nio.file.Path;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.files.NioStorageFiles;
+import io.helenus.engine.storage.lifecycle.TableFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+
 /// Measures this node's data disk. One thread at a time measures; any thread may change the size limit.
 public final class DiskMeter {
     /// A node with more tables sums its SSTables only at some of the measurements.
     private static final int TABLES_PER_MEASUREMENT = 500;
 
     private final StorageEngine storage;
+    private final Compactions compactions;
     private final Path directory;
-    private final boolean classifies;
+
     private volatile long maxBytes;
-    private DiskLevel level = DiskLevel.NORMAL;
+    private DiskLevel level;
     private long dataBytes;
     private int measurementsUntilSum;
 
     /// @param maxBytes see [#setMaxBytes]
-    /// @param classifies if false, the level is always [DiskLevel#NORMAL]
-    public DiskMeter(StorageEngine storage, Path directory, long maxBytes, boolean classifies) {
+    /// @param isProtected `disk_protection_enabled`
+    public DiskMeter(
+            StorageEngine storage,
+            Compactions compactions,
+            Path directory,
+            long maxBytes,
+            boolean isProtected) {
         this.storage = storage;
+        this.compactions = compactions;
         this.directory = directory;
         this.maxBytes = maxBytes;
-        this.classifies = classifies;
+        level = isProtected ? DiskLevel.NORMAL : DiskLevel.UNPROTECTED;
     }
 
     /// @param bytes `data_disk_usage_max_disk_size`; negative for no limit
@@ -40,14 +49,16 @@ public final class DiskMeter {
         }
         long free = NioStorageFiles.usable(directory);
         long capacity = Math.max(Math.max(1, free), directory.toFile().getTotalSpace());
+        // Otherwise each large compaction would make the node reject writes until it ends.
+        for (Compactions.Task running : compactions.running()) {
+            free = Math.min(capacity, free + running.bytesDone());
+        }
         long max = maxBytes;
         if (max > 0) {
             capacity = Math.min(capacity, max);
             free = Math.clamp(max - dataBytes, 0, free);
         }
-        if (classifies) {
-            level = level.next(capacity, free, dataBytes);
-        }
+        level = level.next(capacity, free, dataBytes);
         return new DiskUsage(capacity, free, dataBytes, level);
     }
 

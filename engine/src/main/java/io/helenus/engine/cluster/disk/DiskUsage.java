@@ -1,16 +1,40 @@
 package io.helenus.engine.cluster.disk;
 
 import org.jspecify.annotations.Nullable;
+
 /// One measurement of a node's data disk. Immutable.
 ///
 /// @param capacityBytes the size of the file system, at most `data_disk_usage_max_disk_size`; positive
-/// @param freeBytes the free space of the file system, at most that setting minus `dataBytes`
+/// @param freeBytes the free space once running compactions have ended, at most that setting minus `dataBytes`
 /// @param dataBytes the node's live SSTables on this disk
 /// @param level as the node itself has classified it
 public record DiskUsage(long capacityBytes, long freeBytes, long dataBytes, DiskLevel level) {
     /// Whether the node may become a replica of further token ranges.
     public boolean acceptsRanges() {
         return !level.isAtLeast(DiskLevel.NO_NEW_RANGES);
+    }
+
+    /// Whether the node rejects writes other than deletions.
+    public boolean isFull() {
+        return level == DiskLevel.FULL;
+    }
+
+    /// The usage and its effect, for logs, errors and `nodetool status`.
+    public String describe() {
+        String effect =
+                switch (level) {
+                    case UNPROTECTED, NORMAL, WARNING -> "";
+                    case NO_NEW_RANGES -> ", so the node takes no new token ranges";
+                    case FULL -> ", so the node rejects writes other than deletions";
+                };
+        return "the data disk is "
+                + (int) (100 * usedShare())
+                + " % full ("
+                + (freeBytes >> 20)
+                + " of "
+                + (capacityBytes >> 20)
+                + " MiB free)"
+                + effect;
     }
 
     /// The usage after the node has received more data.
@@ -27,7 +51,9 @@ public record DiskUsage(long capacityBytes, long freeBytes, long dataBytes, Disk
 
     /// What Cassandra's guardrail measures: the data as a percentage of data and free space, rounded up.
     public long dataPercent() {
-        return dataBytes == 0 ? 0 : (long) Math.ceil(100.0 * dataBytes / ((double) dataBytes + freeBytes));
+        return dataBytes == 0
+                ? 0
+                : (long) Math.ceil(100.0 * dataBytes / ((double) dataBytes + freeBytes));
     }
 
     String encode() {

@@ -1,13 +1,14 @@
 package io.helenus.engine.cluster.disk;
 
-import java.util.concurrent.TimeUnit;
-import io.helenus.gossip.exchange.StateKey;
-import io.helenus.gossip.Endpoint;
-import java.util.Map;
-import io.helenus.gossip.exchange.GossipEffect.DownReason;
 import io.helenus.engine.cluster.gossip.GossipListener;
-import org.jspecify.annotations.Nullable;
+import io.helenus.gossip.Endpoint;
+import io.helenus.gossip.exchange.GossipEffect.DownReason;
+import io.helenus.gossip.exchange.StateKey;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
 /// The latest disk usage of this node and, from gossip, of the others. Any thread; nothing blocks.
 public final class Disks implements GossipListener {
     /// A smaller change of the used share is gossiped only once a minute.
@@ -18,6 +19,7 @@ public final class Disks implements GossipListener {
     private final Endpoint self;
     private final Map<Endpoint, DiskUsage> peers = new ConcurrentHashMap<>();
     private volatile DiskUsage local;
+    private volatile boolean hasFullPeer;
 
     // Of the gossip thread.
     private @Nullable DiskUsage gossiped;
@@ -37,6 +39,11 @@ public final class Disks implements GossipListener {
     /// release that does not gossip it.
     public @Nullable DiskUsage of(Endpoint node) {
         return node.equals(self) ? local : peers.get(node);
+    }
+
+    /// Whether some node rejects writes other than deletions. Cheap enough for every write.
+    public boolean isAnyFull() {
+        return hasFullPeer || local.isFull();
     }
 
     public void setLocal(DiskUsage measured) {
@@ -62,6 +69,7 @@ public final class Disks implements GossipListener {
     public void changed(Endpoint endpoint, int key, String value) {
         if (key == StateKey.DISK_SPACE.number()) {
             peers.compute(endpoint, (_, _) -> DiskUsage.decode(value));
+            noteLevel(endpoint);
         }
     }
 
@@ -69,6 +77,14 @@ public final class Disks implements GossipListener {
     public void down(Endpoint endpoint, DownReason reason, double phi) {
         if (reason == DownReason.REMOVED) {
             peers.remove(endpoint);
+            noteLevel(endpoint);
         }
+    }
+
+    private void noteLevel(Endpoint changed) {
+        DiskUsage usage = peers.get(changed);
+        hasFullPeer =
+                (usage != null && usage.isFull())
+                        || (hasFullPeer && peers.values().stream().anyMatch(DiskUsage::isFull));
     }
 }

@@ -11,5 +11,5 @@ import java.time.Duration;
 public record RepairSettings(
         boolean isAutomatic, long autoBytesPerSecond, Duration fullInterval, long bytesPerSecond) {
     public static final RepairSettings DEFAULT =
-            new RepairSettings(true, 16L << 20, Duration.ofDays(14), 256L << 20);
+            new RepairSettings(true, 0, Duration.ofDays(14), 0);
 }

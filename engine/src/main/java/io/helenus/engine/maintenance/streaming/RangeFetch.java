@@ -258,9 +258,9 @@ public final class RangeFetch implements AutoCloseable {
         ParallelFetches.run(environment.workers(), left, fetch -> step(fetch, fetch::prepare));
         long bytesLeft = left.stream().mapToLong(TableFetch::bytesLeft).sum();
         transfer.begin(all.stream().mapToLong(TableFetch::bytesDone).sum(), bytesLeft);
-        transfers.requireDiskSpace(
-                left.getFirst().table(),
-                left.stream().mapToLong(TableFetch::diskBytesNeeded).sum());
+        long needed = left.stream().mapToLong(TableFetch::diskBytesNeeded).sum();
+        transfers.requireDiskSpace(left.getFirst().table(), needed);
+        transfers.requireCapacity(needed);
         LOG.info(
                 "{}: streaming about {} bytes of {} tables to this node",
                 transfer,

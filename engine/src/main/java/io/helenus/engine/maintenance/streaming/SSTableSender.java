@@ -241,6 +241,7 @@ final class SSTableSender {
             synchronized (this) {
                 session.bytesSent += chunk.remaining();
             }
+            environment.pacer().pace(chunk.remaining());
             return chunk;
         } finally {
             leave(session);

@@ -1,10 +1,12 @@
 package io.helenus.engine.maintenance.streaming;
 
+import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.throttle.LatencyPacer;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
@@ -22,4 +24,6 @@ public record TransferEnvironment(
         RequestTimeouts timeouts,
         long bytesPerSecond,
         long reservedBytes,
+        Disks disks,
+        LatencyPacer pacer,
         BackgroundTasks tasks) {}

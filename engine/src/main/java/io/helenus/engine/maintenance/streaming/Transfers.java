@@ -1,6 +1,9 @@
 package io.helenus.engine.maintenance.streaming;
 
 import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.disk.DiskLevel;
+import io.helenus.engine.cluster.disk.DiskUsage;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Messenger;
@@ -56,7 +59,8 @@ public final class Transfers implements AutoCloseable {
                 new Throttle(
                         environment.bytesPerSecond(),
                         environment.nanoTime(),
-                        environment.timer()::sleep);
+                        environment.timer()::sleep,
+                        environment.pacer()::pace);
         sender = new SSTableSender(environment, this::isUp);
     }
 
@@ -158,6 +162,28 @@ public final class Transfers implements AutoCloseable {
                             environment.storage().options().dataDirectory(),
                             free / MIB,
                             environment.reservedBytes() / MIB));
+        }
+    }
+
+    /// A joining node may fill its disk further than a member, so that it can replace a nearly full node.
+    ///
+    /// @throws TransferException if new ranges of this size would fill the disk beyond that level
+    void requireCapacity(long bytes) throws TransferException {
+        ClusterNode self = environment.cluster().state().node(environment.cluster().hostId());
+        DiskLevel limit =
+                self != null && self.state() == NodeState.JOINING
+                        ? DiskLevel.FULL
+                        : DiskLevel.NO_NEW_RANGES;
+        DiskUsage now = environment.disks().local();
+        if (bytes > 0 && now.plus(bytes).level().isAtLeast(limit)) {
+            throw new TransferException(
+                    Reason.REJECTED,
+                    String.format(
+                            Locale.ROOT,
+                            "Not enough disk space for streaming: %.1f MiB are needed and %.1f MiB must stay free, but %s. Free disk space on that node",
+                            bytes / MIB,
+                            limit.reserveBytes(now.capacityBytes(), now.dataBytes() + bytes) / MIB,
+                            now.describe()));
         }
     }
 

@@ -1,51 +1,96 @@
 package io.helenus.engine.node.maintenance;
 
-import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.cluster.disk.DiskLevel;
+import io.helenus.engine.cluster.disk.DiskMeter;
+import io.helenus.engine.cluster.disk.DiskUsage;
+import io.helenus.engine.compaction.Compactions;
+import io.helenus.engine.config.GuardrailSettings;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.Settings;
-import io.helenus.engine.storage.StorageEngine;
-import io.helenus.engine.config.GuardrailSettings;
-import java.io.IOException;
-import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.node.options.NodeOptions;
+import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
-import java.util.concurrent.TimeUnit;
-import io.helenus.gossip.Endpoint;
-import io.helenus.engine.cluster.disk.Disks;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
-import io.helenus.engine.cluster.disk.DiskMeter;
-/// Measures the data disk every second, on the tick thread.
+import io.helenus.engine.util.metrics.registry.MetricFamily;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Measures the data disk every second on the tick thread, logs changes of its [DiskLevel], and stops replica writes
+/// and hints while it is full.
 public final class DiskMonitor implements NodeService {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final BackgroundTasks tasks;
+    private final NodeContext node;
     private final DiskMeter meter;
-    private final Disks disks;
+    private DiskLevel logged = DiskLevel.NORMAL;
 
-    public DiskMonitor(NodeOptions options, StorageEngine storage, BackgroundTasks tasks) throws IOException {
-        this.tasks = tasks;
+    public DiskMonitor(NodeContext node, DiskMeter meter) {
+        this.node = node;
+        this.meter = meter;
+    }
+
+    public static DiskMeter newMeter(
+            NodeOptions options, StorageEngine storage, Compactions compactions) {
         Settings settings = options.settings();
-        meter = new DiskMeter(
+        return new DiskMeter(
                 storage,
+                compactions,
                 options.dataDirectory(),
                 GuardrailSettings.parse(settings.texts()).maxDiskBytes(),
                 settings.get(Setting.DISK_PROTECTION_ENABLED));
-        disks = new Disks(Endpoint.of(options.addressForNodes()), meter.measure());
-    }
-
-    public Disks disks() {
-        return disks;
     }
 
     @Override
     public void prepare() {
-        tasks.define("disk_usage", "Measuring the usage of the data disk")
+        apply(node.disks().local());
+        node.tasks()
+                .define("disk_usage", "Measuring the usage of the data disk")
                 .retryWith(Backoff.fixed(INTERVAL_NANOS))
                 .logFailures()
                 .build(() -> {
-                    disks.setLocal(meter.measure());
+                    apply(meter.measure());
                     return Next.after(INTERVAL_NANOS);
                 })
                 .schedule(INTERVAL_NANOS);
+    }
+
+    private void apply(DiskUsage usage) {
+        node.disks().setLocal(usage);
+        node.coordinator().acceptOnlyDeletions(usage.isFull() ? usage.describe() : null);
+        node.hints().rules().setDiskFull(usage.isFull());
+        if (usage.level() == logged || usage.level() == DiskLevel.UNPROTECTED) {
+            return;
+        }
+        if (usage.level().isAtLeast(logged)) {
+            LOG.warn(
+                    "Low disk space: {}. Clear snapshots, delete data, or add disk space or nodes",
+                    usage.describe());
+        } else {
+            LOG.info("Disk space was freed: {}", usage.describe());
+        }
+        logged = usage.level();
+    }
+
+    @Override
+    public void collect(MetricSnapshot out) {
+        DiskUsage usage = node.disks().local();
+        out.gauge("helenus_disk_capacity_bytes", "Size of the data disk, or its configured limit.")
+                .add(usage.capacityBytes());
+        out.gauge("helenus_disk_used_ratio", "The share of that capacity that is not free.")
+                .add(usage.usedShare());
+        MetricFamily levels =
+                out.gauge(
+                        "helenus_disk_level",
+                        "1 for the current usage level of the data disk.",
+                        "level");
+        for (DiskLevel level : DiskLevel.values()) {
+            levels.add(level == usage.level() ? 1 : 0, level.name().toLowerCase(Locale.ROOT));
+        }
     }
 }

@@ -46,6 +46,7 @@ public final class NodeRepair implements NodeService {
                                 node.timer(),
                                 node.nanoTime(),
                                 node.random(),
+                                node.pacer(),
                                 node.tasks()),
                         settings,
                         node.metadataFiles());

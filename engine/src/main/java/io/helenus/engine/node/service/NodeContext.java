@@ -12,6 +12,7 @@ import io.helenus.engine.server.schema.SchemaService;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.throttle.LatencyPacer;
 import io.helenus.gossip.Endpoint;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -28,6 +29,7 @@ import java.util.random.RandomGenerator;
 /// @param executors a service shuts down the executors that it creates
 /// @param storageThreads shared, for short file operations
 /// @param metadataFiles the node's directory for small persistent state
+/// @param pacer slows streaming and repair while they raise the latency of clients
 /// @param isUp whether the failure detector considers another node up
 public record NodeContext(
         Settings settings,
@@ -46,4 +48,5 @@ public record NodeContext(
         Coordinator coordinator,
         Hints hints,
         Disks disks,
+        LatencyPacer pacer,
         Predicate<Endpoint> isUp) {}

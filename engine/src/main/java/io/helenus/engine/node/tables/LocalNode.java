@@ -51,6 +51,7 @@ public final class LocalNode {
                         this::info,
                         this::isServingClients,
                         this::fileBytes,
+                        node.disks(),
                         options.cluster().snitch(),
                         PARTITIONER);
     }

@@ -48,6 +48,10 @@ public final class GuardrailCheck {
         }
     }
 
+    public boolean isSet(Threshold guardrail) {
+        return limits.thresholds().containsKey(guardrail);
+    }
+
     /// @param subject the name of what is measured
     public void threshold(Threshold guardrail, String subject, long value) {
         GuardrailLimits.Bounds bounds = limits.thresholds().get(guardrail);
@@ -56,10 +60,10 @@ public final class GuardrailCheck {
         }
         if (guardrail.isViolated(value, bounds.fail())) {
             throw failure(
-                    guardrail.label(), guardrail.message(true, subject, value, bounds.fail()));
+                    guardrail.title(), guardrail.message(true, subject, value, bounds.fail()));
         }
         if (guardrail.isViolated(value, bounds.warn())) {
-            warn(guardrail.label(), guardrail.message(false, subject, value, bounds.warn()));
+            warn(guardrail.title(), guardrail.message(false, subject, value, bounds.warn()));
         }
     }
 

@@ -18,7 +18,8 @@ public record GuardrailLimits(
         long maxDiskBytes,
         Map<String, String> settings) {
     public static final GuardrailLimits NONE =
-            new GuardrailLimits(Map.of(), Set.of(), Levels.NONE, Levels.NONE, Threshold.NONE, Map.of());
+            new GuardrailLimits(
+                    Map.of(), Set.of(), Levels.NONE, Levels.NONE, Threshold.NONE, Map.of());
 
     /// Either may be [Threshold#NONE].
     public record Bounds(long warn, long fail) {}

@@ -2,6 +2,7 @@ package io.helenus.engine.query.guardrails;
 
 import io.helenus.engine.util.metrics.LineBudget;
 import io.helenus.engine.util.metrics.LogText;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ public final class Guardrails {
 
     private final LineBudget lines;
     private GuardrailLimits limits; // guarded by this
+    private Consumer<GuardrailLimits> listener = _ -> {}; // guarded by this
 
     /// Null while there is nothing to check, so that a request pays for one volatile read.
     private volatile @Nullable GuardrailLimits active;
@@ -30,9 +32,15 @@ public final class Guardrails {
         return limits;
     }
 
+    /// Sets the one listener to [#update].
+    public synchronized void onChange(Consumer<GuardrailLimits> changed) {
+        listener = changed;
+    }
+
     /// Replaces the limits until the node stops. If `change` throws, they stay as they are.
     public synchronized void update(UnaryOperator<GuardrailLimits> change) {
         limits = change.apply(limits);
+        listener.accept(limits);
         active = limits.isEmpty() ? null : limits;
     }
 

@@ -40,7 +40,10 @@ public enum Threshold {
             "Detected collection %s with %d items, this exceeds the failure threshold of %d."),
     COLLECTION_SIZE(
             "Detected collection %s of size %d, this exceeds the warning threshold of %d.",
-            "Detected collection %s of size %d, this exceeds the failure threshold of %d.");
+            "Detected collection %s of size %d, this exceeds the failure threshold of %d."),
+    DATA_DISK_USAGE_PERCENTAGE(
+            "Replica disk usage exceeds warning threshold",
+            "Write request failed because disk usage exceeds failure threshold");
 
     /// The value of a threshold that is not set.
     public static final long NONE = -1;
@@ -53,7 +56,12 @@ public enum Threshold {
         this.failure = failure;
     }
 
-    /// Its name in messages, and the beginning of its settings' names.
+    /// Its name in messages.
+    String title() {
+        return this == DATA_DISK_USAGE_PERCENTAGE ? "replica_disk_usage" : label();
+    }
+
+    /// The beginning of its settings' names.
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

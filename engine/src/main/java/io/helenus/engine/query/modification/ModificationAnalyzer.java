@@ -139,6 +139,7 @@ public final class ModificationAnalyzer {
                 table,
                 table.mayLackClustering() ? where.withAbsentClustering() : where,
                 ModificationPlan.Extent.ROWS,
+                false,
                 !table.isCompact(),
                 operations,
                 !staticOnly,
@@ -256,6 +257,7 @@ public final class ModificationAnalyzer {
                 table,
                 where,
                 ModificationPlan.Extent.ROWS,
+                false,
                 table.keepsSiblings(), // a version is a whole row
                 operations,
                 regulars,
@@ -524,6 +526,7 @@ public final class ModificationAnalyzer {
                 table,
                 where,
                 extent,
+                true,
                 false,
                 operations,
                 regulars,

@@ -48,6 +48,7 @@ public final class ModificationPlan {
     private final ClusteringRestrictions clustering;
     private final Extent extent;
     private final boolean insert;
+    private final boolean isDeletion;
     private final List<ColumnOperation.Simple> staticSimple;
     private final List<ColumnOperation.Complex> staticComplex;
     private final List<ColumnOperation.Simple> accumulatingSimple; // of the static ones
@@ -70,6 +71,7 @@ public final class ModificationPlan {
             TableSchema table,
             WhereClause where,
             Extent extent,
+            boolean isDeletion,
             boolean insert,
             List<ColumnOperation> operations,
             boolean writesRows,
@@ -83,6 +85,7 @@ public final class ModificationPlan {
         this.clustering = where.clustering();
         this.extent = extent;
         this.insert = insert;
+        this.isDeletion = isDeletion;
         this.staticSimple = of(ColumnOperation.Simple.class, operations, true);
         this.staticComplex = of(ColumnOperation.Complex.class, operations, true);
         this.accumulatingSimple = accumulating(staticSimple);
@@ -170,6 +173,11 @@ public final class ModificationPlan {
     /// Whether it names one row by its whole primary key.
     boolean isOneRow() {
         return partitions.isOneKey() && clustering.isOneRow();
+    }
+
+    /// Whether it is a `DELETE`.
+    public boolean isDeletion() {
+        return isDeletion;
     }
 
     /// Whether it is a `DELETE` without columns.

@@ -2,6 +2,7 @@ package io.helenus.engine.query.processor;
 
 import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.cluster.clock.WriteClock;
+import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.query.PrefetchQueue;
@@ -89,6 +90,7 @@ public final class QueryProcessor implements RequestHandler {
             ReadLimits limits,
             BatchLimits batchLimits,
             Guardrails guardrails,
+            Disks disks,
             InetSocketAddress self,
             NodeMetrics metrics) {
         this.schemas = schemas;
@@ -120,7 +122,14 @@ public final class QueryProcessor implements RequestHandler {
         reads = new ReadExecution(schemas, authorizer, coordinator, wallMicros, meter, partitions);
         writes =
                 new WriteExecution(
-                        coordinator, authorizer, workers, wallMicros, clock, meter, partitions);
+                        coordinator,
+                        authorizer,
+                        workers,
+                        wallMicros,
+                        clock,
+                        meter,
+                        partitions,
+                        disks);
         definitions =
                 new SchemaExecution(
                         schemas,

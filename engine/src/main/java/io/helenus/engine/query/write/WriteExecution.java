@@ -2,6 +2,7 @@ package io.helenus.engine.query.write;
 
 import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.cluster.clock.WriteClock;
+import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.query.BoundValues;
@@ -17,6 +18,7 @@ import io.helenus.engine.query.modification.ModificationPlan;
 import io.helenus.engine.query.modification.SiblingMutation;
 import io.helenus.engine.query.modification.SiblingRules;
 import io.helenus.engine.query.result.ResultKind;
+import io.helenus.engine.query.statement.BatchKinds;
 import io.helenus.engine.query.statement.BatchPart;
 import io.helenus.engine.query.statement.Statement;
 import io.helenus.engine.query.statement.WriteRoute;
@@ -58,6 +60,7 @@ public final class WriteExecution {
     private final WriteClock clock;
     private final RequestMeter meter;
     private final PartitionAdmission admission;
+    private final DiskAdmission diskSpace;
     private final BatchRun.Shared runs;
     private final TransactionRunner transactions;
 
@@ -68,13 +71,15 @@ public final class WriteExecution {
             LongSupplier wallMicros,
             WriteClock clock,
             RequestMeter meter,
-            PartitionAdmission admission) {
+            PartitionAdmission admission,
+            Disks disks) {
         this.coordinator = coordinator;
         this.workers = workers;
         this.wallMicros = wallMicros;
         this.clock = clock;
         this.meter = meter;
         this.admission = admission;
+        diskSpace = new DiskAdmission(disks, coordinator.replicaClient().failures());
         runs = new BatchRun.Shared(coordinator, wallMicros, clock, meter, admission);
         transactions = new TransactionRunner(coordinator, admission, authorizer);
     }
@@ -91,6 +96,14 @@ public final class WriteExecution {
         ModificationPlan plan = write.plan();
         ReplicatedTable table = write.table();
         requireReplicas(write, request);
+        if (diskSpace.appliesTo(request)) {
+            checkDisks(
+                    worker,
+                    write,
+                    request,
+                    values,
+                    write.isCounter() ? WriteType.COUNTER : WriteType.SIMPLE);
+        }
         if (write.route() == WriteRoute.SIBLING) {
             return writeSibling(worker, bound, write, request, values, body, later);
         }
@@ -223,6 +236,9 @@ public final class WriteExecution {
             request.begunMicros = wallMicros.getAsLong();
         }
         BatchRequest batch = new BatchRequest(schema, kind, request, parts, later);
+        if (diskSpace.appliesTo(request)) {
+            checkDisks(worker, batch);
+        }
         if (batch.isTransactional()) {
             return ioAllowed ? runTransaction(worker, batch, body) : Outcome.NEEDS_IO;
         }
@@ -273,6 +289,12 @@ public final class WriteExecution {
             ByteWriter body) {
         long begun = wallMicros.getAsLong();
         worker.startEvaluation(request, values, begun);
+        if (diskSpace.appliesTo(request)) {
+            for (TransactionPlan.Write write : plan.writes()) {
+                diskSpace.check(
+                        request, write.table(), write.plan(), worker.workspace, WriteType.CAS);
+            }
+        }
         var buffers =
                 new TransactionRunner.Buffers(worker.workspace, worker.select, worker.collector);
         try {
@@ -282,6 +304,35 @@ public final class WriteExecution {
         }
         meter.transaction(plan.tables().getFirst(), bound, request, begun);
         return Outcome.DONE;
+    }
+
+    private void checkDisks(Worker worker, BatchRequest batch) {
+        boolean needsPaxos = batch.isConditional() || batch.isTransactional();
+        for (BatchPart part : batch.parts()) {
+            WriteType type =
+                    BatchKinds.writeType(
+                            batch.kind(),
+                            needsPaxos,
+                            part.write().isCounter(),
+                            batch.parts().size());
+            // Drivers take the type BATCH to mean that the batchlog will complete the write.
+            checkDisks(
+                    worker,
+                    part.write(),
+                    batch.request(),
+                    worker.inOrder(part.bound(), part.given()),
+                    type == WriteType.BATCH ? WriteType.BATCH_LOG : type);
+        }
+    }
+
+    private void checkDisks(
+            Worker worker,
+            Statement.Write write,
+            Request request,
+            BoundValues values,
+            WriteType type) {
+        worker.startEvaluation(request, values, wallMicros.getAsLong());
+        diskSpace.check(request, write.table(), write.plan(), worker.workspace, type);
     }
 
     private Outcome runTransaction(Worker worker, BatchRequest batch, ByteWriter body) {

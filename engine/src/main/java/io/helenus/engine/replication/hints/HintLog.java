@@ -24,6 +24,7 @@ final class HintLog {
 
     private final UUID host;
     private final HintsOptions options;
+    private final HintRules rules;
     private final HintsEnvironment environment;
     private final StorageFiles files;
     private final LogLimiter limiter;
@@ -37,9 +38,15 @@ final class HintLog {
     private long syncFailedNanos; // of the last failure
 
     /// @param limiter for what goes wrong with the disk, of all hosts
-    HintLog(UUID host, HintsOptions options, HintsEnvironment environment, LogLimiter limiter) {
+    HintLog(
+            UUID host,
+            HintsOptions options,
+            HintRules rules,
+            HintsEnvironment environment,
+            LogLimiter limiter) {
         this.host = host;
         this.options = options;
+        this.rules = rules;
         this.environment = environment;
         files = environment.files();
         this.limiter = limiter;
@@ -165,6 +172,9 @@ final class HintLog {
     }
 
     private void checkRoom() throws IOException {
+        if (rules.isDiskFull()) {
+            throw new IOException("the data disk is nearly full");
+        }
         files.createDirectories(options.directory());
         uncheckedBytes = 0;
         long usable = files.usableBytes(options.directory());

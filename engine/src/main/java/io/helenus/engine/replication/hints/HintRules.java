@@ -10,6 +10,7 @@ public final class HintRules {
     private final long hostBytesMax;
     private volatile boolean enabled;
     private volatile boolean paused;
+    private volatile boolean isDiskFull;
     private volatile long windowMillis;
     private volatile long throttleBytes;
     private volatile Set<String> disabledDatacenters;
@@ -53,6 +54,15 @@ public final class HintRules {
     /// Whether new hints are kept. Those that are there are delivered all the same.
     public void setEnabled(boolean enabled) {
         this.enabled = enabled;
+    }
+
+    boolean isDiskFull() {
+        return isDiskFull;
+    }
+
+    /// While the data disk is nearly full, storing a hint fails as on a full disk.
+    public void setDiskFull(boolean isFull) {
+        isDiskFull = isFull;
     }
 
     boolean paused() {

@@ -132,7 +132,7 @@ public final class Hints {
         long now = environment.wallMillis();
         HintFiles.find(environment.files(), options.directory())
                 .forEach((host, files) -> {
-                    HintLog log = new HintLog(host, options, environment, limiter);
+                    HintLog log = new HintLog(host, options, rules, environment, limiter);
                     files.forEach(log::add);
                     hosts.put(host, new HostHints(host, log, now));
                 });
@@ -206,7 +206,9 @@ public final class Hints {
                 host,
                 _ ->
                         new HostHints(
-                                host, new HintLog(host, options, environment, limiter), nowMillis));
+                                host,
+                                new HintLog(host, options, rules, environment, limiter),
+                                nowMillis));
     }
 
     /// What gossip finds out about a host.

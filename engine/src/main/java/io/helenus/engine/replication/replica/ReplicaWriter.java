@@ -2,19 +2,23 @@ package io.helenus.engine.replication.replica;
 
 import io.helenus.engine.replication.replica.protocol.UnknownTableException;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
+import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
 import io.helenus.engine.storage.incarnation.EndedIncarnationException;
+import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.write.MissingViewUpdatesException;
+import io.helenus.engine.storage.write.WritesRefusedException;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Applies writes to this node's storage, with their view updates. Writes wait in the [StorageWaitQueue] while storage
 /// catches up. Any thread.
@@ -31,6 +35,7 @@ public final class ReplicaWriter {
     private final ReplicaAdmission admission;
     private final long timeoutNanos;
     private volatile ChangeFence fence = ChangeFence.NONE;
+    private volatile @Nullable String fullDisk;
 
     /// @param timeoutNanos of writes that bring no deadline
     public ReplicaWriter(
@@ -47,6 +52,32 @@ public final class ReplicaWriter {
     /// Called once, before the first write.
     public void fenceWith(ChangeFence changes) {
         fence = changes;
+    }
+
+    /// Rejects client writes, hints and repairs that add data to user tables. Paxos commits and read repairs still pass,
+    /// because reads depend on them; streaming checks the disk itself.
+    ///
+    /// @param reason null to accept all writes again
+    public void acceptOnlyDeletions(@Nullable String reason) {
+        fullDisk = reason;
+    }
+
+    /// @return whether the task has been failed
+    private boolean rejectsForSpace(WriteBatch batch, WriteOrigin origin, WriteCallback task) {
+        String reason = fullDisk;
+        if (reason == null || origin == WriteOrigin.READ_REPAIR || origin == WriteOrigin.STREAM) {
+            return false;
+        }
+        MutationReader mutation = new MutationReader();
+        for (int i = 0; i < batch.count(); i++) {
+            if (!SchemaNames.isSystem(batch.table(i).name().keyspace())
+                    && !mutation.wrap(batch.array(i), batch.offset(i), batch.length(i))
+                            .onlyDeletes()) {
+                task.failed(new WritesRefusedException(reason));
+                return true;
+            }
+        }
+        return false;
     }
 
     /// @see ChangeFence#oldestEpoch
@@ -104,6 +135,9 @@ public final class ReplicaWriter {
             task.applied(); // it came too late
         } else {
             boolean isForced = WritePayload.isForced(payload);
+            if (!isForced && rejectsForSpace(batch, origin, task)) {
+                return;
+            }
             // Paxos commits are fsynced. Their holds protect their changes, not the fence.
             boolean isFenced = origin == WriteOrigin.CLIENT && !isForced;
             TableStore ended = isFenced ? batch.firstEnded() : null;
@@ -122,7 +156,9 @@ public final class ReplicaWriter {
     /// @param batch whose bytes nobody changes any more
     /// @param task always called, perhaps within this call
     public void apply(WriteBatch batch, WriteCallback task) {
-        begin(batch, false, task);
+        if (!rejectsForSpace(batch, WriteOrigin.CLIENT, task)) {
+            begin(batch, false, task);
+        }
     }
 
     private void begin(WriteBatch batch, boolean isForced, WriteCallback callback) {

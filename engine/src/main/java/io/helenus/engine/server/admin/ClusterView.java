@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationKind;
+import io.helenus.engine.cluster.disk.DiskUsage;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -28,13 +29,15 @@ public record ClusterView(ClusterState state, List<Seen> nodes, String snitch, S
     /// @param loadBytes of its files; negative if it has not said so
     /// @param schemaVersion that it works with; null if it has not said so
     /// @param release of Cassandra that it stands for
+    /// @param disk null if it is not known
     public record Seen(
             ClusterNode node,
             boolean up,
             boolean ready,
             long loadBytes,
             @Nullable UUID schemaVersion,
-            String release) {
+            String release,
+            @Nullable DiskUsage disk) {
 
         public boolean is(NodeState state) {
             return node.state().shown() == state;

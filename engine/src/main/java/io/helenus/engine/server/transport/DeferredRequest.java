@@ -345,7 +345,9 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
         RequestCounts table = counts;
         if (table != null) {
             counts = null;
-            table.add(loop.index, kind, micros + TimeUnit.NANOSECONDS.toMicros(queuedNanos), code);
+            long total = micros + TimeUnit.NANOSECONDS.toMicros(queuedNanos);
+            table.add(loop.index, kind, total, code);
+            loop.latencies.add(total);
         }
     }
 

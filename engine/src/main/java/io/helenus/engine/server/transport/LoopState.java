@@ -6,6 +6,7 @@ import io.helenus.engine.query.Request;
 import io.helenus.engine.query.SharedReads;
 import io.helenus.engine.server.transport.protocol.BodyReader;
 import io.helenus.engine.util.budget.LoopAccount;
+import io.helenus.engine.util.throttle.LatencyCounts;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
@@ -37,6 +38,7 @@ final class LoopState {
     final int index;
 
     final LoopCounters counters = new LoopCounters();
+    final LatencyCounts latencies = new LatencyCounts();
     final Dispatcher dispatcher;
     final PageBuffer pages;
 

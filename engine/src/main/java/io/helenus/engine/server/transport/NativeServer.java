@@ -6,6 +6,7 @@ import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.server.authentication.Authenticator;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.RequestBudget;
+import io.helenus.engine.util.throttle.LatencyCounts;
 import io.helenus.engine.util.tls.TlsServer;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -208,6 +209,13 @@ public final class NativeServer implements AutoCloseable {
                 sum(LoopCounters::sentBytes),
                 shared.refusedConnections.get(),
                 shared.results.bytes());
+    }
+
+    /// The requests to tables since the server started, by bucket of [LatencyCounts].
+    public long[] latencies() {
+        long[] sums = new long[LatencyCounts.BUCKETS];
+        loops.forEach(loop -> loop.latencies.addTo(sums));
+        return sums;
     }
 
     /// The number of ERROR responses with this code.

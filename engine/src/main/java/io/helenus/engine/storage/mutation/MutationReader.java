@@ -1,8 +1,11 @@
 package io.helenus.engine.storage.mutation;
 
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.EntryCheck;
+import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.RowView;
 
 /// A mutation read in place (layout: see the package). Re-wrapped for every mutation; one thread.
 public final class MutationReader {
@@ -143,6 +146,31 @@ public final class MutationReader {
         deletionTime = ByteWriter.getInt(array, at + Long.BYTES);
         at += Long.BYTES + Integer.BYTES;
         return Operation.RANGE_DELETION;
+    }
+
+    /// Whether the remaining operations write nothing but tombstones. Consumes them.
+    public boolean onlyDeletes() {
+        for (Operation operation = next(); operation != Operation.END; operation = next()) {
+            if (operation == Operation.ENTRY && !isTombstone()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isTombstone() {
+        if (ElementView.kind(array, secondOffset) != RowCursor.Kind.ROW) {
+            ElementView element = new ElementView();
+            element.wrap(array, secondOffset, secondLength);
+            return element.isColumnDeletion() || element.cell().isTombstone();
+        }
+        RowView row = new RowView().wrap(array, secondOffset, secondLength);
+        while (row.nextCell()) {
+            if (!row.cell().isTombstone()) {
+                return false;
+            }
+        }
+        return !row.hasLiveness();
     }
 
     /// Reads all of a mutation that came from outside, so that applying it cannot fail half-way.

@@ -4,7 +4,7 @@ import io.helenus.commitlog.CommitLogException;
 
 /// The node is currently rejecting writes, regardless of the space in its commit log. Nothing was written.
 public final class WritesRefusedException extends CommitLogException {
-    WritesRefusedException(String reason) {
+    public WritesRefusedException(String reason) {
         super("Writes are refused: " + reason, null);
     }
 }

@@ -11,12 +11,20 @@ public final class Throttle {
 
     private final LongSupplier nanoTime;
     private final LongConsumer sleep;
+    private final LongConsumer pacer;
     private volatile long bytesPerSecond;
     private long freeAtNanos; // guarded by this: when the rate has caught up with the counted bytes
 
     /// @param bytesPerSecond 0 for no limit
     /// @param sleep blocks the caller for a number of nanoseconds
     public Throttle(long bytesPerSecond, LongSupplier nanoTime, LongConsumer sleep) {
+        this(bytesPerSecond, nanoTime, sleep, _ -> {});
+    }
+
+    /// @param pacer also gets the bytes of [#passed] and [#charge], and may block; see [LatencyPacer#pace]
+    public Throttle(
+            long bytesPerSecond, LongSupplier nanoTime, LongConsumer sleep, LongConsumer pacer) {
+        this.pacer = pacer;
         this.bytesPerSecond = bytesPerSecond;
         this.nanoTime = nanoTime;
         this.sleep = sleep;
@@ -64,6 +72,7 @@ public final class Throttle {
 
     /// Counts bytes, and blocks until the rate allows more.
     public void passed(long bytes) {
+        pacer.accept(bytes);
         if (bytesPerSecond != 0) {
             sleep.accept(reserve(bytes, 0));
         }
@@ -72,6 +81,7 @@ public final class Throttle {
     /// Like [#passed], for many small amounts: the caller's working time counts, and it blocks only once it is some
     /// milliseconds ahead.
     public void charge(long bytes) {
+        pacer.accept(bytes);
         long ahead = bytesPerSecond == 0 ? 0 : reserve(bytes, SLACK_NANOS);
         if (ahead > SLACK_NANOS) {
             sleep.accept(ahead);

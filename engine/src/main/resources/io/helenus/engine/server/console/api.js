@@ -9,6 +9,7 @@
  * @property {string} state
  * @property {number} tokens
  * @property {number | null} load_bytes
+ * @property {{used_percent: number, warning: string | null} | null} disk
  * @property {number | null} owns_percent
  *
  * @typedef {object} Ring

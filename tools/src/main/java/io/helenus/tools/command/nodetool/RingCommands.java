@@ -69,6 +69,21 @@ final class RingCommands {
         }
     }
 
+    private static void printLowDisks(Json.Members response, PrintWriter out) {
+        for (Json.Members dataCenter : response.objects("datacenters")) {
+            for (Json.Members node : dataCenter.objects("nodes")) {
+                if (node.get("disk") instanceof Json.Members disk
+                        && !disk.text("warning").isEmpty()) {
+                    out.println(
+                            "Low disk space on "
+                                    + node.text("address")
+                                    + ": "
+                                    + disk.text("warning"));
+                }
+            }
+        }
+    }
+
     /// What `status` and `ring` have in common: they show what nodes own, of one keyspace if asked.
     abstract static class OwnershipAction extends NodeAction {
         @Parameters(
@@ -197,6 +212,7 @@ final class RingCommands {
                 tables.get(i).print(out, widths);
             }
             printNote(response, out, "");
+            printLowDisks(response, out);
             TopologyCommands.printOperations(response, out);
             StreamReport.printCluster(response, out);
         }

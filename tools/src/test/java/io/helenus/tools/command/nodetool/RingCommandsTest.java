@@ -70,6 +70,17 @@ class RingCommandsTest {
     }
 
     @Test
+    void statusNamesLowDisksBelowItsTable() {
+        Json.Members status = effective("");
+        String table = printed(new RingCommands.Status()::print, status);
+        var nodes = status.objects("datacenters").getFirst().objects("nodes");
+        nodes.get(0).put("disk", json("{\"warning\": null}"));
+        nodes.get(1).put("disk", json("{\"warning\": \"the data disk is 81 % full\"}"));
+        assertThat(printed(new RingCommands.Status()::print, status))
+                .isEqualTo(table + "Low disk space on 127.0.0.12: the data disk is 81 % full\n");
+    }
+
+    @Test
     void statusSaysWhyNobodyOwnsAnything() {
         Json.Members answer =
                 json(

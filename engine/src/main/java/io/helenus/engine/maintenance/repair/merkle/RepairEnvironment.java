@@ -7,6 +7,7 @@ import io.helenus.engine.replication.sync.RepairTopology;
 import io.helenus.engine.replication.sync.ReplicaSync;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.throttle.LatencyPacer;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -25,6 +26,7 @@ public record RepairEnvironment(
         Timer timer,
         LongSupplier nanoTime,
         RandomGenerator random,
+        LatencyPacer pacer,
         BackgroundTasks tasks) {
 
     /// Since 1970, by the clock that stamps verifications.

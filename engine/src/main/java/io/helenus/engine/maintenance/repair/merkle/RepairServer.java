@@ -69,7 +69,12 @@ public final class RepairServer {
                         autoBytesPerSecond, environment.nanoTime(), environment.timer()::sleep);
         this.environment = environment;
         coldObjects = new ColdObjectChecks(environment.nanoTime());
-        throttle = new Throttle(bytesPerSecond, environment.nanoTime(), environment.timer()::sleep);
+        throttle =
+                new Throttle(
+                        bytesPerSecond,
+                        environment.nanoTime(),
+                        environment.timer()::sleep,
+                        environment.pacer()::pace);
     }
 
     public void connect(Messenger messages) {

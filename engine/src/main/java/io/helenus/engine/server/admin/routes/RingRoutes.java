@@ -2,6 +2,8 @@ package io.helenus.engine.server.admin.routes;
 
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.Release;
+import io.helenus.engine.cluster.disk.DiskLevel;
+import io.helenus.engine.cluster.disk.DiskUsage;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.SchemaNames;
@@ -25,6 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// The routes that show the cluster's nodes, their tokens and ownership, and the replicas of a key.
 public record RingRoutes(NodeControl node) {
@@ -73,12 +76,26 @@ public record RingRoutes(NodeControl node) {
                 .put("address", seen.address())
                 .put("port", seen.node().endpoint().port())
                 .put("load_bytes", seen.loadBytes() < 0 ? nothing() : whole(seen.loadBytes()))
+                .put("disk", disk(seen.disk()))
                 .put("tokens", seen.node().tokens().size())
                 .put("owns_percent", owns == null ? nothing() : new Json.Real(owns))
                 .put("host_id", seen.node().hostId().toString())
                 .put("rack", seen.node().location().rack())
                 .put("native_address", seen.node().nativeEndpoint().toString())
                 .put("native_ready", seen.ready());
+    }
+
+    private static Json disk(@Nullable DiskUsage disk) {
+        return disk == null
+                ? nothing()
+                : Json.object()
+                        .put("capacity_bytes", disk.capacityBytes())
+                        .put("free_bytes", disk.freeBytes())
+                        .put("used_percent", 100 * disk.usedShare())
+                        .put("level", disk.level().name())
+                        .put(
+                                "warning",
+                                disk.level().isAtLeast(DiskLevel.WARNING) ? disk.describe() : null);
     }
 
     private static Json nothing() {

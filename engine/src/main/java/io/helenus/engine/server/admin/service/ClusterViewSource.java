@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.PlaceholderAddress;
+import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.system.NodeInfo;
 import io.helenus.engine.server.admin.ClusterView;
@@ -34,6 +35,7 @@ public final class ClusterViewSource {
     private final Supplier<NodeInfo> local;
     private final BooleanSupplier servesClients;
     private final LongSupplier loadBytes;
+    private final Disks disks;
     private final String snitch;
     private final String partitioner;
 
@@ -50,6 +52,7 @@ public final class ClusterViewSource {
             Supplier<NodeInfo> local,
             BooleanSupplier servesClients,
             LongSupplier loadBytes,
+            Disks disks,
             String snitch,
             String partitioner) {
         this.state = state;
@@ -58,6 +61,7 @@ public final class ClusterViewSource {
         this.local = local;
         this.servesClients = servesClients;
         this.loadBytes = loadBytes;
+        this.disks = disks;
         this.snitch = snitch;
         this.partitioner = partitioner;
     }
@@ -136,7 +140,8 @@ public final class ClusterViewSource {
                 servesClients.getAsBoolean(),
                 loadBytes.getAsLong(),
                 self.schemaVersion(),
-                self.releaseVersion());
+                self.releaseVersion(),
+                disks.local());
     }
 
     private ClusterView.Seen other(ClusterState now, ClusterNode node, NodeInfo self) {
@@ -147,7 +152,8 @@ public final class ClusterViewSource {
                 said.up() && said.ready(),
                 said.loadBytes(),
                 schemaVersion(now, node, said),
-                release(said, self));
+                release(said, self),
+                disks.of(node.endpoint()));
     }
 
     /// What DESCRIBE CLUSTER shows: replicas of each range by the token that ends it. For keyspaces that

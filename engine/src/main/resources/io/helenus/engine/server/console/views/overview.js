@@ -48,10 +48,16 @@ function nodeTable(ring, reported, latest) {
       { title: 'Tokens', style: 'number', cell: ({ node }) => count(node.tokens) },
       { title: 'Owns', style: 'number', cell: ({ node }) => percent(node.owns_percent) },
       { title: 'Load', style: 'number', cell: ({ node }) => bytes(load(node, reported)) },
+      { title: 'Disk', style: 'number', cell: ({ node }) => percent(node.disk?.used_percent ?? null) },
       { title: 'Requests/s', style: 'number', cell: ({ node }) => rate(latest?.byNode.get(node.host_id)) },
     ],
     'No nodes.',
   );
+}
+
+/** @param {RingNode} node */
+function lowDisk({ address, disk }) {
+  return disk?.warning ? [notice('warn', `Low disk space on ${address}: ${disk.warning}`)] : [];
 }
 
 /** @param {Traffic} traffic */
@@ -97,6 +103,7 @@ export function overview(traffic) {
           ring.datacenters.length > 1 && `data centres from the outside in: ${names}`,
           h('div', { class: 'topology' }, ringPicture(ring), nodeTable(ring, reported, latest)),
           ring.operations.map(({ description }) => notice('warn', description)),
+          ring.datacenters.flatMap(({ nodes }) => nodes.flatMap(lowDisk)),
         ),
       );
       update(notices, missingNodes(reported));

@@ -86,7 +86,13 @@ class RingRoutesTest {
             boolean up = !node.hostId().equals(ClusterFixture.host(3));
             nodes.add(
                     new ClusterView.Seen(
-                            node, up, up, up ? 1_024 : -1, state.schema().version(), "5.0.6"));
+                            node,
+                            up,
+                            up,
+                            up ? 1_024 : -1,
+                            state.schema().version(),
+                            "5.0.6",
+                            null));
         }
         return new ClusterView(state, nodes, "Snitch", "Partitioner");
     }

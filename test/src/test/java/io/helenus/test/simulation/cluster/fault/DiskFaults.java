@@ -14,6 +14,7 @@ import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.cluster.model.Workload;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +26,28 @@ public final class DiskFaults implements Part {
     public DiskFaults(Scenario scenario) {
         this.scenario = scenario;
         scenario.plan.action("full-disk", 0.12, 2, this::fill);
+        scenario.plan.action("low-disk", 0.08, 3, this::nearlyFill);
         scenario.plan.action("slow-disk", 0.12, 2, this::slowDown);
         scenario.plan.action("corruption", 0.12, 2, this::corrupt);
+    }
+
+    /// Disk protection would keep most writes away from a completely full disk.
+    @Override
+    public void configure(SimulatedNode node, Map<String, String> settings) {
+        if (scenario.plan.has("full-disk") && !scenario.plan.has("low-disk")) {
+            settings.put("disk_protection_enabled", "false");
+        }
+    }
+
+    private void nearlyFill(Step step) {
+        SimulatedNode node = step.chance.pick(scenario.cluster.nodes());
+        Disturbance full = scenario.health.begin(Disturbance.Kind.FULL_DISK, node);
+        node.disk.setUsableBytes(200 << 20);
+        step.exercised("the disk of " + node + " is nearly full");
+        step.sleep(2 * SECOND, 40 * SECOND);
+        node.disk.setUsableBytes(1L << 40);
+        step.log("the disk of " + node + " has space again");
+        full.end();
     }
 
     private void fill(Step step) {

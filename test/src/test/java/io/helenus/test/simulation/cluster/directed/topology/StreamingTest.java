@@ -170,7 +170,7 @@ final class StreamingTest {
         assertThat(sent).hasValue(0);
         script.insert(script.node(0), QUORUM, FEW_ROWS);
 
-        joining.disk.setUsableBytes(2 * RESERVED_BYTES);
+        joining.disk.setUsableBytes(10 * RESERVED_BYTES);
         script.topology.awaitMovement();
         assertReplicasAreComplete(ROWS);
     }

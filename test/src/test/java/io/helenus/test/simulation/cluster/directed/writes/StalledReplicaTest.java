@@ -179,6 +179,7 @@ final class StalledReplicaTest {
 
     @Test
     void anLwtReportsFullDisks(Script script) {
+        script.settings.put("disk_protection_enabled", "false"); // so that Paxos meets them
         script.start(3);
         script.faults.fillDisk(script.node(0));
         try (var _ = script.faults.fillDisk(script.node(1))) {

@@ -1,0 +1,94 @@
+package io.helenus.engine.util.throttle;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+
+/// Holds a node's streaming and repair together to the [PacingRate]. Any thread.
+public final class LatencyPacer {
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    /// Well below the timeouts of the requests that wait for the work.
+    private static final long DELAY_NANOS_MAX = 5 * SECOND;
+
+    /// @param limitBytesPerSecond 0 for no limit
+    /// @param bytesPerSecond the work of the last second
+    /// @param targetMicros for the clients' p99; 0 if it is not known yet
+    /// @param delayedNanos the waits of all threads since the node started
+    public record Status(
+            boolean isEnabled,
+            long limitBytesPerSecond,
+            long bytesPerSecond,
+            long targetMicros,
+            long delayedNanos) {}
+
+    private final LongSupplier nanoTime;
+    private final LongConsumer sleep;
+
+    // Guarded by this.
+    private final PacingRate rate = new PacingRate();
+    private boolean isEnabled = true;
+    private boolean isPaused;
+    private long tickNanos;
+    private long freeAtNanos;
+    private long bytesSinceTick;
+    private long bytesPerSecond;
+    private long delayedNanos;
+
+    /// @param sleep blocks the caller for a number of nanoseconds
+    public LatencyPacer(LongSupplier nanoTime, LongConsumer sleep) {
+        this.nanoTime = nanoTime;
+        this.sleep = sleep;
+        freeAtNanos = nanoTime.getAsLong();
+    }
+
+    /// Counts bytes of background work, and blocks until the rate has caught up with the bytes before them. So the caller's
+    /// working time, and its waits for other limits, count.
+    public void pace(long bytes) {
+        long delay = reserve(bytes);
+        if (delay > 0) {
+            sleep.accept(delay);
+        }
+    }
+
+    private synchronized long reserve(long bytes) {
+        bytesSinceTick += bytes;
+        long limit = limit();
+        if (limit == 0) {
+            return 0;
+        }
+        long now = nanoTime.getAsLong();
+        long pause = isPaused ? tickNanos + SECOND - now : Long.MIN_VALUE;
+        long delay = Math.clamp(Math.max(pause, freeAtNanos - now), -SLACK_NANOS, DELAY_NANOS_MAX);
+        freeAtNanos = now + delay + (long) ((double) bytes / limit * SECOND);
+        if (delay <= SLACK_NANOS) {
+            return 0;
+        }
+        delayedNanos += delay;
+        return delay;
+    }
+
+    private long limit() {
+        return isEnabled ? rate.bytesPerSecond() : 0;
+    }
+
+    /// To be called at the start of each second of the wall clock.
+    ///
+    /// @param latencies the client requests since the last call, by bucket of [LatencyCounts]
+    public synchronized void tick(long wallSecond, long[] latencies) {
+        bytesPerSecond = isPaused ? 0 : bytesSinceTick;
+        bytesSinceTick = 0;
+        rate.update(latencies, bytesPerSecond);
+        isPaused = isEnabled && rate.pausesIn(wallSecond);
+        tickNanos = nanoTime.getAsLong();
+    }
+
+    public synchronized void setEnabled(boolean wanted) {
+        isEnabled = wanted;
+    }
+
+    public synchronized Status status() {
+        return new Status(isEnabled, limit(), bytesPerSecond, rate.targetMicros(), delayedNanos);
+    }
+}

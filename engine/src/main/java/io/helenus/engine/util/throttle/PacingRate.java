@@ -1,0 +1,104 @@
+package io.helenus.engine.util.throttle;
+
+import java.util.Arrays;
+
+/// Computes, second by second, the rate of background work at which the clients' p99 latency stays within 1.5 times its
+/// *baseline*, the p99 of recent seconds without such work. Not thread-safe.
+///
+/// Each second may have 1 % of its requests above that target. The rate halves while the excess grows, holds while later
+/// seconds make up for it, and otherwise grows by a quarter.
+///
+/// The baseline changes with the workload, so long-running work pauses for a second to measure it: every 10 seconds while
+/// the rate is falling, and otherwise every minute. All nodes pause in the same second of the wall clock, because the work
+/// of one node delays the clients of others.
+final class PacingRate {
+    /// Streaming and repair must end even on an overloaded node.
+    private static final long BYTES_PER_SECOND_MIN = 4 << 20;
+
+    private static final long BYTES_PER_SECOND_FIRST = 32 << 20;
+
+    /// A node with fewer requests per second counts as idle.
+    private static final int REQUESTS_MIN = 10;
+
+    /// A second with less background work counts for the baseline.
+    private static final long QUIET_BYTES = 64 << 10;
+
+    /// A smaller rise is lost in a client's network round trip.
+    private static final long TOLERANCE_MICROS = 250;
+
+    private static final double SLOW_SHARE = 0.01;
+    private static final double DECAY = 0.75;
+    private static final int PROBE_SECONDS = 10;
+    private static final int STEADY_PROBE_SECONDS = 60;
+
+    private final double[] baseline = new double[LatencyCounts.BUCKETS];
+    private long targetMicros;
+    private long rate = BYTES_PER_SECOND_FIRST;
+    private double excess; // slow requests beyond their share, decaying
+    private boolean isIdle = true;
+    private boolean hasFallen; // since the last baseline measurement
+    private int busySeconds; // likewise
+
+    /// Takes the measurements of one second.
+    ///
+    /// @param latencies requests by bucket of [LatencyCounts]
+    /// @param bytes of background work
+    void update(long[] latencies, long bytes) {
+        long requests = Arrays.stream(latencies).sum();
+        isIdle = requests < REQUESTS_MIN;
+        if (isIdle) {
+            excess = 0;
+        } else if (bytes < QUIET_BYTES) {
+            addToBaseline(latencies);
+        } else {
+            busySeconds++;
+            if (targetMicros > 0) {
+                adjust(latencies, requests, bytes);
+            }
+        }
+    }
+
+    private void addToBaseline(long[] latencies) {
+        Arrays.setAll(baseline, i -> baseline[i] * DECAY + latencies[i]);
+        double allowed = Arrays.stream(baseline).sum() * SLOW_SHARE;
+        int bucket = baseline.length - 1;
+        while (bucket > 0 && baseline[bucket] <= allowed) {
+            allowed -= baseline[bucket--];
+        }
+        long p99 = LatencyCounts.lowestMicros(bucket);
+        targetMicros = p99 + Math.max(p99 / 2, TOLERANCE_MICROS);
+        excess *= DECAY;
+        hasFallen = false;
+        busySeconds = 0;
+    }
+
+    private void adjust(long[] latencies, long requests, long bytes) {
+        long slow =
+                Arrays.stream(latencies, LatencyCounts.bucketOf(targetMicros) + 1, latencies.length)
+                        .sum();
+        double added = slow - requests * SLOW_SHARE;
+        excess = excess * DECAY + added;
+        if (excess > 1 && added > 0) {
+            rate = Math.max(BYTES_PER_SECOND_MIN, Math.min(rate, bytes) / 2);
+            hasFallen = true;
+        } else if (excess <= 1 && added <= 0 && bytes >= rate / 2) {
+            rate += rate / 4;
+        }
+    }
+
+    /// 0 for no limit.
+    long bytesPerSecond() {
+        return isIdle ? 0 : rate;
+    }
+
+    /// 0 until a baseline has been measured.
+    long targetMicros() {
+        return targetMicros;
+    }
+
+    /// Whether the work pauses in the second that begins now.
+    boolean pausesIn(long wallSecond) {
+        int period = hasFallen || targetMicros == 0 ? PROBE_SECONDS : STEADY_PROBE_SECONDS;
+        return !isIdle && busySeconds >= period / 2 && wallSecond % period == 0;
+    }
+}
