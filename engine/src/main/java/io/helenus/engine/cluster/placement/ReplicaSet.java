@@ -90,9 +90,9 @@ public final class ReplicaSet {
         return index < natural.length ? natural[index] : pending[index - natural.length];
     }
 
-    /// Whether a node has the keys, and nobody is about to have them.
+    /// Whether a node is a natural replica that keeps the range, and the range has no pending replica.
     public boolean isSettledAt(ReplicaNode node) {
-        return isNatural(node) && pending.length == 0;
+        return isNatural(node) && pending.length == 0 && !isOutgoing(node);
     }
 
     private boolean isNatural(ReplicaNode node) {

@@ -12,6 +12,7 @@ import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.machine.Host;
 import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -95,6 +96,33 @@ final class ReplicationChangeTest {
         assertThat(script.execute(ALL, "SELECT k FROM kv"))
                 .as("acknowledged rows")
                 .containsAll(acknowledged);
+    }
+
+    /// Streaming may already have read the outgoing replica, and the hint may be the write's only copy.
+    @Test
+    void aHintForAnOutgoingReplicaAlsoGoesToTheRemainingOne(Script script) {
+        script.start(3);
+        List<SimulatedNode> replicas = script.topology.replicas(0);
+        SimulatedNode coordinator = replicas.get(1);
+        script.post(coordinator, "/v1/hints/pause");
+        try (var _ = script.faults.rejectWrites(replicas.getLast())) {
+            script.insert(coordinator, ONE, 1);
+            script.sleep(500 * MILLI);
+        }
+        script.faults.drop(Verb.STREAM_READ);
+        script.topology.beginAlter(1);
+        List<Host> targets = new ArrayList<>();
+        script.faults.observe(frame -> {
+            if (frame.isRequest(Verb.WRITE)) {
+                targets.add(frame.to());
+            }
+        });
+
+        script.post(coordinator, "/v1/hints/resume");
+        script.sleep(200 * MILLI);
+
+        assertThat(script.cluster.isStable()).isFalse();
+        assertThat(targets).contains(replicas.getFirst().host);
     }
 
     @Test
