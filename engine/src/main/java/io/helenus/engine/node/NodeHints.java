@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipListener;
@@ -47,13 +48,19 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
     private final Hints hints;
     private final ClusterMetadata cluster;
     private final LongSupplier wallMicros;
+    private final SyncMode syncMode;
     private final Set<Endpoint> upEndpoints = new HashSet<>(); // guarded by this
     private final Map<UUID, Endpoint> endpoints = new HashMap<>(); // guarded by this
     private final Set<UUID> upHosts = new HashSet<>(); // guarded by this
     private boolean isSelfUp; // guarded by this
 
     private NodeHints(
-            ExecutorService owner, Hints hints, ClusterMetadata cluster, LongSupplier wallMicros) {
+            ExecutorService owner,
+            Hints hints,
+            ClusterMetadata cluster,
+            LongSupplier wallMicros,
+            SyncMode syncMode) {
+        this.syncMode = syncMode;
         this.owner = owner;
         this.hints = hints;
         this.cluster = cluster;
@@ -91,7 +98,8 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
                                 wallMicros,
                                 environment.random()),
                         new Members(cluster));
-        NodeHints made = new NodeHints(owner, hints, cluster, wallMicros);
+        NodeHints made =
+                new NodeHints(owner, hints, cluster, wallMicros, options.commitLog().syncMode());
         cluster.follow(made::changed);
         return made;
     }
@@ -130,6 +138,11 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
     @Override
     public CompletionStage<Boolean> force(long sinceNanos) {
         return hints.forceAll(sinceNanos);
+    }
+
+    @Override
+    public boolean syncsBeforeAcknowledging() {
+        return syncMode != SyncMode.PERIODIC;
     }
 
     @Override

@@ -28,6 +28,11 @@ public interface HintSink {
         return CompletableFuture.completedStage(true);
     }
 
+    /// Whether `commitlog_sync` promises that a power loss erases nothing that this node has acknowledged.
+    default boolean syncsBeforeAcknowledging() {
+        return false;
+    }
+
     /// Hears whether a write is kept indeed.
     @FunctionalInterface
     interface Kept {

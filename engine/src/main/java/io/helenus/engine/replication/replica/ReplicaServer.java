@@ -233,7 +233,8 @@ public final class ReplicaServer {
         trace.run(() -> admit(request));
     }
 
-    /// Stands in for a replica.
+    /// Stores a hint for a sloppy quorum or for a leaving node. The sender counts it as a replica's copy, so it is fsynced
+    /// first if a write would be.
     private void keep(ReplicaRequest request) {
         StoreHintRequest write;
         try {
@@ -242,6 +243,8 @@ public final class ReplicaServer {
             request.failed(e);
             return;
         }
+        long begunNanos = nanoTime.getAsLong();
+
         boolean isBeingKept =
                 missed.keep(
                         write.host(),
@@ -249,10 +252,14 @@ public final class ReplicaServer {
                         write.begunMillis(),
                         write.graceSeconds(),
                         isKept -> {
-                            if (isKept) {
-                                request.applied();
+                            if (isKept && missed.syncsBeforeAcknowledging()) {
+                                Callbacks.whenComplete(
+                                        missed.force(begunNanos),
+                                        (isSynced, failure) ->
+                                                respondToHint(
+                                                        request, failure == null && isSynced));
                             } else {
-                                request.failed(notKept());
+                                respondToHint(request, isKept);
                             }
                         });
         if (!isBeingKept) {
@@ -260,8 +267,12 @@ public final class ReplicaServer {
         }
     }
 
-    private static IllegalStateException notKept() {
-        return new IllegalStateException("Failed to store the hint");
+    private static void respondToHint(ReplicaRequest request, boolean isStored) {
+        if (isStored) {
+            request.applied();
+        } else {
+            request.failed(new IllegalStateException("Failed to store the hint"));
+        }
     }
 
     private void read(ReplicaRequest request) {

@@ -32,6 +32,21 @@ final class SloppyQuorumTest {
     }
 
     @Test
+    void withASyncedCommitLogTheHintsSurviveAPowerLoss(Script script) {
+        script.settings.put("commitlog_sync", "batch");
+        script.start(3, "ALTER KEYSPACE ks WITH sloppy_quorum = true");
+        script.topology.alter(1);
+        script.stop(script.topology.replicas(0).getFirst());
+        script.insert(script.topology.nonReplica(0), QUORUM, 1);
+
+        script.cluster.serving().forEach(SimulatedNode::losePower);
+        script.startAll();
+        script.awaitReplay();
+
+        assertThat(script.finds(script.node(0), ALL, 0)).isTrue();
+    }
+
+    @Test
     void withoutTheOptionTheWriteIsUnavailable(Script script) {
         script.start(5);
         List<SimulatedNode> replicas = script.topology.replicas(0);
