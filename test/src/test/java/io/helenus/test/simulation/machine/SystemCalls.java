@@ -2,11 +2,14 @@ package io.helenus.test.simulation.machine;
 
 import static io.helenus.test.simulation.machine.World.MILLI;
 
+import io.helenus.commitlog.CommitLog;
+import io.helenus.commitlog.RecordParts;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.Release;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.server.bulkload.BlockingSocket;
 import io.helenus.engine.server.transport.IoTransport;
+import io.helenus.sstable.codec.DictionaryTrainer;
 import io.helenus.test.simulation.machine.disk.Disk;
 import io.helenus.test.simulation.machine.disk.SimulatedFileSystem;
 import io.helenus.test.simulation.machine.network.SimulatedChannel;
@@ -26,6 +29,8 @@ import java.nio.file.Path;
 import java.nio.file.spi.FileSystemProvider;
 import java.security.SecureRandomSpi;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -37,11 +42,17 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// What the product and its libraries call in place of the machine. The classes in these methods' signatures are loaded
-/// before the rewriting begins.
+/// before the rewriting begins, so one that needs rewriting is declared as `Object`.
 public final class SystemCalls extends JdkCalls {
     public static final int PROCESSORS = 2;
 
     private static final int INITIALIZER_DEPTH = 10;
+
+    /// Training takes milliseconds of real time, so most SSTables go without it.
+    private static final double TRAINING_PROBABILITY = 0.1;
+
+    private static final int TRAINING_BYTES_MIN = 8 << 10;
+    private static final int TRAINING_BLOCKS_MIN = 16;
 
     private final FileSystemProvider files = new SimulatedFileSystem();
 
@@ -160,6 +171,29 @@ public final class SystemCalls extends JdkCalls {
             level--;
         }
         return new Release(release.version(), level).text();
+    }
+
+    /// Simulated threads seldom contend for the commit log's lock, without which an event loop never batches its appends.
+    @Replaces("io/helenus/commitlog/CommitLog.tryAppend")
+    public static long tryAppend(Object log, Object parts) {
+        return World.current().process().isLogContended()
+                ? CommitLog.CONTENDED
+                : ((CommitLog) log).tryAppend((RecordParts) parts);
+    }
+
+    /// A simulated SSTable is too small to train a dictionary, unless its blocks are repeated.
+    @Replaces("io/helenus/sstable/codec/DictionaryTrainer.dictionaryFor")
+    public static byte[] dictionaryFor(Object trainer, List<byte[]> blocks, boolean isWholeFile) {
+        List<byte[]> samples = new ArrayList<>(blocks);
+        int bytes = blocks.stream().mapToInt(block -> block.length).sum();
+        if (bytes > 0 && World.current().process().entropy.happens(TRAINING_PROBABILITY)) {
+            for (int total = bytes;
+                    total < TRAINING_BYTES_MIN || samples.size() < TRAINING_BLOCKS_MIN;
+                    total += bytes) {
+                samples.addAll(blocks);
+            }
+        }
+        return ((DictionaryTrainer) trainer).dictionaryFor(samples, isWholeFile);
     }
 
     @Replaces("java/lang/Runtime.availableProcessors")
