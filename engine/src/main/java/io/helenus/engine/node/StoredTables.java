@@ -35,6 +35,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -377,10 +378,17 @@ final class StoredTables implements TableLifecycle {
         }
     }
 
-    /// Any other new incarnation can take over the directory and the index parts of the one before.
+    /// Any other new incarnation can take over the directory, the index parts and the change feed of the one before.
     private static boolean isReplaced(TableSchema old, TableSchema now) {
         return old.incarnation() != now.incarnation()
-                && !(name(old).equals(name(now)) && old.indexes().equals(now.indexes()));
+                && !(name(old).equals(name(now))
+                        && old.indexes().equals(now.indexes())
+                        && Objects.equals(logId(old), logId(now)));
+    }
+
+    private static @Nullable UUID logId(TableSchema table) {
+        TableSchema log = table.changeLog();
+        return log == null ? null : log.id();
     }
 
     private void createAndAlter(Schema before, Schema after) {

@@ -315,9 +315,9 @@ public final class TableStore {
         return incarnation.discards(mutation, offset, length);
     }
 
-    /// Whether the `TRUNCATE` that began the current incarnation may still be running on other nodes.
-    public boolean isIncarnationChanging() {
-        return incarnation.isChanging();
+    /// Whether it is discarded, and the `TRUNCATE` or `DROP` that ended its incarnation may have returned.
+    boolean isStale(byte[] mutation, int offset, int length) {
+        return incarnation.isStale(mutation, offset, length);
     }
 
     /// Ends the current incarnation: discards its mutations from now on, and removes its rows. Does not block. No

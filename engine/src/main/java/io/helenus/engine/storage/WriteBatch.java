@@ -146,6 +146,16 @@ public final class WriteBatch {
         return null;
     }
 
+    /// The same, without the parts that are concurrent with a `TRUNCATE`.
+    public @Nullable TableStore firstStale() {
+        for (int i = 0; i < count; i++) {
+            if (tables[i].isStale(arrays[i], offsets[i], lengths[i])) {
+                return tables[i];
+            }
+        }
+        return null;
+    }
+
     /// A batch without the parts of ended incarnations. It borrows this one's bytes.
     WriteBatch withoutEnded() {
         WriteBatch left = new WriteBatch();
@@ -182,7 +192,7 @@ public final class WriteBatch {
         }
         // A write that is concurrent with a TRUNCATE is acknowledged, so the feed has it before the
         // event.
-        if (!table.discards(mutation, offset, length) || table.isIncarnationChanging()) {
+        if (!table.isStale(mutation, offset, length)) {
             add(log.store(), log.rowOf(mutation, offset, mark, end));
         }
     }

@@ -140,8 +140,8 @@ public final class ReplicaWriter {
             }
             // Paxos commits are fsynced. Their holds protect their changes, not the fence.
             boolean isFenced = origin == WriteOrigin.CLIENT && !isForced;
-            TableStore ended = isFenced ? batch.firstEnded() : null;
-            if (ended != null && !ended.isIncarnationChanging()) {
+            TableStore ended = isFenced ? batch.firstStale() : null;
+            if (ended != null) {
                 // The coordinator has missed a TRUNCATE that may have returned before this write
                 // began.
                 task.failed(new EndedIncarnationException(ended.toString()));

@@ -13,6 +13,7 @@ public final class Incarnation {
     public static final long CONCURRENT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final LongSupplier nanoTime;
+    private final long first; // of this store
     private volatile long stored;
     private volatile long accepted; // ahead of `stored` while the table is being emptied
     private volatile long concurrentUntilNanos;
@@ -20,6 +21,7 @@ public final class Incarnation {
     public Incarnation(long stored, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.stored = stored;
+        first = stored;
         accepted = stored;
         concurrentUntilNanos = nanoTime.getAsLong();
     }
@@ -38,7 +40,14 @@ public final class Incarnation {
         return least != 0 && MutationReader.schemaEpoch(mutation, offset, length) < least;
     }
 
-    public boolean isChanging() {
+    /// Whether a mutation is discarded and not concurrent with a `TRUNCATE`. One from before the store was opened never is
+    /// concurrent: it may belong to a dropped table with the same id.
+    public boolean isStale(byte[] mutation, int offset, int length) {
+        return discards(mutation, offset, length)
+                && (!isChanging() || MutationReader.schemaEpoch(mutation, offset, length) < first);
+    }
+
+    private boolean isChanging() {
         return stored != accepted || nanoTime.getAsLong() - concurrentUntilNanos < 0;
     }
 

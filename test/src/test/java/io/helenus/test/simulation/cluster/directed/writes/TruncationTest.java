@@ -17,6 +17,7 @@ import io.helenus.test.simulation.cluster.directed.ScriptedFaults;
 import io.helenus.test.simulation.machine.Host;
 import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -72,6 +73,25 @@ final class TruncationTest {
         script.awaitReplay();
 
         assertThat(script.finds(script.node(0), ALL, 0)).isFalse();
+    }
+
+    @Test
+    void aHintOfADroppedTableIsNotConcurrentWithTheTruncationOfItsSuccessor(Script script) {
+        String create =
+                "CREATE TABLE f (k int PRIMARY KEY) WITH cdc = {'enabled': true} AND ID = "
+                        + new UUID(1, 1);
+        script.start(2, create);
+        script.post(script.node(0), "/v1/hints/pause");
+        script.writeOnlyTo(script.node(0), "INSERT INTO f (k) VALUES (1)");
+        script.sleep(3 * SECOND);
+        script.define("DROP TABLE f", create);
+
+        truncate(script, "f");
+        script.post(script.node(0), "/v1/hints/resume");
+        script.awaitReplay();
+
+        assertThat(script.execute(ALL, "SELECT operation() FROM CHANGES OF f"))
+                .hasToString("[[truncate]]");
     }
 
     /// The write to the third replica times out only after the truncation.
