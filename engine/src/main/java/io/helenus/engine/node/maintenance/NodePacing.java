@@ -20,7 +20,6 @@ import io.helenus.engine.util.throttle.LatencyCounts;
 import io.helenus.engine.util.throttle.LatencyPacer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +92,7 @@ public final class NodePacing implements NodeService {
         if (status.limitBytesPerSecond() > 0
                 && status.limitBytesPerSecond() < before
                 && logged.permits(PATH)) {
-            LOG.info("{}. Logged at most once a minute", describe(status));
+            LOG.info("{}. Logged at most once a minute", status.describe());
         }
         return Next.after(TimeUnit.MICROSECONDS.toNanos((second + 1) * SECOND_MICROS - micros));
     }
@@ -107,24 +106,6 @@ public final class NodePacing implements NodeService {
         Arrays.setAll(added, i -> Math.max(0, totals[i] - counted[i]));
         counted = totals;
         return added;
-    }
-
-    private static String describe(LatencyPacer.Status status) {
-        if (!status.isEnabled()) {
-            return "Pacing is disabled";
-        }
-        if (status.limitBytesPerSecond() == 0) {
-            return "Streaming and repair are not paced: the node is idle or alone";
-        }
-        return "Streaming and repair are limited to "
-                + (status.limitBytesPerSecond() >> 20)
-                + " MiB/s "
-                + (status.targetMicros() == 0
-                        ? "until the latency of clients has been measured"
-                        : String.format(
-                                Locale.ROOT,
-                                "to keep the p99 latency of clients below %.2f ms",
-                                status.targetMicros() / 1e3));
     }
 
     @Override
@@ -147,7 +128,7 @@ public final class NodePacing implements NodeService {
                 .put("limit_bytes_per_second", status.limitBytesPerSecond())
                 .put("bytes_per_second", status.bytesPerSecond())
                 .put("target_micros", status.targetMicros())
-                .put("description", describe(status));
+                .put("description", status.describe());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.helenus.engine.util.throttle;
 
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -16,12 +17,32 @@ public final class LatencyPacer {
     /// @param bytesPerSecond the work of the last second
     /// @param targetMicros for the clients' p99; 0 if it is not known yet
     /// @param delayedNanos the waits of all threads since the node started
+    /// @param isDelaying whether work has waited in the last second
     public record Status(
             boolean isEnabled,
             long limitBytesPerSecond,
             long bytesPerSecond,
             long targetMicros,
-            long delayedNanos) {}
+            long delayedNanos,
+            boolean isDelaying) {
+        public String describe() {
+            if (!isEnabled) {
+                return "Pacing is disabled";
+            }
+            if (limitBytesPerSecond == 0) {
+                return "Streaming and repair are not paced: the node is idle or alone";
+            }
+            return "Streaming and repair are limited to "
+                    + (limitBytesPerSecond >> 20)
+                    + " MiB/s "
+                    + (targetMicros == 0
+                            ? "until the latency of clients has been measured"
+                            : String.format(
+                                    Locale.ROOT,
+                                    "to keep the p99 latency of clients below %.2f ms",
+                                    targetMicros / 1e3));
+        }
+    }
 
     private final LongSupplier nanoTime;
     private final LongConsumer sleep;
@@ -30,11 +51,13 @@ public final class LatencyPacer {
     private final PacingRate rate = new PacingRate();
     private boolean isEnabled = true;
     private boolean isPaused;
+    private boolean isDelaying;
     private long tickNanos;
     private long freeAtNanos;
     private long bytesSinceTick;
     private long bytesPerSecond;
     private long delayedNanos;
+    private long delayedNanosAtTick;
 
     /// @param sleep blocks the caller for a number of nanoseconds
     public LatencyPacer(LongSupplier nanoTime, LongConsumer sleep) {
@@ -79,6 +102,8 @@ public final class LatencyPacer {
     public synchronized void tick(long wallSecond, long[] latencies) {
         bytesPerSecond = isPaused ? 0 : bytesSinceTick;
         bytesSinceTick = 0;
+        isDelaying = delayedNanos > delayedNanosAtTick;
+        delayedNanosAtTick = delayedNanos;
         rate.update(latencies, bytesPerSecond);
         isPaused = isEnabled && rate.pausesIn(wallSecond);
         tickNanos = nanoTime.getAsLong();
@@ -89,6 +114,12 @@ public final class LatencyPacer {
     }
 
     public synchronized Status status() {
-        return new Status(isEnabled, limit(), bytesPerSecond, rate.targetMicros(), delayedNanos);
+        return new Status(
+                isEnabled,
+                limit(),
+                bytesPerSecond,
+                rate.targetMicros(),
+                delayedNanos,
+                isDelaying && limit() > 0);
     }
 }

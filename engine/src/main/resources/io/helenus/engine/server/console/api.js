@@ -75,7 +75,8 @@
  * @property {{keyspaces: {name: string, tables: TableStatistics[]}[]}} [tables]
  * @property {{tables: RepairStatus[], jobs: RepairJob[]}} [repair]
  * @property {{running: Compaction[], index_builds: Compaction[], pending: Record<string, number>}} [compactions]
- * @property {{receiving: IncomingStream[], sending: {address: string, table: string, bytes_sent: number}[]}} [streams]
+ * @property {{receiving: IncomingStream[], sending: {address: string, table: string, bytes_sent: number}[],
+ *   pacing?: string | null}} [streams]
  * @property {{reads: HotPartition[], writes: HotPartition[]}} [hot_partitions]
  * @property {{threshold_micros: number, queries: SlowQuery[]}} [slow_queries]
  *

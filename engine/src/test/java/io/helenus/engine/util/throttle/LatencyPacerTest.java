@@ -97,5 +97,9 @@ class LatencyPacerTest {
         LongUnaryOperator latency = rate -> rate > 1 ? 50_000 : 500;
         run(30, true, REQUESTS, latency);
         assertThat(run(50, true, REQUESTS, latency)).isBetween(3L, 4L);
+        assertThat(pacer.status().isDelaying()).isTrue();
+        assertThat(pacer.status().describe()).contains("4 MiB/s", "0.73 ms");
+        run(1, false, REQUESTS, latency);
+        assertThat(pacer.status().isDelaying()).isFalse();
     }
 }

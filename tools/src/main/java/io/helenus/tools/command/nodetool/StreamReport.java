@@ -45,6 +45,7 @@ final class StreamReport {
                                     each.text("address"),
                                     Sizes.text(each.whole("bytes_sent"))));
         }
+        printPacing(streams, out);
         long received = streams.whole("bytes_received");
         long sent = streams.whole("bytes_sent");
         if (received > 0 || sent > 0) {
@@ -58,6 +59,7 @@ final class StreamReport {
         if (response.get(MEMBER) instanceof Json.Members streams) {
             List<Json.Members> receiving = streams.objects("receiving");
             receiving.forEach(each -> print(each, " by " + each.text("address"), out));
+            printPacing(streams, out);
         }
     }
 
@@ -95,5 +97,11 @@ final class StreamReport {
         return left.toMinutes() > 0
                 ? "%d min %d s".formatted(left.toMinutes(), left.toSecondsPart())
                 : left.toSeconds() + " s";
+    }
+
+    private static void printPacing(Json.Members streams, PrintWriter out) {
+        if (streams.get("pacing") instanceof Json.Text(String text)) {
+            out.println("Pacing on this node: " + text);
+        }
     }
 }

@@ -81,6 +81,14 @@ class RingCommandsTest {
     }
 
     @Test
+    void statusSaysWhenTheNodeIsPaced() {
+        Json.Members status =
+                effective("\"streams\": {\"receiving\": [], \"pacing\": \"8 MiB/s\"},");
+        assertThat(printed(new RingCommands.Status()::print, status))
+                .endsWith("\n\nPacing on this node: 8 MiB/s\n");
+    }
+
+    @Test
     void statusSaysWhyNobodyOwnsAnything() {
         Json.Members answer =
                 json(

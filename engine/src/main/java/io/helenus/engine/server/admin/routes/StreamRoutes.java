@@ -6,6 +6,7 @@ import io.helenus.engine.maintenance.streaming.TransferProgress;
 import io.helenus.engine.maintenance.streaming.Transfers;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.util.json.Json;
+import io.helenus.engine.util.throttle.LatencyPacer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -39,6 +40,7 @@ public record StreamRoutes(@Nullable Transfers transfers) {
         }
         return Json.object()
                 .put("receiving", new Json.Items(receiving))
+                .put("pacing", pacing())
                 .put("sending", new Json.Items(sending))
                 .put("bytes_received", transfers == null ? 0 : transfers.bytesReceived())
                 .put("bytes_sent", transfers == null ? 0 : transfers.bytesSent());
@@ -62,8 +64,8 @@ public record StreamRoutes(@Nullable Transfers transfers) {
                 });
     }
 
-    private static Json json(List<Json> receiving) {
-        return Json.object().put("receiving", new Json.Items(receiving));
+    private Json json(List<Json> receiving) {
+        return Json.object().put("receiving", new Json.Items(receiving)).put("pacing", pacing());
     }
 
     private static Json.Members json(TransferProgress progress) {
@@ -79,5 +81,12 @@ public record StreamRoutes(@Nullable Transfers transfers) {
                                 : new Json.Whole(progress.secondsLeft()))
                 .put("tables_left", progress.tablesLeft())
                 .put("error", progress.obstacle().isEmpty() ? null : progress.obstacle());
+    }
+
+    /// Null unless client latency is holding back this node's streaming or repair.
+    private @Nullable String pacing() {
+        LatencyPacer.Status status =
+                transfers == null ? null : transfers.environment().pacer().status();
+        return status != null && status.isDelaying() ? status.describe() : null;
     }
 }

@@ -2,7 +2,7 @@
 import * as api from '../api.js';
 import { h, update } from '../dom.js';
 import { ago, bytes, count, duration, sum } from '../format.js';
-import { badge, card, missingNodes, progress, table } from '../widgets.js';
+import { badge, card, missingNodes, notice, progress, table } from '../widgets.js';
 
 const FINISHED_REPAIRS_MAX = 10;
 
@@ -65,7 +65,10 @@ function streams(nodes) {
     ],
     'No data is being streamed.',
   );
-  return card('Streams', '', list);
+  const paced = nodes.flatMap(({ address, reports }) =>
+    reports?.streams?.pacing ? [notice('warn', `${address}: ${reports.streams.pacing}`)] : [],
+  );
+  return card('Streams', '', list, paced);
 }
 
 /** @param {api.NodeReports[]} nodes */
