@@ -14,7 +14,6 @@ import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.replication.request.ClientErrors;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.schema.SchemaNames;
-import io.helenus.engine.storage.write.WritesRefusedException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +46,7 @@ record DiskAdmission(Disks disks, ClientErrors errors) {
             DiskUsage usage = disks.local();
             guard(request, usage);
             if (usage.isFull()) {
-                throw errors.ofWrite(new WritesRefusedException(usage.describe()), level, type);
+                throw errors.ofWrite(ClientErrors.refusal(usage.describe()), level, type);
             }
             return;
         }
@@ -96,7 +95,7 @@ record DiskAdmission(Disks disks, ClientErrors errors) {
         for (int i = 0; i < replicas.writes(); i++) {
             DiskUsage usage = usageOf(replicas.write(i));
             if (usage != null && usage.isFull()) {
-                refusals.put(replicas.write(i), new WritesRefusedException(usage.describe()));
+                refusals.put(replicas.write(i), ClientErrors.refusal(usage.describe()));
             }
         }
         return refusals;

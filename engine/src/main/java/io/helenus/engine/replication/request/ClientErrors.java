@@ -6,6 +6,7 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
+import io.helenus.engine.storage.write.WritesRefusedException;
 import io.helenus.sstable.file.CorruptSSTableException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -32,6 +33,11 @@ public final class ClientErrors {
         return failure instanceof RecordTooLargeException
                 ? CqlException.invalid(String.valueOf(failure.getMessage()))
                 : ofWrite(failure, consistency, type);
+    }
+
+    /// The failure that a replica would report, for a coordinator that knows it in advance.
+    public static RuntimeException refusal(String reason) {
+        return new WritesRefusedException(reason);
     }
 
     public CqlException ofWrite(Throwable failure, ConsistencyLevel consistency, WriteType type) {
