@@ -160,7 +160,9 @@ final class ClusterEdit {
         } catch (IllegalStateException | IllegalArgumentException | CqlException e) {
             throw new InvalidTransformationException(String.valueOf(e.getMessage()), e);
         }
-        roles = roles.withoutDropped(before, schema);
+        if (!(change instanceof SchemaTransformation.CreateTable)) {
+            roles = roles.withoutDropped(before, schema);
+        }
         String name = change.keyspace();
         KeyspaceSchema was = before.keyspace(name);
         KeyspaceSchema is = schema.keyspace(name);

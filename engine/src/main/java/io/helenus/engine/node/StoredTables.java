@@ -10,6 +10,8 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.TableTrait;
+import io.helenus.engine.schema.ViewSchema;
 import io.helenus.engine.schema.describe.SnapshotText;
 import io.helenus.engine.schema.sstable.FileOptions;
 import io.helenus.engine.schema.sstable.SchemaHeader;
@@ -30,17 +32,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +58,9 @@ final class StoredTables implements TableLifecycle {
 
     /// Whose files the last process had not removed when it ended.
     private final List<TableSchema> halfDropped = new ArrayList<>();
+
+    /// Whether the last schema change failed midway, so that the next one has to visit all tables of its keyspace.
+    private boolean isPartlyApplied;
 
     StoredTables(
             StorageEngine storage,
@@ -106,13 +110,13 @@ final class StoredTables implements TableLifecycle {
                     LOG.error("Table {} is not served: {}", table, e.getMessage(), e);
                 }
             }
-            followBases(keyspace);
+            followBases(keyspace, keyspace.tables().values());
         }
     }
 
     /// From now on who writes to a table writes to its materialized views and its change log, too.
-    private void followBases(KeyspaceSchema keyspace) {
-        for (TableSchema table : keyspace.tables().values()) {
+    private void followBases(KeyspaceSchema keyspace, Collection<TableSchema> tables) {
+        for (TableSchema table : tables) {
             TableStore store = storage.table(table.id());
             if (store != null) {
                 List<TableSchema> views = keyspace.viewsOf(table);
@@ -147,21 +151,13 @@ final class StoredTables implements TableLifecycle {
 
     @Override
     public void createNeeded(Schema schema) {
-        if (hasTable(schema, TableSchema::isView)) {
+        if (!schema.tablesWith(TableTrait.VIEW).isEmpty()) {
             createOwn(schema, List.of(SystemSchema.batches()));
         }
-        if (hasTable(schema, StoredTables::needsPaxosTable)) {
+        if (schema.hasTransactionalTables()
+                || !schema.tablesWith(TableTrait.CHANGE_FEED).isEmpty()) {
             createOwn(schema, List.of(SystemSchema.paxos()));
         }
-    }
-
-    private static boolean needsPaxosTable(TableSchema table) {
-        return table.changeLog() != null || table.options().isTransactional();
-    }
-
-    private static boolean hasTable(Schema schema, Predicate<TableSchema> test) {
-        return schema.keyspaces().values().stream()
-                .anyMatch(keyspace -> keyspace.tables().values().stream().anyMatch(test));
     }
 
     @Override
@@ -236,7 +232,7 @@ final class StoredTables implements TableLifecycle {
 
     @Override
     public void finishTruncations(Schema schema) {
-        RuntimeException _ = beginIncarnations(schema);
+        RuntimeException _ = beginIncarnations(schema.tablesNotIn(Schema.empty()));
         for (TableStore table : storage.tables()) {
             for (UUID id : table.truncationsToFollow()) {
                 TableStore view = storage.table(id);
@@ -250,11 +246,11 @@ final class StoredTables implements TableLifecycle {
     /// Empties the tables that hold an ended incarnation. One that cannot be emptied is not served until the next start.
     ///
     /// @return the last failure
-    private @Nullable RuntimeException beginIncarnations(Schema schema) {
+    private @Nullable RuntimeException beginIncarnations(List<TableSchema> tables) {
         Map<TableStore, CompletableFuture<Void>> begun = new LinkedHashMap<>();
-        for (TableStore store : storage.tables()) {
-            TableSchema table = schema.table(store.name().id());
-            if (table != null && store.incarnation() < table.incarnation()) {
+        for (TableSchema table : tables) {
+            TableStore store = storage.table(table.id());
+            if (store != null && store.incarnation() < table.incarnation()) {
                 begun.put(store, store.beginIncarnation(table.incarnation()));
             }
         }
@@ -337,10 +333,8 @@ final class StoredTables implements TableLifecycle {
             if (!isStored(keyspace) || keyspace.equals(before.keyspace(keyspace.name()))) {
                 continue;
             }
-            for (TableSchema table : keyspace.tables().values()) {
-                if (!table.equals(before.table(table.id()))) {
-                    requireUsable(table, keyspace);
-                }
+            for (TableSchema table : keyspace.tablesNotIn(before.keyspace(keyspace.name()))) {
+                requireUsable(table, keyspace);
             }
         }
     }
@@ -359,20 +353,23 @@ final class StoredTables implements TableLifecycle {
 
     @Override
     public void prepare(Schema before, Schema after) {
-        dropReplaced(before, after);
-        RuntimeException failure = beginIncarnations(after);
-        retry.run(() -> createAndAlter(before, after));
+        boolean visitsAll = isPartlyApplied;
+        isPartlyApplied = true;
+        List<TableSchema> changed = after.tablesNotIn(visitsAll ? Schema.empty() : before);
+        dropReplaced(before, changed);
+        RuntimeException failure = beginIncarnations(changed);
+        retry.run(() -> createAndAlter(before, after, visitsAll));
+        isPartlyApplied = false;
         if (failure != null) {
             throw failure;
         }
     }
 
     /// A node that catches up from a metadata snapshot skips the `DROP` between two tables with the same id.
-    private void dropReplaced(Schema before, Schema after) {
-        for (TableStore store : storage.tables()) {
-            TableSchema old = before.table(store.name().id());
-            TableSchema now = after.table(store.name().id());
-            if (old != null && now != null && isReplaced(old, now)) {
+    private void dropReplaced(Schema before, List<TableSchema> changed) {
+        for (TableSchema now : changed) {
+            TableSchema old = before.table(now.id());
+            if (old != null && has(now) && isReplaced(old, now)) {
                 drop(old);
             }
         }
@@ -391,13 +388,35 @@ final class StoredTables implements TableLifecycle {
         return log == null ? null : log.id();
     }
 
-    private void createAndAlter(Schema before, Schema after) {
+    /// The tables whose stores a change of their keyspace concerns. A base table and its views depend on each other.
+    private static Collection<TableSchema> affected(
+            @Nullable KeyspaceSchema before, KeyspaceSchema after) {
+        if (before == null || before.durableWrites() != after.durableWrites()) {
+            return after.tables().values();
+        }
+        List<TableSchema> changed = new ArrayList<>(after.tablesNotIn(before));
+        changed.addAll(before.tablesNotIn(after));
+        Map<String, TableSchema> affected = new TreeMap<>(SchemaNames.BYTE_ORDER);
+        for (TableSchema table : changed) {
+            ViewSchema view = table.view();
+            TableSchema base = after.table(view == null ? table.name() : view.baseName());
+            if (base != null) {
+                affected.put(base.name(), base);
+                after.viewsOf(base).forEach(each -> affected.put(each.name(), each));
+            }
+        }
+        return affected.values();
+    }
+
+    private void createAndAlter(Schema before, Schema after, boolean visitsAll) {
         for (KeyspaceSchema keyspace : after.keyspaces().values()) {
             if (!isStored(keyspace) || keyspace.equals(before.keyspace(keyspace.name()))) {
                 continue;
             }
             makeDirectory(keyspace);
-            for (TableSchema table : keyspace.storedTables()) {
+            Collection<TableSchema> affected =
+                    affected(visitsAll ? null : before.keyspace(keyspace.name()), keyspace);
+            for (TableSchema table : KeyspaceSchema.withChangeLogs(affected)) {
                 TableStore known = storage.table(table.id());
                 if (known != null) {
                     known.alter(settings(table, keyspace));
@@ -422,7 +441,7 @@ final class StoredTables implements TableLifecycle {
                 }
             }
             createNeeded(after);
-            followBases(keyspace);
+            followBases(keyspace, affected);
         }
     }
 
@@ -450,15 +469,12 @@ final class StoredTables implements TableLifecycle {
 
     @Override
     public void dropGone(Schema before, Schema after) {
-        Map<UUID, TableSchema> gone = new HashMap<>();
-        for (KeyspaceSchema keyspace : before.keyspaces().values()) {
-            if (isStored(keyspace) && !keyspace.equals(after.keyspace(keyspace.name()))) {
-                keyspace.storedTables().forEach(table -> gone.put(table.id(), table));
-            }
-        }
-        gone.values().forEach(table -> dropIndexes(table, after.table(table.id())));
-        gone.keySet().removeIf(id -> after.table(id) != null);
-        gone.values().forEach(this::drop);
+        List<TableSchema> changed =
+                before.tablesNotIn(after).stream()
+                        .filter(table -> !SchemaNames.isSystem(table.keyspace()))
+                        .toList();
+        changed.forEach(table -> dropIndexes(table, after.table(table.id())));
+        changed.stream().filter(table -> after.table(table.id()) == null).forEach(this::drop);
     }
 
     private void dropIndexes(TableSchema table, @Nullable TableSchema now) {

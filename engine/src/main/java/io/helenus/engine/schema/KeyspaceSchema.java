@@ -1,10 +1,10 @@
 package io.helenus.engine.schema;
 
 import io.helenus.engine.types.UserType;
+import io.helenus.engine.util.PersistentMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,40 +20,34 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Its tables and user types always refer to the keyspace's current user types: [#withType] replaces a type everywhere.
 public final class KeyspaceSchema {
+    private static final PersistentMap<String, TableSchema> NO_TABLES =
+            PersistentMap.empty(SchemaNames.BYTE_ORDER);
+    private static final PersistentMap<UUID, PersistentMap<String, TableSchema>> NO_VIEWS =
+            PersistentMap.empty(UUID::compareTo);
+
     private final String name;
     private final ReplicationParams replication;
     private final boolean durableWrites;
-    private final NavigableMap<String, TableSchema> tables;
+    private final PersistentMap<String, TableSchema> tables;
     private final NavigableMap<String, UserType> types;
     private final FunctionCatalog functions;
-    private final Map<UUID, List<TableSchema>> views;
+    private final PersistentMap<UUID, PersistentMap<String, TableSchema>> views; // by base table
 
     private KeyspaceSchema(
             String name,
             ReplicationParams replication,
             boolean durableWrites,
-            NavigableMap<String, TableSchema> tables,
+            PersistentMap<String, TableSchema> tables,
+            PersistentMap<UUID, PersistentMap<String, TableSchema>> views,
             NavigableMap<String, UserType> types,
             FunctionCatalog functions) {
         this.name = name;
         this.replication = replication;
         this.durableWrites = durableWrites;
-        this.tables = Collections.unmodifiableNavigableMap(tables);
+        this.tables = tables;
         this.types = Collections.unmodifiableNavigableMap(types);
         this.functions = functions;
-        this.views = viewsByBase(tables.values());
-    }
-
-    private static Map<UUID, List<TableSchema>> viewsByBase(Collection<TableSchema> tables) {
-        Map<UUID, List<TableSchema>> views = Map.of();
-        for (TableSchema table : tables) {
-            ViewSchema view = table.view();
-            if (view != null) {
-                views = views.isEmpty() ? new HashMap<>() : views;
-                views.computeIfAbsent(view.baseId(), _ -> new ArrayList<>()).add(table);
-            }
-        }
-        return views;
+        this.views = views;
     }
 
     /// A keyspace with nothing in it.
@@ -63,7 +57,8 @@ public final class KeyspaceSchema {
                 name,
                 replication,
                 durableWrites,
-                new TreeMap<>(SchemaNames.BYTE_ORDER),
+                NO_TABLES,
+                NO_VIEWS,
                 new TreeMap<>(SchemaNames.BYTE_ORDER),
                 FunctionCatalog.EMPTY);
     }
@@ -81,14 +76,31 @@ public final class KeyspaceSchema {
     }
 
     /// Tables and materialized views by name, in the order of names in `system_schema`.
-    public NavigableMap<String, TableSchema> tables() {
+    public Map<String, TableSchema> tables() {
         return tables;
+    }
+
+    /// The [#tables] that another version of the keyspace lacks or defines differently. The time grows with their number.
+    public List<TableSchema> tablesNotIn(@Nullable KeyspaceSchema other) {
+        return tables.valuesNotIn(other == null ? NO_TABLES : other.tables, TableSchema::equals);
+    }
+
+    /// The same, including the tables that were replaced by equal ones.
+    @SuppressWarnings("ReferenceEquality") // callers of Schema.table detect a change by identity
+    List<TableSchema> tablesNotSharedWith(@Nullable KeyspaceSchema other) {
+        return tables.valuesNotIn(
+                other == null ? NO_TABLES : other.tables, (one, two) -> one == two);
     }
 
     /// All that replicas store: the [#tables], each followed by its change log if it has one.
     public List<TableSchema> storedTables() {
+        return withChangeLogs(tables.values());
+    }
+
+    /// Each table, followed by its change log if it has one.
+    public static List<TableSchema> withChangeLogs(Collection<TableSchema> tables) {
         List<TableSchema> stored = new ArrayList<>(tables.size());
-        for (TableSchema table : tables.values()) {
+        for (TableSchema table : tables) {
             stored.add(table);
             if (table.changeLog() != null) {
                 stored.add(table.changeLog());
@@ -103,9 +115,8 @@ public final class KeyspaceSchema {
 
     /// The materialized views of a table, by name. Most have none, which costs nothing to say.
     public List<TableSchema> viewsOf(TableSchema base) {
-        return views.isEmpty()
-                ? List.of()
-                : Collections.unmodifiableList(views.getOrDefault(base.id(), List.of()));
+        Map<String, TableSchema> found = views.get(base.id());
+        return found == null ? List.of() : List.copyOf(found.values());
     }
 
     /// User types by name, in the order of names in `system_schema`.
@@ -123,7 +134,7 @@ public final class KeyspaceSchema {
     }
 
     KeyspaceSchema withFunctions(FunctionCatalog changed) {
-        return new KeyspaceSchema(name, replication, durableWrites, tables, types, changed);
+        return new KeyspaceSchema(name, replication, durableWrites, tables, views, types, changed);
     }
 
     /// User types such that each comes after those that it is made of, else by name.
@@ -159,7 +170,8 @@ public final class KeyspaceSchema {
     }
 
     public KeyspaceSchema withParams(ReplicationParams newReplication, boolean newDurableWrites) {
-        return new KeyspaceSchema(name, newReplication, newDurableWrites, tables, types, functions);
+        return new KeyspaceSchema(
+                name, newReplication, newDurableWrites, tables, views, types, functions);
     }
 
     /// With the table added, or put in the place of the one with its name.
@@ -167,9 +179,34 @@ public final class KeyspaceSchema {
         if (!table.keyspace().equals(name)) {
             throw new IllegalArgumentException(table + " is not of keyspace " + name);
         }
-        NavigableMap<String, TableSchema> changed = new TreeMap<>(tables);
-        changed.put(table.name(), table);
-        return new KeyspaceSchema(name, replication, durableWrites, changed, types, functions);
+        var changedViews = viewsWithout(table.name());
+        ViewSchema view = table.view();
+        if (view != null) {
+            changedViews =
+                    changedViews.with(
+                            view.baseId(),
+                            changedViews
+                                    .getOrDefault(view.baseId(), NO_TABLES)
+                                    .with(table.name(), table));
+        }
+        return new KeyspaceSchema(
+                name,
+                replication,
+                durableWrites,
+                tables.with(table.name(), table),
+                changedViews,
+                types,
+                functions);
+    }
+
+    private PersistentMap<UUID, PersistentMap<String, TableSchema>> viewsWithout(String tableName) {
+        TableSchema table = tables.get(tableName);
+        ViewSchema view = table == null ? null : table.view();
+        if (view == null) {
+            return views;
+        }
+        var others = views.getOrDefault(view.baseId(), NO_TABLES).without(tableName);
+        return others.isEmpty() ? views.without(view.baseId()) : views.with(view.baseId(), others);
     }
 
     /// With a new incarnation of a table and its materialized views, which makes every node empty them.
@@ -191,15 +228,20 @@ public final class KeyspaceSchema {
 
     /// With its types and functions, but no other table or view than this one.
     public KeyspaceSchema withOnlyTable(TableSchema table) {
-        NavigableMap<String, TableSchema> only = new TreeMap<>(SchemaNames.BYTE_ORDER);
-        only.put(table.name(), table);
-        return new KeyspaceSchema(name, replication, durableWrites, only, types, functions);
+        return new KeyspaceSchema(
+                        name, replication, durableWrites, NO_TABLES, NO_VIEWS, types, functions)
+                .withTable(table);
     }
 
     KeyspaceSchema withoutTable(String tableName) {
-        NavigableMap<String, TableSchema> changed = new TreeMap<>(tables);
-        changed.remove(tableName);
-        return new KeyspaceSchema(name, replication, durableWrites, changed, types, functions);
+        return new KeyspaceSchema(
+                name,
+                replication,
+                durableWrites,
+                tables.without(tableName),
+                viewsWithout(tableName),
+                types,
+                functions);
     }
 
     /// With the type added, or put in the place of the one with its name wherever that was used.
@@ -209,26 +251,27 @@ public final class KeyspaceSchema {
         types.forEach((typeName, old) ->
                 changedTypes.put(typeName, old.withUserTypesReplaced(replacement)));
         changedTypes.put(type.name(), type);
-        NavigableMap<String, TableSchema> changedTables = new TreeMap<>(SchemaNames.BYTE_ORDER);
-        tables.forEach((tableName, table) ->
-                changedTables.put(
-                        tableName,
-                        table.referencesUserType(type.name())
-                                ? table.withUserTypesReplaced(replacement)
-                                : table));
+        List<TableSchema> changedTables =
+                tables.values().stream()
+                        .filter(table -> table.referencesUserType(type.name()))
+                        .map(table -> table.withUserTypesReplaced(replacement))
+                        .toList();
         return new KeyspaceSchema(
-                name,
-                replication,
-                durableWrites,
-                changedTables,
-                changedTypes,
-                functions.withUserTypesReplaced(replacement));
+                        name,
+                        replication,
+                        durableWrites,
+                        tables,
+                        views,
+                        changedTypes,
+                        functions.withUserTypesReplaced(replacement))
+                .withTables(changedTables);
     }
 
     KeyspaceSchema withoutType(String typeName) {
         NavigableMap<String, UserType> changed = new TreeMap<>(types);
         changed.remove(typeName);
-        return new KeyspaceSchema(name, replication, durableWrites, tables, changed, functions);
+        return new KeyspaceSchema(
+                name, replication, durableWrites, tables, views, changed, functions);
     }
 
     @Override
@@ -240,7 +283,8 @@ public final class KeyspaceSchema {
                 && name.equals(that.name)
                 && replication.equals(that.replication)
                 && durableWrites == that.durableWrites
-                && tables.equals(that.tables)
+                && tables.size() == that.tables.size()
+                && tablesNotIn(that).isEmpty()
                 && types.equals(that.types)
                 && functions.equals(that.functions);
     }

@@ -2,9 +2,7 @@ package io.helenus.engine.schema;
 
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -20,27 +18,32 @@ public final class Schema {
     private final long epoch;
     private final UUID version;
     private final NavigableMap<String, KeyspaceSchema> keyspaces;
-    private final Map<UUID, TableSchema> tablesById;
+    private final TableIndex index;
 
     public Schema(long epoch, UUID version, Collection<KeyspaceSchema> keyspaces) {
         this.epoch = epoch;
         this.version = version;
         NavigableMap<String, KeyspaceSchema> byName = new TreeMap<>(SchemaNames.BYTE_ORDER);
-        Map<UUID, TableSchema> byId = new HashMap<>();
+        TableIndex tables = TableIndex.EMPTY;
         for (KeyspaceSchema keyspace : keyspaces) {
             if (byName.put(keyspace.name(), keyspace) != null) {
                 throw new IllegalArgumentException("keyspace " + keyspace.name() + " twice");
             }
-            for (TableSchema table : keyspace.storedTables()) {
-                TableSchema other = byId.put(table.id(), table);
-                if (other != null) {
-                    throw new IllegalArgumentException(
-                            "%s and %s have the same id %s".formatted(table, other, table.id()));
-                }
-            }
+            tables = tables.replace(null, keyspace);
         }
         this.keyspaces = Collections.unmodifiableNavigableMap(byName);
-        this.tablesById = byId;
+        index = tables;
+    }
+
+    private Schema(
+            long epoch,
+            UUID version,
+            NavigableMap<String, KeyspaceSchema> keyspaces,
+            TableIndex index) {
+        this.epoch = epoch;
+        this.version = version;
+        this.keyspaces = Collections.unmodifiableNavigableMap(keyspaces);
+        this.index = index;
     }
 
     /// Without any keyspace, not even those of the system, for files that are written without a node.
@@ -74,11 +77,22 @@ public final class Schema {
 
     /// Also finds change logs.
     public @Nullable TableSchema table(UUID tableId) {
-        return tablesById.get(tableId);
+        return index.byId().get(tableId);
+    }
+
+    /// In the order of keyspace and name.
+    public Collection<TableSchema> tablesWith(TableTrait trait) {
+        return index.of(trait).values();
     }
 
     public boolean hasTransactionalTables() {
-        return tablesById.values().stream().anyMatch(table -> table.options().isTransactional());
+        return !index.of(TableTrait.TRANSACTIONAL).isEmpty();
+    }
+
+    /// The tables, views and change logs that another schema lacks or defines differently, in the order of their ids. If
+    /// one schema is derived from the other, the time grows with their number and not with that of all tables.
+    public List<TableSchema> tablesNotIn(Schema other) {
+        return index.byId().valuesNotIn(other.index.byId(), TableSchema::equals);
     }
 
     /// The schema of the next epoch.
@@ -93,7 +107,7 @@ public final class Schema {
         }
         byte[] bytes = SchemaCodec.encode(transformation);
         UUID next = SchemaCodec.nextVersion(version, epoch + 1, bytes);
-        return new Schema(epoch + 1, next, changed.values());
+        return new Schema(epoch + 1, next, changed, index.replace(keyspaces.get(name), after));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.helenus.engine.schema;
 
+import io.helenus.engine.types.UserType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A schema change as reported to clients: as the result of the statement, and as an event to registered connections.
@@ -109,15 +109,19 @@ public record SchemaChange(
             KeyspaceSchema without,
             KeyspaceSchema with,
             List<SchemaChange> changes) {
-        Function<KeyspaceSchema, NavigableMap<String, ?>> part =
-                target == Target.TABLE ? KeyspaceSchema::tables : KeyspaceSchema::types;
-        NavigableMap<String, ?> others = part.apply(without);
-        part.apply(with)
-                .forEach((name, value) -> {
-                    if (isOfKind(kind, others.get(name), value)) {
-                        changes.add(of(kind, target, with.name(), name));
-                    }
-                });
+        if (target == Target.TABLE) {
+            for (TableSchema table : with.tablesNotIn(without)) {
+                if (isOfKind(kind, without.table(table.name()), table)) {
+                    changes.add(of(kind, target, with.name(), table.name()));
+                }
+            }
+            return;
+        }
+        for (UserType type : with.types().values()) {
+            if (isOfKind(kind, without.type(type.name()), type)) {
+                changes.add(of(kind, target, with.name(), type.name()));
+            }
+        }
     }
 
     static boolean isOfKind(Kind kind, @Nullable Object other, Object value) {

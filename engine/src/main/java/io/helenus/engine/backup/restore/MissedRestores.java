@@ -1,10 +1,10 @@
 package io.helenus.engine.backup.restore;
 
-import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.schema.TableRestore.Parallel;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.manifest.MissingRanges;
@@ -43,13 +43,11 @@ final class MissedRestores implements SchemaListener {
 
     synchronized void markAll(Schema schema) {
         marked.keySet().removeIf(id -> schema.table(id) == null);
-        for (KeyspaceSchema keyspace : schema.keyspaces().values()) {
-            for (TableSchema table : keyspace.tables().values()) {
-                Parallel parallel = RestoreSupervisor.parallel(table);
-                Long epoch = parallel == null ? null : parallel.lagging().get(self);
-                if (epoch != null) {
-                    var _ = mark(table, epoch);
-                }
+        for (TableSchema table : schema.tablesWith(TableTrait.RESTORE)) {
+            Parallel parallel = RestoreSupervisor.parallel(table);
+            Long epoch = parallel == null ? null : parallel.lagging().get(self);
+            if (epoch != null) {
+                var _ = mark(table, epoch);
             }
         }
     }

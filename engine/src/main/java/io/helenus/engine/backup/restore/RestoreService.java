@@ -17,6 +17,7 @@ import io.helenus.engine.schema.TableRestore.Parallel;
 import io.helenus.engine.schema.TableRestore.Plan;
 import io.helenus.engine.schema.TableRestore.Status;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.objectstore.StoreLocation;
@@ -235,9 +236,9 @@ public final class RestoreService implements TableRestorer {
         return environment;
     }
 
+    /// The tables with a running or finished restore.
     static Stream<TableSchema> tables(Schema schema) {
-        return schema.keyspaces().values().stream()
-                .flatMap(keyspace -> keyspace.tables().values().stream());
+        return schema.tablesWith(TableTrait.RESTORE).stream();
     }
 
     private boolean needsKeys(UUID id) {

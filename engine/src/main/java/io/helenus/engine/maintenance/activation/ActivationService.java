@@ -9,9 +9,8 @@ import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.hints.Hints;
 import io.helenus.engine.replication.sync.ReplicaSyncException;
-import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.options.TransactionalMode;
+import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.util.background.BackgroundTask;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
@@ -79,16 +78,9 @@ public final class ActivationService {
 
     /// A table that `RESTORE TABLE` is filling is activated afterwards.
     private static List<TableSchema> enabling(ClusterState state) {
-        List<TableSchema> tables = new ArrayList<>();
-        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
-            for (TableSchema table : keyspace.tables().values()) {
-                if (table.options().transactionalMode() == TransactionalMode.ENABLING
-                        && !table.isIncomplete()) {
-                    tables.add(table);
-                }
-            }
-        }
-        return tables;
+        return state.schema().tablesWith(TableTrait.ENABLING_TRANSACTIONS).stream()
+                .filter(table -> !table.isIncomplete())
+                .toList();
     }
 
     private boolean hasWork() {

@@ -59,7 +59,7 @@ public final class CorruptionHealer implements Healer {
         return healer;
     }
 
-    /// To be called after each change of the cluster metadata: a table may have gained or lost replicas.
+    /// To be called when a table may have gained or lost replicas. Visits all tables.
     public void clusterChanged() {
         if (environment.storage().tables().stream().anyMatch(TableHealing::isNeeded)) {
             onDamage();

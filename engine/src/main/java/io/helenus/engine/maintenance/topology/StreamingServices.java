@@ -37,7 +37,9 @@ public final class StreamingServices implements ClusterListener, AutoCloseable {
     @Override
     public void changed(@Nullable ClusterState before, ClusterState after) {
         movements.clusterChanged();
-        healer.clusterChanged();
+        if (before == null || !after.isSchemaChangeOf(before)) {
+            healer.clusterChanged();
+        }
         if (before != null) {
             cleanup.changed(before, after);
         }

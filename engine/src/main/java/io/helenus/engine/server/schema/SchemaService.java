@@ -194,8 +194,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
 
     private static boolean beginsIncarnation(Schema before, Schema after) {
         return before.epoch() != after.epoch()
-                && after.keyspaces().values().stream()
-                        .flatMap(keyspace -> keyspace.tables().values().stream())
+                && after.tablesNotIn(before).stream()
                         .anyMatch(table -> table.incarnation() > before.epoch());
     }
 

@@ -93,10 +93,9 @@ public final class MetadataHistory {
     /// Remembers the tables that are in the one and not in the other.
     public void noteDropped(Schema before, Schema after) {
         for (KeyspaceSchema keyspace : before.keyspaces().values()) {
-            if (keyspace.equals(after.keyspace(keyspace.name()))) {
-                continue;
-            }
-            for (TableSchema table : keyspace.storedTables()) {
+            for (TableSchema table :
+                    KeyspaceSchema.withChangeLogs(
+                            keyspace.tablesNotIn(after.keyspace(keyspace.name())))) {
                 if (after.table(table.id()) == null) {
                     dropped.add(new Dropped(table, keyspace));
                 }

@@ -3,10 +3,10 @@ package io.helenus.engine.maintenance.view.build;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.DroppedColumn;
-import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.schema.ViewSchema;
 import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.metadatalog.ViewBuildStore;
@@ -18,7 +18,6 @@ import io.helenus.engine.util.background.Next;
 import io.helenus.sstable.model.RowKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -155,13 +154,9 @@ public final class ViewBuilds implements AutoCloseable {
     }
 
     private static List<TableSchema> views(Schema schema) {
-        List<TableSchema> views = new ArrayList<>();
-        for (KeyspaceSchema keyspace : schema.keyspaces().values()) {
-            if (!SchemaNames.isSystem(keyspace.name())) {
-                keyspace.tables().values().stream().filter(TableSchema::isView).forEach(views::add);
-            }
-        }
-        return views;
+        return schema.tablesWith(TableTrait.VIEW).stream()
+                .filter(view -> !SchemaNames.isSystem(view.keyspace()))
+                .toList();
     }
 
     /// Begins anew with the views of a table that has got rows which nobody has written.

@@ -1,0 +1,24 @@
+package io.helenus.engine.schema;
+
+import io.helenus.engine.schema.options.TransactionalMode;
+
+/// The properties by which a [Schema] indexes its tables, so that a feature finds its tables without visiting all others.
+public enum TableTrait {
+    VIEW,
+    CHANGE_FEED,
+    TRANSACTIONAL,
+    ENABLING_TRANSACTIONS,
+    /// A restore into the table is running or has ended.
+    RESTORE;
+
+    boolean isOf(TableSchema table) {
+        return switch (this) {
+            case VIEW -> table.isView();
+            case CHANGE_FEED -> table.changeLog() != null;
+            case TRANSACTIONAL -> table.options().isTransactional();
+            case ENABLING_TRANSACTIONS ->
+                    table.options().transactionalMode() == TransactionalMode.ENABLING;
+            case RESTORE -> table.restore() != null;
+        };
+    }
+}
