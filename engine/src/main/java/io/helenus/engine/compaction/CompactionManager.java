@@ -15,7 +15,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +48,7 @@ public final class CompactionManager implements Compactions {
 
     // Guarded by this.
     private final Map<UUID, TableState> tables = new TreeMap<>();
+    private final Set<UUID> unplanned = new TreeSet<>(); // changed since they were planned
     private final OperatorRequestQueue requests = new OperatorRequestQueue();
     private final Map<UUID, Running> running = new LinkedHashMap<>();
     private int concurrency;
@@ -84,6 +88,7 @@ public final class CompactionManager implements Compactions {
         TableState known = tables.get(store.name().id());
         if (known == null || known.store != store) {
             tables.put(store.name().id(), new TableState(store, settings));
+            unplanned.add(store.name().id());
             return;
         }
         if (!known.settings.isChosenAs(settings)) {
@@ -91,7 +96,7 @@ public final class CompactionManager implements Compactions {
             known.expiredChecked = false;
         }
         known.settings = settings;
-        known.dirty = true;
+        unplanned.add(store.name().id());
         if (rechecked) {
             plan(); // not before the node has begun to tick
         }
@@ -118,7 +123,7 @@ public final class CompactionManager implements Compactions {
             if (table == null) {
                 return;
             }
-            table.dirty = true;
+            unplanned.add(table.store.name().id());
         }
         plan();
     }
@@ -133,7 +138,7 @@ public final class CompactionManager implements Compactions {
             }
             rechecked = true;
             recheckedAtNanos = now;
-            tables.values().forEach(table -> table.dirty = true);
+            unplanned.addAll(tables.keySet());
         }
         plan();
     }
@@ -232,15 +237,13 @@ public final class CompactionManager implements Compactions {
         List<TableState> dirty = new ArrayList<>();
         synchronized (this) {
             long now = environment.nanoClock().getAsLong();
-            for (TableState table : tables.values()) {
+            unplanned.retainAll(tables.keySet());
+            for (UUID id : List.copyOf(unplanned)) {
+                TableState table = Objects.requireNonNull(tables.get(id));
                 boolean rests = table.resting && now - table.restingUntilNanos < 0;
-                if (enabled
-                        && table.dirty
-                        && table.isEnabled()
-                        && !rests
-                        && !requests.hasAnyOf(table)) {
+                if (enabled && table.isEnabled() && !rests && !requests.hasAnyOf(table)) {
                     table.resting = false;
-                    table.dirty = false;
+                    unplanned.remove(id);
                     dirty.add(table);
                 }
             }
@@ -285,7 +288,7 @@ public final class CompactionManager implements Compactions {
                         : diskSpace.fitting(table.store, wanted.files(), target.needsAll());
         synchronized (this) {
             if (files.isEmpty() && wanted.expired().isEmpty()) {
-                table.dirty = true;
+                unplanned.add(table.store.name().id());
                 return; // smaller candidates may still fit
             }
             Plan plan =
@@ -308,7 +311,7 @@ public final class CompactionManager implements Compactions {
                 records.noteLeftOut(wanted.files().size() - files.size());
                 start(table, plan, null);
             } else {
-                table.dirty = true; // until one that runs is done
+                unplanned.add(table.store.name().id()); // until one that runs is done
                 if (!plan.expired().isEmpty()) {
                     table.expiredChecked = false;
                 }
@@ -324,7 +327,7 @@ public final class CompactionManager implements Compactions {
     private void rest(TableState table) {
         table.resting = true;
         table.restingUntilNanos = environment.nanoClock().getAsLong() + REST_NANOS;
-        table.dirty = true;
+        unplanned.add(table.store.name().id());
     }
 
     // ---- Running
@@ -362,7 +365,7 @@ public final class CompactionManager implements Compactions {
         synchronized (this) {
             running.remove(job.id());
             table.running--;
-            table.dirty = true;
+            unplanned.add(table.store.name().id());
             if (state == CompactionJob.State.FAILED) {
                 rest(table);
             }
@@ -587,7 +590,7 @@ public final class CompactionManager implements Compactions {
                 throw new IllegalArgumentException("Table " + store + " is not compacted");
             }
             table.enabledByOperator = wanted;
-            table.dirty = true;
+            unplanned.add(table.store.name().id());
         }
         plan();
     }

@@ -18,7 +18,6 @@ final class TableState {
     TableCompaction settings;
     @Nullable Boolean enabledByOperator;
     int pending;
-    boolean dirty = true;
 
     /// Compactions that run.
     int running;

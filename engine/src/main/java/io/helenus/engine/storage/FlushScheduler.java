@@ -5,11 +5,14 @@ import io.helenus.engine.storage.memtable.CountedMemtable;
 import io.helenus.engine.storage.memtable.MemtableMemory;
 import io.helenus.engine.storage.write.StorageFullException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
-import java.util.function.Predicate;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which tables to flush, and when; [TableFlusher] performs the flush. Also tracks whether flushes are
@@ -20,6 +23,11 @@ final class FlushScheduler implements MemtableMemory.Flusher {
 
     private final StorageEngine engine;
     private volatile @Nullable Exception failure; // of the last flush, if it failed
+
+    /// The tables for which [#tick] may have work, and those that may have writes outside the commit log.
+    private final Map<UUID, TableStore> watched = new ConcurrentSkipListMap<>();
+
+    private final Map<UUID, TableStore> unlogged = new ConcurrentSkipListMap<>();
 
     FlushScheduler(StorageEngine engine) {
         this.engine = engine;
@@ -35,11 +43,26 @@ final class FlushScheduler implements MemtableMemory.Flusher {
         return engine.executor();
     }
 
+    /// To be called after a table was opened or altered, and after a flush that failed or left writes to replay.
+    void watch(TableStore table) {
+        UUID id = table.name().id();
+        // A late flush of a dropped table must not displace a new table with its id.
+        BinaryOperator<TableStore> open = (known, added) -> added.isClosed() ? known : added;
+        watched.merge(id, table, open);
+        if (table.mayHaveUnlogged()) {
+            unlogged.merge(id, table, open);
+        }
+    }
+
+    CompletableFuture<Void> flushUnlogged() {
+        return flush(unlogged.values());
+    }
+
     /// Flushes those of these tables that have something.
-    CompletableFuture<Void> flush(Predicate<TableStore> wanted) {
+    CompletableFuture<Void> flush(Collection<TableStore> tables) {
         List<CompletableFuture<Void>> flushes = new ArrayList<>();
-        for (TableStore table : engine.tables()) {
-            if (wanted.test(table) && !table.isClean()) {
+        for (TableStore table : tables) {
+            if (!table.isClosed() && !table.isClean()) {
                 flushes.add(table.flush());
             }
         }
@@ -91,7 +114,18 @@ final class FlushScheduler implements MemtableMemory.Flusher {
     /// Tries again what failed, and flushes memtables whose period has passed.
     void tick() {
         long now = engine.nanoTime();
-        for (TableStore table : engine.tables()) {
+        unlogged.values().removeIf(TableStore::isClosed);
+        for (TableStore table : List.copyOf(watched.values())) {
+            watched.remove(
+                    table.name().id(), table); // first, so that no concurrent call of watch is lost
+            if (table.isClosed()) {
+                continue;
+            }
+            if (table.settings().flushPeriodMillis() > 0
+                    || !table.settings().indexes().isEmpty()
+                    || !table.tracker().replayable().isEmpty()) {
+                watch(table);
+            }
             table.flusher().retry();
             table.indexes().retry();
             long period = table.settings().flushPeriodMillis();

@@ -158,6 +158,7 @@ public final class StorageEngine implements AutoCloseable {
             throw e;
         }
         refused.remove(name.id());
+        flushes.watch(table);
         tables.put(name.id(), table);
         return table;
     }
@@ -438,12 +439,12 @@ public final class StorageEngine implements AutoCloseable {
 
     /// Flushes all tables that have something.
     public CompletableFuture<Void> flushAll() {
-        return flushes.flush(_ -> true);
+        return flushes.flush(tables.values());
     }
 
     /// Flushes the tables that have writes which are not in the commit log, and would end with the process.
     public CompletableFuture<Void> flushUnlogged() {
-        return flushes.flush(TableStore::mayHaveUnlogged);
+        return flushes.flushUnlogged();
     }
 
     /// Makes every write that has been applied survive a power loss: fsyncs the commit log, and flushes the tables that
@@ -452,8 +453,7 @@ public final class StorageEngine implements AutoCloseable {
         return CompletableFuture.allOf(writes.sync(), flushUnlogged());
     }
 
-    /// To be called about once a second, by a thread that may lock: tries failed flushes again, and
-    /// flushes memtables whose period has passed.
+    /// Retries failed flushes and starts periodic ones. Call it about once a second, on a thread that may lock.
     public void tick() {
         flushes.tick();
     }

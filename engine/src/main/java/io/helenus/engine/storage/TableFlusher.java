@@ -272,6 +272,7 @@ public final class TableFlusher {
             of.done.completeExceptionally(failure); // and nothing of it is needed any more
         } else {
             failed = true;
+            engine.flushes().watch(table);
             for (Step step : takeTruncationsBack()) {
                 step.done.completeExceptionally(failure);
             }
@@ -510,6 +511,7 @@ public final class TableFlusher {
                         flushed == null ? null : flushed.file(),
                         from.memtable().group().lateTo(),
                         released);
+        engine.flushes().watch(table);
     }
 
     /// Under the file lock: keeps what a truncation takes away.

@@ -139,7 +139,6 @@ public final class TableStore {
         return engine;
     }
 
-    /// What requests to it cost.
     public TableMetrics metrics() {
         return metrics;
     }
@@ -151,7 +150,9 @@ public final class TableStore {
     /// Takes effect with the next write and the next file.
     public void alter(TableSettings changed) {
         mayHaveUnlogged |= !changed.durableWrites();
+        engine.flushes().watch(this); // also before the first unlogged write
         settings = changed;
+        engine.flushes().watch(this);
     }
 
     /// What has to be written along with it; null if nothing has.

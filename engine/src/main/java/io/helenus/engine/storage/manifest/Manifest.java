@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The manifest of one table, open for appending (format: see the package). Thread-safe; calls that change it are
-/// serialized and do I/O.
+/// The manifest of one table (format: see the package). Its file is open only during an edit, so an idle table needs no
+/// descriptor for it. Thread-safe; calls that change it are serialized and do I/O.
 public final class Manifest implements AutoCloseable {
     public static final String FILE_NAME = "manifest";
 
@@ -34,7 +34,7 @@ public final class Manifest implements AutoCloseable {
     // Guarded by this.
     private ManifestState state = new ManifestState();
     private final SortedSet<Long> forgotten = new TreeSet<>(); // which the file does not say yet
-    private BlockFile file;
+    private boolean isClosed;
     private int number; // of the last edit
     private long bytes;
     private long rewrittenBytes; // size when it was last new
@@ -63,7 +63,7 @@ public final class Manifest implements AutoCloseable {
             requireNoSSTables();
             apply(state, initial);
             truncatedAtMicros = state.truncatedAtMicros;
-            file = rewrite(state);
+            rewrite(state);
             return;
         }
         foundWrittenMillis = files.lastModifiedMillis(path);
@@ -75,19 +75,18 @@ public final class Manifest implements AutoCloseable {
         rewrittenBytes = bytes;
         mustRewrite = !read.isPresentVersion();
         boolean isTorn = read.validBytes() < content.length;
-        file = adoptIncarnation(initial) || isTorn ? rewrite(state) : openSynced();
+        if (adoptIncarnation(initial) || isTorn) {
+            rewrite(state);
+        } else {
+            sync();
+        }
     }
 
     /// A killed process may not have fsynced its last edit, and recovery deletes SSTables and commit log segments by it.
-    private BlockFile openSynced() throws IOException {
-        BlockFile opened = files.openToAppend(path);
-        try {
-            opened.force();
-        } catch (IOException e) {
-            closeQuietly(opened);
-            throw e;
+    private void sync() throws IOException {
+        try (BlockFile file = files.openToAppend(path)) {
+            file.force();
         }
-        return opened;
     }
 
     /// An operator may put a snapshot in the place of a table's directory. Its manifest, from [#writeCopy], has neither a
@@ -131,6 +130,9 @@ public final class Manifest implements AutoCloseable {
     /// Appends one edit and returns when it is durable. If this throws, the edit may or may not be
     /// found after a restart; the next append writes a new manifest, without it.
     public synchronized void append(ManifestEdit edit) throws IOException {
+        if (isClosed) {
+            throw new IOException(path + " is closed");
+        }
         ManifestState changed = new ManifestState();
         apply(changed, state.summary());
         apply(changed, edit);
@@ -141,9 +143,7 @@ public final class Manifest implements AutoCloseable {
         mustRewrite =
                 true; // until all of it is done: the file under the name may be another one by then
         if (isRewrite) {
-            BlockFile fresh = rewrite(changed);
-            closeQuietly(file);
-            file = fresh;
+            rewrite(changed);
         } else {
             ByteWriter out = new ByteWriter(256);
             if (!forgotten.isEmpty()) {
@@ -151,8 +151,10 @@ public final class Manifest implements AutoCloseable {
                 forgotten.forEach(edit::discard);
             }
             format.writeEdit(out, edit, number + 1);
-            file.write(ByteBuffer.wrap(out.array(), 0, out.length()));
-            file.force();
+            try (BlockFile file = files.openToAppend(path)) {
+                file.write(ByteBuffer.wrap(out.array(), 0, out.length()));
+                file.force();
+            }
             number++;
             bytes += out.length();
         }
@@ -166,8 +168,8 @@ public final class Manifest implements AutoCloseable {
         to.apply(edit.items().array(), 0, edit.items().length());
     }
 
-    /// Publishes a new manifest, and leaves it open at its end.
-    private BlockFile rewrite(ManifestState content) throws IOException {
+    /// Publishes a new manifest.
+    private void rewrite(ManifestState content) throws IOException {
         ByteWriter out = new ByteWriter(1024);
         format.writeHeader(out, content);
         format.writeEdit(out, content.summary(), 1);
@@ -175,7 +177,6 @@ public final class Manifest implements AutoCloseable {
         number = 1;
         bytes = out.length();
         rewrittenBytes = bytes;
-        return files.openToAppend(path);
     }
 
     private static void writeNew(StorageFiles files, Path directory, ByteWriter content)
@@ -195,14 +196,6 @@ public final class Manifest implements AutoCloseable {
         format.writeHeader(out, copy);
         format.writeEdit(out, copy.summary(), 1);
         writeNew(files, to, out);
-    }
-
-    private static void closeQuietly(BlockFile file) {
-        try {
-            file.close();
-        } catch (IOException _) {
-            // It has been replaced: nothing in it is needed.
-        }
     }
 
     /// In order of generation.
@@ -281,7 +274,7 @@ public final class Manifest implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() throws IOException {
-        file.close();
+    public synchronized void close() {
+        isClosed = true;
     }
 }
