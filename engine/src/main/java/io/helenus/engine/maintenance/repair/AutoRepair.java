@@ -11,10 +11,10 @@ import io.helenus.engine.util.background.BackgroundTask;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,8 +44,9 @@ final class AutoRepair {
     private boolean hasMissedWrites; // guarded by this
 
     // Of the running thread.
-    private final Map<String, Long> warnedAtNanos = new HashMap<>();
+    private final SequencedMap<String, Long> warnedAtNanos = new LinkedHashMap<>(); // oldest first
     private long restUntilNanos;
+    private long tombstoneCheckAtNanos;
 
     AutoRepair(
             RepairService service,
@@ -67,6 +68,7 @@ final class AutoRepair {
         task.setPaused(!settings.isAutomatic());
         createdAtNanos = environment.nanoTime().getAsLong();
         restUntilNanos = createdAtNanos;
+        tombstoneCheckAtNanos = createdAtNanos + SETTLE_NANOS;
     }
 
     boolean isEnabled() {
@@ -184,11 +186,17 @@ final class AutoRepair {
     }
 
     private void warnOfHeldTombstones() {
-        if (environment.nanoTime().getAsLong() - createdAtNanos < SETTLE_NANOS
+        long now = environment.nanoTime().getAsLong();
+        if (now - tombstoneCheckAtNanos < 0
                 || environment.replicas().others().stream().allMatch(ReplicaNode::isUp)) {
             return;
         }
-        for (TableRepairStatus table : service.status()) {
+        List<TableRepairStatus> tables = service.status();
+        tombstoneCheckAtNanos =
+                now
+                        + TimeUnit.MILLISECONDS.toNanos(
+                                tables.size() * RepairSchedule.CHECK_MILLIS_PER_TABLE);
+        for (TableRepairStatus table : tables) {
             String name = table.keyspace() + "." + table.table();
             if (table.isPurgeHeldBack()
                     && !table.downReplicas().isEmpty()
@@ -203,7 +211,10 @@ final class AutoRepair {
 
     private boolean mayWarn(String subject) {
         long now = environment.nanoTime().getAsLong();
-        warnedAtNanos.values().removeIf(at -> now - at >= WARNING_NANOS);
+        while (!warnedAtNanos.isEmpty()
+                && now - warnedAtNanos.firstEntry().getValue() >= WARNING_NANOS) {
+            warnedAtNanos.pollFirstEntry();
+        }
         return warnedAtNanos.putIfAbsent(subject, now) == null;
     }
 }

@@ -15,6 +15,8 @@ import io.helenus.engine.replication.sync.ReplicaSyncException.Reason;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.util.background.Backoff;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -61,7 +63,7 @@ final class RepairJob {
     private final AtomicInteger done = new AtomicInteger();
     private final AtomicInteger unchanged = new AtomicInteger();
     private final Set<UUID> notAwaited = ConcurrentHashMap.newKeySet();
-    private final Queue<Segment> written = new ConcurrentLinkedQueue<>();
+    private final Set<Segment> written = Collections.synchronizedSet(new LinkedHashSet<>());
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
     private volatile String obstacle = "";
     private volatile boolean isCancelled;
@@ -266,7 +268,7 @@ final class RepairJob {
             try {
                 wasCompared |= repair.run(replicas);
             } finally {
-                if (repair.hasWritten() && !written.contains(segment)) {
+                if (repair.hasWritten()) {
                     written.add(segment);
                 }
             }

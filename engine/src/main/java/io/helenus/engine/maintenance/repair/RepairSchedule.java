@@ -8,6 +8,7 @@ import io.helenus.engine.maintenance.repair.merkle.RepairServer;
 import io.helenus.engine.maintenance.repair.merkle.Segment;
 import io.helenus.engine.replication.sync.RepairTopology;
 import io.helenus.engine.schema.ChangeLogTable;
+import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.SSTable;
@@ -16,17 +17,25 @@ import io.helenus.engine.storage.verification.ReplicatedRange;
 import io.helenus.engine.storage.verification.VerifiedRange;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses the next scheduled repair (rules: see the package). One thread at a time; does no I/O.
+/// Chooses the next scheduled repair (rules: see the package). Each table has its own time for the next check, so a call
+/// visits only the tables that have changed or may have become due. One thread at a time; does no I/O.
 final class RepairSchedule {
     /// The schedule is checked at least this often, since a verification can lapse and a replica can return at any time.
     static final long CHECK_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
+
+    /// With thousands of tables, a routine pass over all of them takes this long for each.
+    static final long CHECK_MILLIS_PER_TABLE = 30;
 
     private static final long CHECK_MILLIS_MIN = 250;
     private static final long INTERVAL_MILLIS_MIN = TimeUnit.SECONDS.toMillis(2);
@@ -54,9 +63,20 @@ final class RepairSchedule {
     record Next(RepairJob.@Nullable Plan plan, long waitMillis) {}
 
     private static final class TableState {
+        final UUID id;
         long unverifiedSinceMillis; // 0 if all ranges are verified
         long notBeforeNanos;
         boolean hasFailed;
+        double bytesPerSecond;
+
+        // Sort keys, which change only while the table is in neither queue.
+        long checkAtNanos; // since the schedule was created
+        double urgency;
+
+        TableState(UUID id, long nowNanos) {
+            this.id = id;
+            notBeforeNanos = nowNanos;
+        }
     }
 
     private final RepairEnvironment environment;
@@ -64,13 +84,25 @@ final class RepairSchedule {
     private final RepairSettings settings;
     private final SegmentPlanner planner;
     private final Map<UUID, TableState> tables = new HashMap<>();
-    private long waitMillis;
+    private final NavigableSet<TableState> byCheckTime =
+            new TreeSet<>(
+                    Comparator.<TableState>comparingLong(table -> table.checkAtNanos)
+                            .thenComparing(table -> table.id));
+    private final NavigableSet<TableState> dueByUrgency =
+            new TreeSet<>(
+                    Comparator.<TableState>comparingDouble(table -> -table.urgency)
+                            .thenComparing(table -> table.id));
+    private final long createdAtNanos;
+    private @Nullable ClusterState known;
+    private double neededBytesPerSecond;
+    private long waitMillis; // of the table that is being checked
 
     RepairSchedule(RepairEnvironment environment, RepairServer server, RepairSettings settings) {
         this.environment = environment;
         this.server = server;
         this.settings = settings;
         planner = new SegmentPlanner(environment);
+        createdAtNanos = environment.nanoTime().getAsLong();
     }
 
     /// The user tables, views and change logs of a cluster.
@@ -107,31 +139,94 @@ final class RepairSchedule {
             long pauseMillis = hasFailed ? retryMillis(table) : CHECK_MILLIS_MIN;
             state.notBeforeNanos =
                     environment.nanoTime().getAsLong() + TimeUnit.MILLISECONDS.toNanos(pauseMillis);
+            requeue(state, pauseMillis, -1);
         }
     }
 
     Next next(ClusterState cluster) {
-        waitMillis = CHECK_MILLIS_MAX;
-        tables.keySet().removeIf(id -> cluster.schema().table(id) == null);
-        Due most = null;
-        double bytesPerSecond = 0;
-        for (TableSchema table :
-                RepairTopology.isVerifying(cluster) ? tables(cluster) : List.<TableSchema>of()) {
-            TableStore store = environment.storage().table(table.id());
-            if (store == null) {
-                waitMillis = Math.min(waitMillis, retryMillis(table)); // it is being created
-                continue;
-            }
-            bytesPerSecond +=
-                    2_000.0 * COMPRESSION_RATIO * planner.bytes(table) / intervalMillis(table);
-            Due due = due(table, store);
-            if (due.urgency >= 0 && (most == null || due.urgency > most.urgency)) {
-                most = due;
+        if (!RepairTopology.isVerifying(cluster)) {
+            return new Next(null, CHECK_MILLIS_MAX);
+        }
+        follow(cluster);
+        long now = elapsedNanos();
+        while (!byCheckTime.isEmpty() && byCheckTime.first().checkAtNanos <= now) {
+            Due _ = check(byCheckTime.first(), cluster);
+        }
+        while (!dueByUrgency.isEmpty()) {
+            Due due = check(dueByUrgency.first(), cluster); // another node may have repaired it
+            if (due.urgency >= 0) {
+                return new Next(plan(due, rate(neededBytesPerSecond)), CHECK_MILLIS_MIN);
             }
         }
-        return new Next(
-                most == null ? null : plan(most, rate(bytesPerSecond)),
-                Math.max(CHECK_MILLIS_MIN, waitMillis));
+        long millis =
+                byCheckTime.isEmpty()
+                        ? CHECK_MILLIS_MAX
+                        : TimeUnit.NANOSECONDS.toMillis(byCheckTime.first().checkAtNanos - now) + 1;
+        return new Next(null, Math.clamp(millis, CHECK_MILLIS_MIN, CHECK_MILLIS_MAX));
+    }
+
+    private long elapsedNanos() {
+        return environment.nanoTime().getAsLong() - createdAtNanos;
+    }
+
+    /// Schedules a check of the tables whose definition or replicas have changed.
+    private void follow(ClusterState cluster) {
+        ClusterState before = known;
+        known = cluster;
+        Schema old = before == null ? Schema.empty() : before.schema();
+        for (TableSchema table : old.tablesNotIn(cluster.schema())) {
+            TableState dropped =
+                    cluster.schema().table(table.id()) == null ? tables.remove(table.id()) : null;
+            if (dropped != null) {
+                dequeue(dropped);
+                neededBytesPerSecond -= dropped.bytesPerSecond;
+            }
+        }
+        boolean hasSameReplicas =
+                before != null
+                        && before.nodes().equals(cluster.nodes())
+                        && before.relocations().equals(cluster.relocations())
+                        && before.featureLevel() == cluster.featureLevel();
+        long nanos = environment.nanoTime().getAsLong();
+        for (TableSchema table :
+                hasSameReplicas ? cluster.schema().tablesNotIn(old) : tables(cluster)) {
+            if (!SchemaNames.isSystem(table.keyspace())) {
+                requeue(tables.computeIfAbsent(table.id(), id -> new TableState(id, nanos)), 0, -1);
+            }
+        }
+    }
+
+    private Due check(TableState state, ClusterState cluster) {
+        TableSchema table = Objects.requireNonNull(cluster.schema().table(state.id));
+        TableStore store = environment.storage().table(state.id); // null while it is being created
+        waitMillis = Math.max(CHECK_MILLIS_MAX, tables.size() * CHECK_MILLIS_PER_TABLE);
+        Due due = store == null ? new Due(table, state) : due(table, state, store);
+        if (store == null) {
+            waitMillis = retryMillis(table);
+        } else if (due.urgency >= 0) {
+            waitMillis = Math.min(waitMillis, intervalMillis(table) / 8); // its urgency grows
+        }
+        double bytesPerSecond =
+                2_000.0 * COMPRESSION_RATIO * planner.bytes(table) / intervalMillis(table);
+        neededBytesPerSecond += bytesPerSecond - state.bytesPerSecond;
+        state.bytesPerSecond = bytesPerSecond;
+        requeue(state, Math.max(1, waitMillis), due.urgency);
+        return due;
+    }
+
+    private void dequeue(TableState state) {
+        byCheckTime.remove(state);
+        dueByUrgency.remove(state);
+    }
+
+    private void requeue(TableState state, long delayMillis, double urgency) {
+        dequeue(state);
+        state.checkAtNanos = elapsedNanos() + TimeUnit.MILLISECONDS.toNanos(delayMillis);
+        state.urgency = urgency;
+        byCheckTime.add(state);
+        if (urgency >= 0) {
+            dueByUrgency.add(state);
+        }
     }
 
     private long rate(double needed) {
@@ -159,16 +254,8 @@ final class RepairSchedule {
         }
     }
 
-    private Due due(TableSchema table, TableStore store) {
+    private Due due(TableSchema table, TableState state, TableStore store) {
         long nanos = environment.nanoTime().getAsLong();
-        TableState state =
-                tables.computeIfAbsent(
-                        table.id(),
-                        _ -> {
-                            TableState created = new TableState();
-                            created.notBeforeNanos = nanos;
-                            return created;
-                        });
         Due due = new Due(table, state);
         if (state.notBeforeNanos - nanos > 0) {
             waitMillis =

@@ -172,9 +172,7 @@ public final class RepairServer {
                     slot.session = session;
                 }
                 if (isRemote && operation == Wire.SCAN) {
-                    servedAtNanos
-                            .keySet()
-                            .removeIf(table -> environment.storage().table(table) == null);
+
                     servedAtNanos.put(
                             session.table().name().id(), environment.nanoTime().getAsLong());
                 }
@@ -291,6 +289,7 @@ public final class RepairServer {
         if (slots.isEmpty()) {
             spareTrees.clear();
         }
+        servedAtNanos.keySet().removeIf(table -> environment.storage().table(table) == null);
         isExpiryScheduled = false;
         scheduleExpiry();
     }
