@@ -138,7 +138,7 @@ final class NodeInternode implements Internode, AutoCloseable {
     void listen(InetSocketAddress address, Sockets sockets, Consumer<ChannelPipeline> streams)
             throws IOException {
         InternodeServer made = new InternodeServer(sockets, timer, nanoTime);
-        made.register(Hello.MESSAGES, options.messaging().inboundGreetingsMax(), this::accept);
+        made.register(Hello.MESSAGES, this::accept);
         made.register(Hello.STREAMING, StreamService.CONNECTIONS_MAX, streams);
         synchronized (this) {
             server = made; // connections come from here on

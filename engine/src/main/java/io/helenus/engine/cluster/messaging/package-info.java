@@ -83,6 +83,9 @@
 /// An event loop sends small messages and reads their responses on its own connection, so a client request that it
 /// coordinates needs no thread switch. All messages that are queued when the loop runs are sent with one flush.
 ///
+/// The number of inbound connections grows with the cluster: each member may open its lanes. Only the connections from
+/// other addresses, such as nodes that have yet to register, share a fixed limit.
+///
 /// A lane connects on demand. After a failure it retries with exponential backoff and jitter, up to a limit (1 s on the
 /// urgent lane); an inbound connection from the peer ends the backoff. A failed attempt drops the queued messages as
 /// unreachable. A stalled connection is closed. The urgent lane reconnects immediately, and reports a refused connection,

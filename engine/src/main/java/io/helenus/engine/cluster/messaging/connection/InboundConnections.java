@@ -5,12 +5,16 @@ import io.netty.channel.Channel;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks all connections that this node reads from, whichever side opened them. Any thread.
 final class InboundConnections {
+    /// Connections of one lane that a member may open regardless of the limit: one for each of its event loops.
+    private static final int MEMBER_CONNECTIONS_MAX = 512;
+
     private record Key(Endpoint from, Lane lane, int number) {}
 
     private final TransportShared shared;
@@ -18,6 +22,8 @@ final class InboundConnections {
     private final ConcurrentMap<Key, InboundConnection> byKey = new ConcurrentHashMap<>();
     private final Set<InboundConnection> all = ConcurrentHashMap.newKeySet();
     private final Set<InboundConnection> answering = ConcurrentHashMap.newKeySet();
+    private final Set<InboundConnection> limited = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger handshakes = new AtomicInteger();
     private final Runnable onContact;
 
     /// @param peers null for one more than there may be
@@ -36,7 +42,12 @@ final class InboundConnections {
     @Nullable InboundConnection accept(Handshake.Greeting greeting, int version, Channel channel) {
         Key key = new Key(greeting.from(), greeting.lane(), greeting.number());
         InboundConnection before = byKey.get(key);
-        if (before == null && all.size() >= shared.options().inboundConnectionsMax()) {
+        boolean isExempt =
+                shared.hosts().registeredAt(key.from()) != null
+                        && key.number() < (key.lane() == Lane.SMALL ? MEMBER_CONNECTIONS_MAX : 1);
+        if (!isExempt
+                && before == null
+                && limited.size() >= shared.options().inboundConnectionsMax()) {
             return null;
         }
         Peer peer = peers.apply(greeting.from());
@@ -53,6 +64,9 @@ final class InboundConnections {
                         channel,
                         peer.counters(greeting.lane()),
                         true);
+        if (!isExempt) {
+            limited.add(accepted);
+        }
         all.add(accepted);
         InboundConnection replaced = byKey.put(key, accepted);
         var _ = channel.closeFuture().addListener(_ -> closed(key, accepted));
@@ -76,6 +90,7 @@ final class InboundConnections {
     }
 
     private void closed(Key key, InboundConnection connection) {
+        limited.remove(connection);
         all.remove(connection);
         byKey.remove(key, connection);
     }
@@ -108,5 +123,16 @@ final class InboundConnections {
 
     int count() {
         return all.size();
+    }
+
+    /// Counts a connection until [#endHandshake].
+    ///
+    /// @return false if too many are in their handshake
+    boolean beginHandshake() {
+        return handshakes.incrementAndGet() <= shared.options().inboundGreetingsMax();
+    }
+
+    void endHandshake() {
+        handshakes.decrementAndGet();
     }
 }

@@ -31,6 +31,15 @@ final class InboundHandshake extends ByteToMessageDecoder {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
+        if (!connections.beginHandshake()) {
+            over = true;
+            refuse(
+                    context,
+                    Status.TOO_MANY,
+                    "it has reached its limit of %d unfinished handshakes"
+                            .formatted(shared.options().inboundGreetingsMax()));
+            return;
+        }
         long patience = shared.options().connectTimeout().toNanos();
         shared.timer()
                 .after(
@@ -41,6 +50,11 @@ final class InboundHandshake extends ByteToMessageDecoder {
                             }
                         });
         var _ = context.channel().config().setAutoRead(true);
+    }
+
+    @Override
+    protected void handlerRemoved0(ChannelHandlerContext context) {
+        connections.endHandshake();
     }
 
     @Override
@@ -86,7 +100,7 @@ final class InboundHandshake extends ByteToMessageDecoder {
             refuse(
                     context,
                     Status.TOO_MANY,
-                    "it has reached its limit of %d inbound connections"
+                    "it has reached its limit of %d inbound connections from outside the cluster"
                             .formatted(shared.options().inboundConnectionsMax()));
             return;
         }

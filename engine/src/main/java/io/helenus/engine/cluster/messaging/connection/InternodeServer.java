@@ -68,6 +68,11 @@ public final class InternodeServer implements AutoCloseable {
         }
     }
 
+    /// The same for a protocol that limits its connections itself.
+    public void register(int kind, Consumer<ChannelPipeline> taker) {
+        register(kind, Integer.MAX_VALUE, taker);
+    }
+
     /// @throws IOException if the address cannot be listened at
     public void listen(InetSocketAddress address) throws IOException {
         ServerBootstrap bootstrap =

@@ -9,7 +9,7 @@ import java.time.Duration;
 /// @param queueBytesTotalMax the same for all peers together, excluding urgent lanes
 /// @param inboundBytesMax bytes received on one connection and not handled yet; a single message may exceed it
 /// @param inboundBytesTotalMax the same for all connections together, excluding urgent lanes
-/// @param inboundConnectionsMax concurrent connections from other nodes
+/// @param inboundConnectionsMax concurrent connections from nodes that are not members of the cluster
 /// @param compress whether payloads of the large lane are compressed
 /// @param connectTimeout for the connection and the handshake, each
 /// @param backoffMin the delay before the second attempt to connect
@@ -43,7 +43,7 @@ public record MessagingOptions(
         atLeast("stallTimeout", stallTimeout.toNanos(), 1);
     }
 
-    /// What the port lets in: those above [#inboundConnectionsMax] are told why they are refused.
+    /// The most connections that may be in their handshake at a time.
     public int inboundGreetingsMax() {
         return Math.multiplyExact(2, inboundConnectionsMax);
     }

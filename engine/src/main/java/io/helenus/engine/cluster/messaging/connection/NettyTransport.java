@@ -156,7 +156,9 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
     /// A stranger may say that it is anybody: there is a limit to whom it can make known here.
     private @Nullable Peer peerOfContact(Endpoint endpoint) {
         boolean room = peers.size() < shared.options().inboundConnectionsMax();
-        return room || peers.containsKey(endpoint) ? peer(endpoint) : null;
+        return room || peers.containsKey(endpoint) || shared.hosts().registeredAt(endpoint) != null
+                ? peer(endpoint)
+                : null;
     }
 
     private void sendToSelf(Message message) {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -110,22 +111,50 @@ final class HostIdCheckTest {
         }
     }
 
+    @Test
+    void membersConnectBeyondTheLimitForStrangers() throws Exception {
+        int limit = TestPeer.options().inboundConnectionsMax();
+        List<Socket> sockets = new ArrayList<>();
+        try (TestPeer a = start("127.0.0.1", A)) {
+            for (int i = 0; i < 4 * limit; i++) {
+                Endpoint from = Endpoint.of("127.0.0.2", 1 + i);
+                if (i > limit) {
+                    registered.put(from, new UUID(1, i));
+                }
+                sockets.add(new Socket(a.address().getAddress(), a.address().getPort()));
+                Reply reply =
+                        greet(
+                                sockets.getLast(),
+                                new Greeting(Lane.SMALL, i, false, "test", from, a.self()));
+                assertThat(reply.status())
+                        .isEqualTo(
+                                i == limit ? Handshake.Status.TOO_MANY : Handshake.Status.WELCOME);
+            }
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
+    }
+
     private static Reply greetAsVersion2(TestPeer node, Lane lane) throws IOException {
         Endpoint from = TestPeer.free("127.0.0.2");
-        ByteBuffer greeting =
-                Handshake.encode(
-                        new Greeting(
-                                MessagingVersion.V2, lane, 0, false, "test", from, node.self()));
         try (Socket socket = new Socket(node.address().getAddress(), node.address().getPort())) {
-            socket.getOutputStream()
-                    .write(
-                            ByteBufUtil.getBytes(
-                                    Unpooled.wrappedBuffer(Hello.hello(Hello.MESSAGES), greeting)));
-            InputStream in = socket.getInputStream();
-            int length =
-                    ByteBuffer.wrap(in.readNBytes(Hello.BYTES + Short.BYTES)).getShort(Hello.BYTES);
-            return Handshake.reply(
-                    ByteBuffer.wrap(in.readNBytes(length), 0, length - Integer.BYTES));
+            return greet(
+                    socket,
+                    new Greeting(MessagingVersion.V2, lane, 0, false, "test", from, node.self()));
         }
+    }
+
+    private static Reply greet(Socket socket, Greeting greeting) throws IOException {
+        socket.getOutputStream()
+                .write(
+                        ByteBufUtil.getBytes(
+                                Unpooled.wrappedBuffer(
+                                        Hello.hello(Hello.MESSAGES), Handshake.encode(greeting))));
+        InputStream in = socket.getInputStream();
+        int length =
+                ByteBuffer.wrap(in.readNBytes(Hello.BYTES + Short.BYTES)).getShort(Hello.BYTES);
+        return Handshake.reply(ByteBuffer.wrap(in.readNBytes(length), 0, length - Integer.BYTES));
     }
 }

@@ -96,7 +96,7 @@ final class TestPeer implements AutoCloseable {
                         new SplittableRandom(1),
                         contacts::incrementAndGet);
         server = new InternodeServer(sockets, this::later, System::nanoTime);
-        server.register(Hello.MESSAGES, options.inboundGreetingsMax(), transport::accept);
+        server.register(Hello.MESSAGES, transport::accept);
         server.register(
                 Hello.STREAMING,
                 1,
