@@ -65,6 +65,12 @@ public enum Verb {
     CHANGE_STATE(97, false, Duration.ofSeconds(10)),
     /// Since version 7: fence the writes in flight before a scan; see [io.helenus.engine.replication.changefeed.horizon].
     CHANGE_FENCE(171, false, Duration.ofSeconds(10)),
+
+    /// Since version 7: request a feed's horizon from its leader; see [io.helenus.engine.replication.changefeed.horizon].
+    CHANGE_HORIZON(174, false, Duration.ofSeconds(10)),
+
+    /// Since version 7: stop coordinating until an epoch is applied; see [io.helenus.engine.cluster.metadata.EpochFence].
+    EPOCH_FENCE(175, true, Duration.ofSeconds(10)),
     /// Since version 5: upload the archive up to a moment; see [io.helenus.engine.backup.archive].
     ARCHIVE_NOW(118, false, Duration.ofSeconds(30)),
     /// Since version 7: compare the marker of a directory, and unwrap a file's key; see [io.helenus.engine.backup.location].

@@ -36,6 +36,7 @@ public final class ClusterReplicas {
     private List<RingChange> changes = List.of();
     private Map<String, Replication> replications = Map.of();
     private long version;
+    private volatile long downDigest;
 
     /// @param self host id of this node
     public ClusterReplicas(UUID self, Location location, KeyspaceReplicas.Gate gate) {
@@ -127,6 +128,7 @@ public final class ClusterReplicas {
                         .filter(ReplicaNode::isInLocalDatacenter)
                         .toList();
         layouts.clear();
+        digestDownNodes();
     }
 
     private ReplicaNode node(Member member) {
@@ -275,6 +277,26 @@ public final class ClusterReplicas {
                 node.setUp(isUp);
             }
         }
+        digestDownNodes();
+    }
+
+    private void digestDownNodes() {
+        downDigest = digest(nodes.values().stream().filter(node -> !node.isUp()).toList());
+    }
+
+    /// The [#digest] of the nodes that are down.
+    public long downDigest() {
+        return downDigest;
+    }
+
+    /// A hash of the nodes' host ids that does not depend on their order; 0 for none.
+    public static long digest(List<ReplicaNode> some) {
+        long sum = 0;
+        for (ReplicaNode node : some) {
+            UUID host = node.member().hostId();
+            sum += host.getMostSignificantBits() ^ host.getLeastSignificantBits();
+        }
+        return sum;
     }
 
     /// Whether it has been told of any node.

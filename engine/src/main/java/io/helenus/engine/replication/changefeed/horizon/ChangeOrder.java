@@ -58,7 +58,7 @@ public final class ChangeOrder {
         holds = new Holds(rows, environment, statistics);
         snapshots = new SnapshotFence(rows, clock, environment.nanoTime(), origin);
         local = new HorizonReplica(clock, limit, holds, snapshots, environment);
-        messages = new HorizonMessages(local, environment.epochs());
+        messages = new HorizonMessages(local, environment.epochs(), environment.replicas());
         ClockRounds clocks = new ClockRounds(clock, messages, calls);
         shared = new HorizonFinder.Shared(clock, local, clocks, messages, environment);
         writes = new StampedWrites(shared, limit, calls.failures(), origin);
@@ -73,7 +73,14 @@ public final class ChangeOrder {
     }
 
     public void connect(Messenger messenger) {
-        messages.connect(messenger);
+        messages.connect(
+                messenger,
+                (id, level) -> {
+                    ReplicatedTable table = environment.tables().apply(id);
+                    return table == null
+                            ? CompletableFuture.completedStage(NO_HORIZON)
+                            : finder(table, level).lead();
+                });
     }
 
     /// Finds a time up to which the table's acknowledged changes are final. While all nodes are up, it covers every

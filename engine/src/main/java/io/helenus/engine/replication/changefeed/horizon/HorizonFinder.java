@@ -1,5 +1,7 @@
 package io.helenus.engine.replication.changefeed.horizon;
 
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicaSet;
@@ -25,6 +27,14 @@ final class HorizonFinder {
     /// Lets a coordinator that only this node cannot reach finish its writes before they are fenced.
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    /// From this many nodes in a data centre on, one of them runs the rounds of a feed for all.
+    private static final int LEADER_NODES_MIN = 8;
+
+    /// The leader collects requests for this long before a round, so its message rate does not grow with the cluster.
+    private static final long GATHER_NANOS_PER_NODE = TimeUnit.MICROSECONDS.toNanos(250);
+
+    private static final long GATHER_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
+
     /// The dependencies that all finders of a node share.
     record Shared(
             ChangeClock clock,
@@ -38,7 +48,9 @@ final class HorizonFinder {
     private final UUID table;
     private final KeyspaceReplicas keyspace;
     private final ConsistencyLevel level;
-    private final SharedRounds rounds = new SharedRounds(ROUNDS_MAX, this::find);
+    private final SharedRounds rounds = new SharedRounds(ROUNDS_MAX, this::request);
+    private final SharedRounds ledRounds = new SharedRounds(ROUNDS_MAX, this::find);
+    private @Nullable CompletableFuture<Long> gathering; // guarded by this
     private long known = ChangeOrder.NO_HORIZON; // guarded by this, as the next two
     private long lagMicros;
     private long askedNanos;
@@ -93,6 +105,73 @@ final class HorizonFinder {
         return askedNanos - sinceNanos >= 0 ? lagMicros : 0;
     }
 
+    /// Gets a horizon from the feed's leader, or else with a round of this node.
+    private CompletionStage<Long> request() {
+        ReplicaNode leader = leader();
+        if (leader == null) {
+            return find();
+        }
+        if (leader.isSelf()) {
+            return lead();
+        }
+        // Longer than a round that meets a silent node.
+        long timeoutNanos =
+                environment.timeouts().write().toNanos() + GATHER_NANOS_MAX + 2 * GRACE_NANOS;
+        return shared.local()
+                .whenLoaded(() -> shared.messages().horizon(leader, table, level, timeoutNanos))
+                .thenApply(found -> {
+                    shared.clock().observe(found);
+                    return found;
+                })
+                .exceptionally(_ -> ChangeOrder.NO_HORIZON)
+                .thenCompose(found ->
+                        found == ChangeOrder.NO_HORIZON
+                                ? find()
+                                : CompletableFuture.completedStage(found));
+    }
+
+    /// Nodes that disagree on the leader only send more messages.
+    private @Nullable ReplicaNode leader() {
+        List<ReplicaNode> nodes = environment.replicas().neighbours();
+        if (nodes.size() < LEADER_NODES_MIN
+                || environment.epochs().featureLevel() < FeatureLevel.SIX) {
+            return null;
+        }
+        int first = Math.floorMod(table.hashCode(), nodes.size());
+        for (int i = 0; i < nodes.size(); i++) {
+            ReplicaNode node = nodes.get((first + i) % nodes.size());
+            if (node.isUp()) {
+                return node;
+            }
+        }
+        return null;
+    }
+
+    /// The result of a round of this node that begins after this call, and that the callers in between share.
+    synchronized CompletionStage<Long> lead() {
+        if (gathering != null) {
+            return gathering;
+        }
+        CompletableFuture<Long> result = new CompletableFuture<>();
+        gathering = result;
+        long nanos = environment.replicas().others().size() * GATHER_NANOS_PER_NODE;
+        environment.timer().after(Math.min(nanos, GATHER_NANOS_MAX), () -> beginLedRound(result));
+        return result;
+    }
+
+    private void beginLedRound(CompletableFuture<Long> result) {
+        synchronized (this) {
+            gathering = null;
+        }
+        ledRounds.await((found, failure) -> {
+            if (failure == null) {
+                result.complete(found);
+            } else {
+                result.completeExceptionally(failure);
+            }
+        });
+    }
+
     /// Yields [ChangeOrder#NO_HORIZON] if too few replicas respond.
     private CompletionStage<Long> find() {
         return shared.local()
@@ -113,8 +192,7 @@ final class HorizonFinder {
     Quorums wholeRing() {
         ReplicaSet last =
                 keyspace.of(Long.MAX_VALUE); // another object if the ring changes meanwhile
-        Quorums quorums = new Quorums(level);
-        keyspace.segments((_, lastToken) -> quorums.add(keyspace, lastToken, false));
+        Quorums quorums = Quorums.ofRing(keyspace, level);
         return keyspace.of(Long.MAX_VALUE) == last ? quorums : wholeRing();
     }
 
@@ -126,6 +204,7 @@ final class HorizonFinder {
         private long allowed; // guarded by this, as the rest
         private int open;
         private boolean isIncomplete;
+        private long skippedDigest;
 
         Drain(long proposed, Quorums quorums) {
             this.proposed = proposed;
@@ -135,7 +214,8 @@ final class HorizonFinder {
 
         CompletionStage<Long> begin() {
             List<ReplicaNode> nodes = new ArrayList<>(environment.replicas().others());
-            boolean areSomeDown = nodes.removeIf(node -> !node.isUp());
+            List<ReplicaNode> down = nodes.stream().filter(node -> !node.isUp()).toList();
+            nodes.removeAll(down);
             ReplicaNode self = environment.replicas().node(environment.hostId());
             if (self == null) { // it has left the cluster
                 return CompletableFuture.completedStage(ChangeOrder.NO_HORIZON);
@@ -143,23 +223,28 @@ final class HorizonFinder {
             nodes.add(self);
             synchronized (this) {
                 open = nodes.size();
-                isIncomplete = areSomeDown;
+                skippedDigest = ClusterReplicas.digest(down);
             }
             long timeoutNanos = environment.timeouts().write().toNanos();
             for (ReplicaNode node : nodes) {
                 Callbacks.whenComplete(
                         shared.messages().drain(node, table, proposed, timeoutNanos),
-                        (time, failure) -> responded(node, time, failure));
+                        (response, failure) -> responded(node, response, failure));
             }
             return result;
         }
 
-        private void responded(ReplicaNode node, @Nullable Long time, @Nullable Throwable failure) {
+        private void responded(
+                ReplicaNode node,
+                HorizonMessages.@Nullable Drained response,
+                @Nullable Throwable failure) {
             long horizon;
             boolean needsGrace;
             synchronized (this) {
-                if (time != null) {
-                    allowed = Math.min(allowed, time);
+                if (response != null) {
+                    allowed = Math.min(allowed, response.allowed());
+                    // A node that is down for all others has no write in flight.
+                    isIncomplete |= skippedDigest != 0 && response.downDigest() != skippedDigest;
                     boolean _ = quorums.count(node);
                 } else {
                     isIncomplete = true;

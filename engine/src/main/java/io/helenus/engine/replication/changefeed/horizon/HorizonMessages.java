@@ -7,13 +7,16 @@ import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.placement.ClusterEpochs;
+import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,21 +43,34 @@ final class HorizonMessages {
         }
     }
 
+    /// A node's response to a drain.
+    ///
+    /// @param downDigest of the nodes that it sees down; 0 from an earlier release
+    record Drained(long allowed, long downDigest) {}
+
+    /// Finds horizons for other nodes.
+    @FunctionalInterface
+    interface Leader {
+        CompletionStage<Long> horizon(UUID table, ConsistencyLevel level);
+    }
+
     private final HorizonReplica local;
+    private final ClusterReplicas replicas;
     private final ClusterEpochs epochs;
     private volatile @Nullable Messenger messenger;
 
-    HorizonMessages(HorizonReplica local, ClusterEpochs epochs) {
+    HorizonMessages(HorizonReplica local, ClusterEpochs epochs, ClusterReplicas replicas) {
+        this.replicas = replicas;
         this.local = local;
         this.epochs = epochs;
     }
 
-    void connect(Messenger messages) {
+    void connect(Messenger messages, Leader leader) {
+        messages.register(
+                Verb.CHANGE_HORIZON,
+                (from, message) -> respondAtEpoch(messages, from, message, in -> lead(leader, in)));
         serve(messages, Verb.CHANGE_CLOCK, _ -> encoded(local.time()));
-        serve(
-                messages,
-                Verb.CHANGE_DRAIN,
-                in -> encoded(local.drain(Binary.readUuid(in), in.getLong())));
+        serve(messages, Verb.CHANGE_DRAIN, this::serveDrain);
         serve(messages, Verb.CHANGE_STATE, _ -> local.state());
         messages.register(
                 Verb.CHANGE_HOLD, (from, message) -> receiveHold(messages, from, message));
@@ -72,6 +88,18 @@ final class HorizonMessages {
                                                         message.epoch())
                                                 .thenApply(SnapshotFence.Response::encode)));
         messenger = messages;
+    }
+
+    private static CompletionStage<ByteWriter> lead(Leader leader, ByteBuffer in) {
+        UUID table = Binary.readUuid(in);
+        ConsistencyLevel level =
+                Objects.requireNonNull(ConsistencyLevel.of(in.get()), "Unknown consistency level");
+        return encoded(leader.horizon(table, level));
+    }
+
+    private CompletionStage<ByteWriter> serveDrain(ByteBuffer in) {
+        return encoded(local.drain(Binary.readUuid(in), in.getLong()))
+                .thenApply(out -> out.writeLong(replicas.downDigest()));
     }
 
     private void receiveHold(Messenger messages, Endpoint from, Message message) {
@@ -116,12 +144,21 @@ final class HorizonMessages {
     }
 
     /// @see HorizonReplica#drain
-    CompletionStage<Long> drain(ReplicaNode node, UUID table, long horizon, long timeoutNanos) {
+    CompletionStage<Drained> drain(ReplicaNode node, UUID table, long horizon, long timeoutNanos) {
         if (node.isSelf()) {
-            return local.drain(table, horizon);
+            return local.drain(table, horizon)
+                    .thenApply(allowed -> new Drained(allowed, replicas.downDigest()));
         }
         ByteWriter request = Binary.writeUuid(new ByteWriter(), table).writeLong(horizon);
-        return requestTime(node, Verb.CHANGE_DRAIN, request, timeoutNanos);
+        return request(node, Verb.CHANGE_DRAIN, request, timeoutNanos)
+                .thenApply(in -> new Drained(in.getLong(), in.hasRemaining() ? in.getLong() : 0));
+    }
+
+    /// @see HorizonFinder#lead
+    CompletionStage<Long> horizon(
+            ReplicaNode leader, UUID table, ConsistencyLevel level, long timeoutNanos) {
+        ByteWriter request = Binary.writeUuid(new ByteWriter(), table).writeByte(level.code());
+        return requestTime(leader, Verb.CHANGE_HORIZON, request, timeoutNanos);
     }
 
     /// @see HorizonReplica#hold
@@ -182,7 +219,9 @@ final class HorizonMessages {
         messages.request(
                 node.endpoint(),
                 verb,
-                verb == Verb.CHANGE_FENCE ? MessagingVersion.V7 : MessagingVersion.V6,
+                verb == Verb.CHANGE_FENCE || verb == Verb.CHANGE_HORIZON
+                        ? MessagingVersion.V7
+                        : MessagingVersion.V6,
                 Binary.wrap(payload),
                 timeoutNanos,
                 ResponseHandler.of(

@@ -9,10 +9,14 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.request.ClientErrors;
 import io.helenus.engine.replication.request.WriteType;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Counts responses until each of several replica sets has as many as a write at a consistency level needs, pending
@@ -57,10 +61,34 @@ final class Quorums {
     private final ConsistencyLevel level;
     private final List<Quorum> quorums = new ArrayList<>(1);
     private final Set<ReplicaNode> live = new LinkedHashSet<>(8);
+    private @Nullable Map<UUID, List<Quorum>> byHost; // only for a whole ring; never iterated
     private int unmet; // guarded by this
 
     Quorums(ConsistencyLevel level) {
         this.level = level;
+    }
+
+    /// The quorums of all ranges of a keyspace.
+    ///
+    /// @throws CqlException.Unavailable if a range has too few live replicas
+    static Quorums ofRing(KeyspaceReplicas keyspace, ConsistencyLevel level) {
+        Quorums ring = new Quorums(level);
+        Set<ReplicaSet> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        keyspace.segments((replicas, lastToken) -> {
+            if (seen.add(replicas)) {
+                ring.addNew(keyspace, lastToken, replicas, false);
+            }
+        });
+        Map<UUID, List<Quorum>> byHost = new HashMap<>();
+        for (Quorum quorum : ring.quorums) {
+            for (int i = 0; i < quorum.replicas.writes(); i++) {
+                byHost.computeIfAbsent(
+                                quorum.replicas.write(i).member().hostId(), _ -> new ArrayList<>())
+                        .add(quorum);
+            }
+        }
+        ring.byHost = byHost;
+        return ring;
     }
 
     /// Adds the replicas of a token.
@@ -74,6 +102,11 @@ final class Quorums {
                 return;
             }
         }
+        addNew(keyspace, token, replicas, isSloppy);
+    }
+
+    private void addNew(
+            KeyspaceReplicas keyspace, long token, ReplicaSet replicas, boolean isSloppy) {
         SloppyQuorumSubstitutes substitutes =
                 isSloppy ? SloppyQuorumSubstitutes.of(replicas) : SloppyQuorumSubstitutes.NONE;
         int required = keyspace.requireAliveForWrite(replicas, level, substitutes);
@@ -110,7 +143,9 @@ final class Quorums {
     /// @return whether this response has met the last quorum
     synchronized boolean count(ReplicaNode node) {
         int before = unmet;
-        for (Quorum quorum : quorums) {
+        List<Quorum> candidates =
+                byHost == null ? quorums : byHost.getOrDefault(node.member().hostId(), List.of());
+        for (Quorum quorum : candidates) {
             if (quorum.counts(node) && ++quorum.received == quorum.required) {
                 unmet--;
             }

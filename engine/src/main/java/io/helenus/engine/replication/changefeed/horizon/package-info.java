@@ -28,12 +28,17 @@
 /// 1. The coordinator reads the clocks of a quorum of every range, and proposes a later time as the horizon.
 /// 2. It *drains* all live nodes. Each advances its clock to the proposal, waits up to 250 ms for its earlier writes and
 ///    holds, and responds with the time before the oldest that is left. The horizon is the least response, provided that a
-///    write quorum of every range has responded. If a node is down or silent, the coordinator waits another 250 ms.
+///    write quorum of every range has responded. If a node is silent, or is down for the coordinator but not for all
+///    other nodes, the coordinator waits another 250 ms.
 /// 3. Each replica that is read raises its fence to the horizon, durably, before it reads.
 ///
 /// The read and write quorums share a replica. It has either stored the write before its fence rose, and returns it, or has not
 /// acknowledged it. So safety rests on step 3 and not on clocks. Step 2 makes the fence fail only the writes of a coordinator
 /// that the reader's coordinator cannot reach.
+///
+/// Any node may coordinate writes, so a round has to reach all of them. In a data centre of eight or more nodes, from feature
+/// level 6, a *leader* chosen by the table's id runs steps 1 and 2 for all its coordinators. It collects their requests for
+/// 0.25 ms per node before each round. A coordinator whose leader fails runs the round itself.
 ///
 /// # A snapshot
 ///
@@ -77,13 +82,14 @@
 ///
 /// # Messages
 ///
-/// All are of internode version 6, but `CHANGE_FENCE` needs version 7 on all nodes and is otherwise skipped.
+/// All are of internode version 6, but `CHANGE_FENCE` and `CHANGE_HORIZON` need version 7 on all nodes and are otherwise skipped.
 /// Integers are big-endian, and times are microseconds since 1970.
 ///
 /// | verb | request | response |
 /// |---|---|---|
 /// | `CHANGE_CLOCK` | empty | i64 clock |
-/// | `CHANGE_DRAIN` | u128 table id · i64 proposed horizon | i64 allowed horizon |
+/// | `CHANGE_DRAIN` | u128 table id · i64 proposed horizon | i64 allowed horizon · from nodes of version 7, i64 digest of the nodes that are down |
+/// | `CHANGE_HORIZON` | u128 table id · u8 consistency level | i64 horizon, 0 for none |
 /// | `CHANGE_HOLD` | hold | i64 clock |
 /// | `CHANGE_HOLD`, one-way | the id of a hold to release | |
 /// | `CHANGE_STATE` | empty | i64 clock · holds, to the end |

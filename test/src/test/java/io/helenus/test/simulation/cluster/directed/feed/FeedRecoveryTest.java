@@ -219,13 +219,33 @@ final class FeedRecoveryTest {
     }
 
     @Test
-    void aPollTakesUnderASecondWithANodeDown(Script script) {
+    void aNodeThatIsDownForAllDelaysNoPoll(Script script) {
         script.start(3, TABLE);
         script.stop(script.node(2));
         script.execute(script.node(0), QUORUM, INSERT, 1, 7);
         long begun = script.world.now();
         assertThat(values(script, script.node(1))).containsExactly(7);
-        assertThat(script.world.now() - begun).isLessThan(400 * MILLI);
+        assertThat(script.world.now() - begun).isLessThan(150 * MILLI);
+    }
+
+    @Test
+    void aPollSparesTheWritesOfANodeThatOthersStillReach(Script script) {
+        script.start(4, TABLE);
+        SimulatedNode writer = script.topology.nonReplica(0);
+        SimulatedNode reader = script.topology.replicas(0).getFirst();
+        script.world.network.partitions.add(
+                (from, to) -> List.of(from, to).containsAll(List.of(writer.host, reader.host)));
+        script.stop(writer);
+        writer.start();
+        script.cluster.awaitServing();
+        script.sleep(5 * SECOND);
+        assertThat(script.sees(reader, writer)).isFalse();
+        script.faults.filter(
+                frame -> frame.isRequest(Verb.WRITE) ? 200 * MILLI : MessageFilter.DELIVER);
+        var write = script.send(writer, QUORUM, INSERT, 0, 1);
+        script.sleep(50 * MILLI);
+        values(script, reader);
+        assertThat(write.join().isOk()).isTrue();
     }
 
     @Test
