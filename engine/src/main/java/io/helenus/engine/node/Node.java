@@ -248,6 +248,7 @@ public final class Node implements AutoCloseable {
                         ports.clients() != null,
                         node.storage(),
                         opened.clock(),
+                        opened.agreed().service().fence,
                         opened.agreed().servingStop()::reason);
         ports.monitoring().attach(components, readiness, requestBudget());
     }

@@ -132,7 +132,9 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         restoreGuard =
                 new RestoreGuard(new RestoreDetector(options.metadataDirectory(), files), service);
         announcer = new AddressAnnouncer(service, member::joining, this.tasks, servingStop::stop);
-        steps = new TopologyChangeDriver(service, timer, nanoTime, options.cluster().timeouts());
+        steps =
+                new TopologyChangeDriver(
+                        service, service.fence, timer, nanoTime, options.cluster().timeouts());
         membership =
                 new Membership(
                         service,
@@ -392,6 +394,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                                     .acceptEither(stopped, _ -> {}),
                             WAIT_SECONDS + 1);
         } catch (IOException e) {
+            service.fence.raise(epoch);
             LOG.warn(
                     "This node has not caught up with the cluster metadata of {}: {}",
                     other,

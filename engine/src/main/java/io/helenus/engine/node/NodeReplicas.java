@@ -102,6 +102,11 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
     }
 
     @Override
+    public void requireUnfenced() {
+        cluster.fence.requireLowered();
+    }
+
+    @Override
     public void whenAt(long epoch, Runnable then) {
         after(cluster.reached(epoch, EPOCH_NANOS_MAX), threads, then);
     }

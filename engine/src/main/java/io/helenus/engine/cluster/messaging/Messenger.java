@@ -51,6 +51,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     private volatile Consumer<Endpoint> nobodyThere = _ -> {};
     private volatile @Nullable MessageScheduler scheduler;
     private volatile boolean closed;
+    private volatile long fenceEpoch;
 
     /// @param epoch up to which this node has applied the metadata log: every message says it
     /// @param members whether a node is one of the cluster: only to those messages are passed on
@@ -348,9 +349,25 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         post(to, new Message(verb, version, kind, id, epoch.getAsLong(), deadlineNanos, payload));
     }
 
+    /// From now on, requests from an earlier epoch fail without being sent, except those of urgent verbs.
+    public void fenceUntil(long requiredEpoch) {
+        fenceEpoch = requiredEpoch;
+    }
+
     private void post(Endpoint to, Message message) {
+        if (message.epoch() < fenceEpoch
+                && message.kind() == Message.Kind.REQUEST
+                && !message.verb().urgent()) {
+            failFenced(to, message);
+            return;
+        }
         counters.sent(message.verb());
         transport.send(to, message);
+    }
+
+    private void failFenced(Endpoint to, Message request) {
+        String why = "this node is fenced until it reaches metadata epoch " + fenceEpoch;
+        timer.after(0, () -> onDropped(to, request, MessageTransport.DropReason.REFUSED, why));
     }
 
     /// The first of so many ids in a row, none of which is 0.

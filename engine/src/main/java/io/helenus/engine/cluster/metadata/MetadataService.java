@@ -66,6 +66,7 @@ public final class MetadataService implements ClusterMetadata {
     private record Network(Messenger messenger, Predicate<Endpoint> isUp) {}
 
     public final PendingSchemaChanges pendingSchemaChanges = new PendingSchemaChanges();
+    public final EpochFence fence = new EpochFence(this::epoch);
     private final NodeIdentity identity;
     private final MetadataEnvironment environment;
     private final List<ClusterListener> listeners = new CopyOnWriteArrayList<>();
@@ -216,6 +217,7 @@ public final class MetadataService implements ClusterMetadata {
     public void connect(Messenger messenger, Predicate<Endpoint> isUp) {
         messenger.register(Verb.METADATA, environment.owner(), this::onMessage);
         messenger.register(Verb.METADATA_EPOCH, environment.owner(), this::onEpochAsked);
+        fence.connect(messenger);
         network = new Network(messenger, isUp);
         refuseOlderNodes();
     }

@@ -40,6 +40,9 @@ public interface ClusterEpochs {
     /// behind may go to nodes that have had the rows once.
     long oldestServed();
 
+    /// Throws the error for a client if this node is too far behind to coordinate requests.
+    default void requireUnfenced() {}
+
     /// Runs something when the node is at an epoch, or when it is clear that it does not get there in time.
     /// Not within this call.
     void whenAt(long epoch, Runnable then);

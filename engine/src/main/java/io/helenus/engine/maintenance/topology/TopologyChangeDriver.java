@@ -7,12 +7,14 @@ import io.helenus.engine.cluster.StagedChange;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cluster.metadata.EpochFence;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class TopologyChangeDriver {
     private static final Logger LOG = LoggerFactory.getLogger(TopologyChangeDriver.class);
     private static final long FOLLOW_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long FENCE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /// Does the work between the entries in the log.
@@ -43,14 +46,20 @@ public final class TopologyChangeDriver {
     }
 
     private final ClusterMetadata cluster;
+    private final EpochFence fence;
     private final Timer timer;
     private final LongSupplier nanoTime;
     private final RequestTimeouts timeouts;
 
     /// @param timeouts of requests, after which none is under way any more
     public TopologyChangeDriver(
-            ClusterMetadata cluster, Timer timer, LongSupplier nanoTime, RequestTimeouts timeouts) {
+            ClusterMetadata cluster,
+            EpochFence fence,
+            Timer timer,
+            LongSupplier nanoTime,
+            RequestTimeouts timeouts) {
         this.cluster = cluster;
+        this.fence = fence;
         this.timer = timer;
         this.nanoTime = nanoTime;
         this.timeouts = timeouts;
@@ -134,16 +143,43 @@ public final class TopologyChangeDriver {
         return cluster.state();
     }
 
-    /// Waits until all nodes that are up go by a state.
+    /// Waits until each live node has applied a state, or is fenced until it has.
     private void follow(ClusterState state) throws IOException {
-        List<ClusterNode> silent = await(cluster.agreed(state.epoch(), FOLLOW_NANOS));
-        while (!silent.isEmpty()) {
+        long epoch = state.epoch();
+        long fenceAtNanos = nanoTime.getAsLong() + FENCE_AFTER_NANOS;
+        while (true) {
+            List<ClusterNode> behind = await(cluster.agreed(epoch, FOLLOW_NANOS));
+            boolean isOverdue = nanoTime.getAsLong() - fenceAtNanos >= 0;
+            List<ClusterNode> awaited = isOverdue ? fenceAll(behind, epoch) : behind;
+            if (awaited.isEmpty()) {
+                return;
+            }
             LOG.warn(
-                    "The topology change is waiting for {} to reach epoch {}",
-                    silent,
-                    state.epoch());
-            silent = await(cluster.agreed(state.epoch(), FOLLOW_NANOS));
+                    "The topology change is waiting for {} to reach epoch {}{}",
+                    awaited,
+                    epoch,
+                    isOverdue
+                            ? ". Fencing has failed; stop these nodes to let the change proceed"
+                            : "");
         }
+    }
+
+    /// @return the nodes that have not acknowledged their fence
+    private List<ClusterNode> fenceAll(List<ClusterNode> nodes, long epoch) throws IOException {
+        List<CompletionStage<Boolean>> requests =
+                nodes.stream().map(node -> fence.request(node, epoch, FOLLOW_NANOS)).toList();
+        List<ClusterNode> unfenced = new ArrayList<>();
+        for (int i = 0; i < nodes.size(); i++) {
+            if (await(requests.get(i))) {
+                LOG.warn(
+                        "Node {} has not reached epoch {} and is fenced; the topology change does not wait for it",
+                        nodes.get(i),
+                        epoch);
+            } else {
+                unfenced.add(nodes.get(i));
+            }
+        }
+        return unfenced;
     }
 
     /// Blocks until every write that has begun has ended.

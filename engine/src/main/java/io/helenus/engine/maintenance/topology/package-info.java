@@ -58,7 +58,8 @@
 ///
 /// # Why no acknowledged write is lost
 ///
-/// - Streaming starts when all nodes write to the pending replicas and every earlier write has ended.
+/// - Streaming starts when all nodes write to the pending replicas and every earlier write has ended. A live node that
+///   has not applied a step after 30 s must acknowledge an [io.helenus.engine.cluster.metadata.EpochFence] instead.
 /// - The number of replicas that lack a write never grows. A new replica streams from the replica that it replaces or, if
 ///   there is none, from a set of replicas that overlaps every quorum.
 /// - Paxos state is streamed in the same way, before the rows of its keyspace.

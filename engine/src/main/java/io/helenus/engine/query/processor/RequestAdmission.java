@@ -66,6 +66,7 @@ final class RequestAdmission {
     private void admit(Request request, boolean dependsOnClock) {
         if (dependsOnClock) {
             coordinator.clock().requireInSync();
+            coordinator.environment().epochs().requireUnfenced();
         }
         GuardrailCheck check = guardrails.check(request.client.remoteAddress());
         request.guardrails =

@@ -1,6 +1,7 @@
 package io.helenus.engine.server.monitoring;
 
 import io.helenus.engine.cluster.clock.ClockGuard;
+import io.helenus.engine.cluster.metadata.EpochFence;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.storage.StorageEngine;
@@ -18,6 +19,7 @@ public record Readiness(
         boolean servesClients,
         StorageEngine storage,
         ClockGuard clock,
+        EpochFence fence,
         Supplier<@Nullable String> stopReason) {
 
     /// Null if the node is ready. The texts name no files or addresses, as the port has no authentication.
@@ -39,6 +41,9 @@ public record Readiness(
         }
         if (storage.writeRefusal() != null) {
             return "the node rejects writes; see 'helenus node info'";
+        }
+        if (fence.isRaised()) {
+            return "the node is behind in the cluster metadata; see its log";
         }
         try {
             clock.requireInSync();

@@ -11,6 +11,7 @@ import io.helenus.engine.cluster.MembershipChange;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.ClusterListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cluster.metadata.EpochFence;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
 import java.io.IOException;
 import java.util.List;
@@ -41,6 +42,7 @@ final class TopologyChangeDriverTest {
         TopologyChangeDriver steps =
                 new TopologyChangeDriver(
                         new Log(),
+                        new EpochFence(() -> state.epoch()),
                         (_, action) -> action.run(),
                         () -> nowNanos,
                         RequestTimeouts.DEFAULT);
