@@ -1,10 +1,15 @@
-"""Starts the nodes of a benchmark and reads their CPU time."""
+"""Starts the nodes of a benchmark, sends them requests and reads their CPU time."""
 
+import json
+import socket
+import struct
 import subprocess
 import sys
 import time
+import urllib.request
 from contextlib import ExitStack
 from pathlib import Path
+from typing import Any
 
 LAUNCHER = str(Path(__file__).resolve().parents[2] / "tools/bin/helenus")
 
@@ -39,3 +44,31 @@ def cpu_nanos(pids: list[int]) -> dict[Path, int]:
 
 def nanos_since(before: dict[Path, int], pids: list[int]) -> int:
     return sum(after - before.get(thread, 0) for thread, after in cpu_nanos(pids).items())
+
+
+def admin(address: str, path: str, body: dict[str, Any] | None = None) -> Any:
+    data = None if body is None else json.dumps(body).encode()
+    direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    with direct.open(f"http://{address}:7199{path}", data) as response:
+        return json.load(response)
+
+
+class Cql:
+    """Enough of native protocol v4 to time one request after another."""
+
+    def __init__(self, address: str) -> None:
+        self.socket = socket.create_connection((address, 9042))
+        self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        self.input = self.socket.makefile("rb")
+        self.send(1, b"\0\1\0\x0bCQL_VERSION\0\x053.0.0")
+
+    def send(self, opcode: int, body: bytes) -> bytes:
+        self.socket.sendall(struct.pack(">BBhBi", 4, 0, 0, opcode, len(body)) + body)
+        _, _, _, answer, length = struct.unpack(">BBhBi", self.input.read(9))
+        response = self.input.read(length)
+        if answer == 0:
+            raise RuntimeError(response[6:].decode(errors="replace"))
+        return response
+
+    def query(self, text: str, level: int) -> bytes:
+        return self.send(7, struct.pack(">i", len(text)) + text.encode() + struct.pack(">hB", level, 0))

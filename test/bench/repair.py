@@ -14,19 +14,17 @@ Linux only."""
 
 import argparse
 import ipaddress
-import json
 import os
 import random
 import re
-import socket
-import struct
 import subprocess
 import sys
 import tempfile
 import time
-import urllib.request
 from pathlib import Path
 from typing import Any
+
+from nodes import Cql, admin
 
 HELENUS = str(Path(__file__).resolve().parents[2] / "tools/bin/helenus")
 KEY_BYTES, VALUE_BYTES = 8, 100
@@ -43,34 +41,6 @@ def helenus(work: Path, *arguments: str) -> str:
         [HELENUS, *arguments], stdout=subprocess.PIPE, text=True, check=True, cwd=work, env=env
     )
     return done.stdout
-
-
-def admin(address: str, path: str, body: dict[str, Any] | None = None) -> Any:
-    data = None if body is None else json.dumps(body).encode()
-    direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    with direct.open(f"http://{address}:7199{path}", data) as response:
-        return json.load(response)
-
-
-class Cql:
-    """Enough of native protocol v4 to time one request after another."""
-
-    def __init__(self, address: str) -> None:
-        self.socket = socket.create_connection((address, 9042))
-        self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        self.input = self.socket.makefile("rb")
-        self.send(1, b"\0\1\0\x0bCQL_VERSION\0\x053.0.0")
-
-    def send(self, opcode: int, body: bytes) -> bytes:
-        self.socket.sendall(struct.pack(">BBhBi", 4, 0, 0, opcode, len(body)) + body)
-        _, _, _, answer, length = struct.unpack(">BBhBi", self.input.read(9))
-        response = self.input.read(length)
-        if answer == 0:
-            raise RuntimeError(response[6:].decode(errors="replace"))
-        return response
-
-    def query(self, text: str, level: int) -> bytes:
-        return self.send(7, struct.pack(">i", len(text)) + text.encode() + struct.pack(">hB", level, 0))
 
 
 def usage(addresses: list[str], pids: list[str]) -> tuple[int, int, float]:
