@@ -8,11 +8,11 @@ all_stages() {
   # The example reads the compiled classes, which the slow tests replace.
   stage example 'lint releases'
   stage slow-tests packages
-  stage simulation injected-bugs
   # One lane has the steps that listen on 127.0.0.1. The others have addresses of their own; the longest come first.
-  local clusters='soak operations backup upgrade-1a5a83f upgrade-780edd56 resize compression secure-switch migration secure-clients
+  # The simulation has no deadlines, and uses the CPU time in which they wait.
+  local clusters='operations scaling soak backup upgrade-1a5a83f upgrade-780edd56 resize compression secure-switch migration secure-clients
     encryption old-backups cold changes transactions large-requests monitoring console load spring host-limits'
-  stage "nine-nodes drivers tour manual $clusters" "$clusters"
+  stage "nine-nodes drivers tour manual $clusters" "$clusters" 'simulation injected-bugs'
   stage start
 }
 
@@ -35,6 +35,12 @@ prepare_environment() { # step
 # the JVM as users do.
 short_lived() { # command
   HELENUS_JVM_OPTS="-XX:TieredStopAtLevel=1 ${HELENUS_JVM_OPTS:-}" "$@"
+}
+
+# Each step has a session of its own, which Linux may schedule as a group whatever its processes' priorities are.
+in_spare_time() { # command
+  { echo 5 >/proc/self/autogroup; } 2>/dev/null || true
+  nice -n 5 "$@"
 }
 
 as_root() {
@@ -106,11 +112,13 @@ step_slow_tests() {
     mvn verify -Pci -Dhelenus.slow-only=true
 }
 
-step simulation 900 'about two minutes of simulated clusters'
-step_simulation() { test/simulate.sh cluster --first-seed 1 --seeds 50; }
+step simulation 2400 'about two minutes of simulated clusters, seeded by the commit'
+step_simulation() {
+  in_spare_time test/simulate.sh cluster --first-seed $((16#$(git rev-parse 'HEAD^{tree}' | cut -c 1-8))) --seeds 50
+}
 
 step injected-bugs 2400 'random seeds of the simulation find the injected bugs'
-step_injected_bugs() { test/simulate.sh cluster --bug all --share "${HELENUS_CI_SHARE:?}"; }
+step_injected_bugs() { in_spare_time test/simulate.sh cluster --bug all --share "${HELENUS_CI_SHARE:?}"; }
 
 step lint 900 'the linters of scripts, and the benchmark charts'
 step_lint() {
@@ -170,8 +178,11 @@ step_soak() { test/cluster/soak.py --minutes 2 --seed $((16#$(git rev-parse HEAD
 step operations 1200 'every topology operation under load'
 step_operations() { test/cluster/operations.py --first-address 127.0.30.1; }
 
-step resize 900 'three nodes grow to six and shrink to four under load'
+step resize 900 'three nodes grow to six and shrink to three under load'
 step_resize() { short_lived test/cluster/resize.sh --rows 50000 --first-address 127.0.31.1; }
+
+step scaling 1200 'a rolling restart, balancing and a spare, under four drivers'
+step_scaling() { test/cluster/scaling.py; }
 
 step compression 600 'dictionary compression through bootstrap, cold storage and restore'
 step_compression() { short_lived test/cluster/compression.sh 127.0.48.1; }

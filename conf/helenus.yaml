@@ -522,3 +522,34 @@
 
 # How often the node deletes snapshots whose TTL has passed. "nodetool expiresnapshots" does it at once.
 # snapshot_expiry_interval: 10s
+
+## Unattended operations
+
+# New nodes bootstrap as one group once no further one has started for this long. They wait at least 4 s, and
+# one second for each GiB of the fullest node up to 2 minutes.
+# bootstrap_group_window: 0s
+
+# How long a member of a bootstrap group may be down before the others continue without it.
+# bootstrap_group_timeout: 10m
+
+# A new node holds no data, and waits to replace a dead node of its rack. A node that has joined ignores this.
+# spare: false
+
+# How long a node must be down before this spare replaces it.
+# auto_replace_after: 30m
+
+# A node that starts with an empty directory at the address of a member replaces that member.
+# auto_replace_wiped: false
+
+# Shift tokens when a node has more than its share of bytes or requests. Set it on all nodes.
+# auto_balance: false
+
+# How often auto_balance measures. It acts after 6 intervals of imbalance, and then rests for 288.
+# auto_balance_interval: 5m
+
+# After tokens have moved, make the Java, Python and Go drivers reread them, by ending some connections.
+# driver_ring_refresh: true
+
+# If not 0, SIGTERM works like "nodetool safestop --allow-quorum-loss", and waits this long for the stop permit.
+# The node then stops even without one.
+# stop_permit_timeout: 0s

@@ -59,7 +59,7 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 120
+      terminationGracePeriodSeconds: 300
       securityContext:
         fsGroup: 999 # any group will do: it makes the volume writable for the image's user
         fsGroupChangePolicy: OnRootMismatch
@@ -75,7 +75,8 @@ spec:
         - name: helenus
           image: helenus
           imagePullPolicy: IfNotPresent
-          args: [helenus, server, --set, metrics_address=0.0.0.0]
+          # On SIGTERM the node waits for its stop permit, and lets the drivers move to other nodes.
+          args: [helenus, server, --set, metrics_address=0.0.0.0, --set, stop_permit_timeout=2m]
           env:
             - name: CASSANDRA_SEEDS
               value: helenus-0.helenus,helenus-1.helenus,helenus-2.helenus

@@ -30,7 +30,7 @@ run_cassandra() { # profile
   nodetool 1 setcompactionthroughput 0
   load "$server"
   settle
-  seconds=$rate_seconds mixed "$server"
+  max_warmup=120 seconds=$rate_seconds mixed "$server"
   rate=${rate:-$(($(python3 test/bench/compare.py last "$results/$server.jsonl" ops_per_s) * 60 / 100))}
   seconds=$rate_seconds mixed "$server" --rate "$rate"
   stop_server

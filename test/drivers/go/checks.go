@@ -436,6 +436,9 @@ func main() {
 		tryLogins(os.Args[2])
 		return
 	}
+	if os.Args[1] == "--steady" {
+		sendSteadily(os.Args[2])
+	}
 	if os.Args[1] == "--follow" {
 		followFeeds(os.Args[2])
 		return

@@ -2,7 +2,8 @@
 # Checks a running server with the Node.js driver from npm: run.sh HOST PORT
 # Installs what is missing. Prints "N passed, N failed" and exits with 1 if any check failed.
 # With --logins FILE it tries the logins of test/cluster/secure_clients.py instead,
-# and with --follow HOST it is a consumer of test/cluster/changes.py.
+# with --follow HOST it is a consumer of test/cluster/changes.py,
+# and with --steady HOST the load of test/cluster/scaling.py.
 set -euo pipefail
 if (($# != 2)); then
     echo "usage: $0 HOST PORT" >&2
@@ -14,6 +15,8 @@ if ! [[ node_modules/.package-lock.json -nt package-lock.json ]]; then
 fi
 if [ "$1" = --logins ]; then
     exec node logins.js "$2"
+elif [ "$1" = --steady ]; then
+    exec node steady.js "$2"
 elif [ "$1" = --follow ]; then
     exec node follow.js "$2"
 fi

@@ -2,7 +2,8 @@
 # Checks a running server with Debian's Python driver: run.sh HOST PORT
 # Installs what is missing. Prints "N passed, N failed" and exits with 1 if any check failed.
 # With --logins FILE it tries the logins of test/cluster/secure_clients.py instead,
-# and with --follow HOST it is a consumer of test/cluster/changes.py.
+# with --follow HOST it is a consumer of test/cluster/changes.py,
+# and with --steady HOST the load of test/cluster/scaling.py.
 set -euo pipefail
 if (($# != 2)); then
     echo "usage: $0 HOST PORT" >&2
@@ -24,6 +25,8 @@ if ((${#missing[@]} > 0)); then
 fi
 if [ "$1" = --logins ]; then
     exec "$python" "$here/logins.py" "$2"
+elif [ "$1" = --steady ]; then
+    exec "$python" "$here/steady.py" "$2"
 elif [ "$1" = --follow ]; then
     exec "$python" "$here/follow.py" "$2"
 fi

@@ -9,6 +9,7 @@ import io.helenus.tools.command.changes.LineOutput;
 import io.helenus.tools.command.cluster.ClusterCommand;
 import io.helenus.tools.command.migrate.MigrateCommand;
 import io.helenus.tools.command.nodetool.NodeTool;
+import io.helenus.tools.command.rolling.RollingCommand;
 import io.helenus.tools.command.security.EncryptionCommand;
 import io.helenus.tools.command.security.SecurityCommand;
 import io.helenus.tools.command.server.ConfigCommand;
@@ -38,6 +39,7 @@ public final class Main {
         SSTABLE("Inspect SSTables."),
         VERSION("Print the version."),
         NODE("Administer a running node, as nodetool does."),
+        ROLLING("Restart or upgrade all nodes of a cluster without downtime."),
         BULK("Load and unload data in bulk."),
         BACKUP("Back up a cluster to an object store, and restore it."),
         MIGRATE("Copy a running cluster to another, or compare the two."),
@@ -63,6 +65,8 @@ public final class Main {
                 case SSTABLE -> new SstableCommand().run(arguments, context);
                 case VERSION -> new VersionCommand().run(arguments, context);
                 case NODE -> NodeTool.run(arguments, context.outWriter(), context.errWriter());
+                case ROLLING ->
+                        RollingCommand.run(arguments, context.outWriter(), context.errWriter());
                 case BULK ->
                         BulkTool.run(
                                 arguments,

@@ -44,7 +44,8 @@ public final class ClusterCodec {
     public static final int ENTRY_HEADER_BYTES = 8 + 16 + 16 + 4;
 
     private static final int FORMAT = 1; // of transformations
-    private static final int STATE_FORMAT = 4;
+    private static final int STATE_FORMAT = 5;
+    private static final int LEVEL_THREE_STATE_FORMAT = 4;
     private static final int LEVEL_TWO_STATE_FORMAT = 3;
     private static final int INITIAL_STATE_FORMAT = 2; // written at the initial feature level
     private static final int RAISE_FEATURE_LEVEL = 13;
@@ -90,6 +91,7 @@ public final class ClusterCodec {
             case ClusterTransformation.CreateWithGrants(var change, var grants) ->
                     RoleCodec.write(out.u8(25).bytes(SchemaCodec.encode(change)), grants);
             case ClusterTransformation.Operation change -> TopologyCodec.write(out, change);
+            case ClusterTransformation.Scaling change -> TopologyCodec.write(out, change);
         }
         return out.toBytes();
     }
@@ -198,6 +200,9 @@ public final class ClusterCodec {
         if (state.featureLevel() >= FeatureLevel.THREE) {
             writeLevelThree(all, state);
         }
+        if (state.featureLevel() >= FeatureLevel.SIX) {
+            TopologyCodec.writeAutomation(all, state.automation());
+        }
         return all.toBytes();
     }
 
@@ -205,6 +210,8 @@ public final class ClusterCodec {
         return switch (featureLevel) {
             case FeatureLevel.INITIAL -> INITIAL_STATE_FORMAT;
             case FeatureLevel.TWO -> LEVEL_TWO_STATE_FORMAT;
+            case FeatureLevel.THREE, FeatureLevel.FOUR, FeatureLevel.FIVE ->
+                    LEVEL_THREE_STATE_FORMAT;
             default -> STATE_FORMAT;
         };
     }
@@ -225,7 +232,11 @@ public final class ClusterCodec {
         ClusterInput in = new ClusterInput(bytes);
         int format = format(in, STATE_FORMAT);
         int featureLevel = format > INITIAL_STATE_FORMAT ? featureLevel(in) : FeatureLevel.INITIAL;
-        if (format > INITIAL_STATE_FORMAT && format != stateFormat(featureLevel)) {
+        boolean lacksAutomation =
+                format == LEVEL_THREE_STATE_FORMAT && featureLevel == FeatureLevel.SIX;
+        if (format > INITIAL_STATE_FORMAT
+                && format != stateFormat(featureLevel)
+                && !lacksAutomation) {
             throw in.wrong(
                     "ends feature level %d, which format %d cannot hold"
                             .formatted(featureLevel, format));
@@ -255,6 +266,8 @@ public final class ClusterCodec {
         TopologyOperations operations =
                 isLevelThree ? TopologyCodec.readOperations(in) : TopologyOperations.NONE;
         RoleCatalog roles = isLevelThree ? RoleCodec.readCatalog(in) : RoleCatalog.EMPTY;
+        Automation automation =
+                format == STATE_FORMAT ? TopologyCodec.readAutomation(in) : Automation.NONE;
         in.expectEnd();
         TreeMap<UUID, ClusterNode> byId = new TreeMap<>();
         nodes.forEach(node -> byId.put(node.hostId(), node));
@@ -276,6 +289,7 @@ public final class ClusterCodec {
                         proposals,
                         rows,
                         operations,
+                        automation,
                         roles,
                         featureLevel);
         try {

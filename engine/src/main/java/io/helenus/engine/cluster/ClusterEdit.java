@@ -1,16 +1,23 @@
 package io.helenus.engine.cluster;
 
 import io.helenus.engine.cluster.ClusterTransformation.AddMember;
+import io.helenus.engine.cluster.ClusterTransformation.AdvanceGroup;
 import io.helenus.engine.cluster.ClusterTransformation.CancelLeave;
 import io.helenus.engine.cluster.ClusterTransformation.ChangeSchema;
+import io.helenus.engine.cluster.ClusterTransformation.ConfirmHandover;
 import io.helenus.engine.cluster.ClusterTransformation.FinishJoin;
+import io.helenus.engine.cluster.ClusterTransformation.PauseAutomation;
 import io.helenus.engine.cluster.ClusterTransformation.PlaceRows;
 import io.helenus.engine.cluster.ClusterTransformation.RaiseFeatureLevel;
 import io.helenus.engine.cluster.ClusterTransformation.Register;
 import io.helenus.engine.cluster.ClusterTransformation.Relocate;
 import io.helenus.engine.cluster.ClusterTransformation.Remove;
 import io.helenus.engine.cluster.ClusterTransformation.RemoveMember;
+import io.helenus.engine.cluster.ClusterTransformation.SetStopPermit;
+import io.helenus.engine.cluster.ClusterTransformation.StartGroupJoin;
+import io.helenus.engine.cluster.ClusterTransformation.StartGroupLeave;
 import io.helenus.engine.cluster.ClusterTransformation.StartLeave;
+import io.helenus.engine.cluster.ClusterTransformation.StartShift;
 import io.helenus.engine.cluster.ClusterTransformation.TakeOver;
 import io.helenus.engine.cluster.ClusterTransformation.Update;
 import io.helenus.engine.cluster.auth.RoleCatalog;
@@ -38,6 +45,7 @@ final class ClusterEdit {
     private Schema schema;
     private RoleCatalog roles;
     private DataPlacement rows;
+    private Automation automation;
     private int featureLevel;
     private final TopologyEdit topology;
 
@@ -47,6 +55,7 @@ final class ClusterEdit {
         schema = before.schema();
         roles = before.roles();
         rows = before.rows();
+        automation = before.automation();
         featureLevel = before.featureLevel();
         topology = new TopologyEdit(before, this);
     }
@@ -73,6 +82,10 @@ final class ClusterEdit {
 
     TopologyOperations operations() {
         return topology.operations();
+    }
+
+    Automation automation() {
+        return automation;
     }
 
     int featureLevel() {
@@ -123,6 +136,15 @@ final class ClusterEdit {
             case PlaceRows() -> rows = DataPlacement.ON_RING;
             case Relocate(String keyspace) -> relocate(keyspace);
             case ClusterTransformation.Operation change -> topology.apply(change);
+            case StartGroupJoin(var joining) -> topology.group().startJoin(joining);
+            case StartGroupLeave(var hostIds) -> topology.group().startLeave(hostIds);
+            case StartShift(var tokens) -> topology.group().startShift(tokens);
+            case AdvanceGroup() -> topology.group().advance();
+            case ConfirmHandover(UUID hostId) -> topology.group().confirmHandover(require(hostId));
+            case SetStopPermit(UUID hostId, boolean isHeld) ->
+                    automation = automation.withPermit(require(hostId).hostId(), isHeld);
+            case PauseAutomation(boolean isPaused) ->
+                    automation = new Automation(isPaused, automation.stopPermits());
         }
     }
 
@@ -291,6 +313,7 @@ final class ClusterEdit {
                             .formatted(node));
         }
         nodes.remove(hostId);
+        automation = automation.withPermit(hostId, false);
     }
 
     private void addMember(UUID hostId) {

@@ -50,7 +50,7 @@ public record ClusterNode(
         return new Member(hostId, endpoint, location);
     }
 
-    long[] tokenArray() {
+    public long[] tokenArray() {
         return tokens.stream().mapToLong(Long::longValue).toArray();
     }
 

@@ -6,11 +6,13 @@ import io.helenus.engine.schema.ddl.DdlPlan;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.ring.Member;
+import io.helenus.gossip.ring.Ring;
 import io.helenus.gossip.ring.TokenAllocator;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,20 @@ public final class ClusterPlans {
             String release,
             int tokenCount,
             int replicationFactor) {
+        /// The node with tokens that give it a share of a ring in proportion to its weight.
+        public ClusterNode withTokensIn(
+                Ring ring, ToDoubleFunction<Member> weight, RandomGenerator random) {
+            long[] tokens =
+                    TokenAllocator.allocate(
+                            ring,
+                            new Member(hostId, endpoint, location),
+                            tokenCount,
+                            replicationFactor,
+                            weight,
+                            random);
+            return withTokens(Arrays.stream(tokens).boxed().toList());
+        }
+
         /// The node with these tokens.
         public ClusterNode withTokens(List<Long> tokens) {
             return new ClusterNode(
@@ -53,30 +69,33 @@ public final class ClusterPlans {
     /// @param wanted tokens that an operator has chosen, or none
     public static ClusterPlanner register(
             Joining joining, List<Long> wanted, RandomGenerator random) {
+        return register(
+                joining,
+                state ->
+                        List.of(
+                                wanted.isEmpty()
+                                        ? joining.withTokensIn(state.ringOfAll(), _ -> 1, random)
+                                        : joining.withTokens(wanted)));
+    }
+
+    /// @param allocation the node with its tokens, and any others that join with it as a group
+    public static ClusterPlanner register(
+            Joining joining, Function<ClusterState, List<ClusterNode>> allocation) {
         return state -> {
             ClusterNode known = state.node(joining.hostId());
             if (known != null) {
                 return update(known, joining);
             }
-            Member member = new Member(joining.hostId(), joining.endpoint(), joining.location());
             ClusterNode other = state.node(joining.endpoint());
             if (other != null) {
                 throw new InvalidTransformationException(
                         "Address %s belongs to node %s"
                                 .formatted(joining.endpoint(), other.hostId()));
             }
-            if (!wanted.isEmpty()) {
-                return new ClusterTransformation.Register(joining.withTokens(wanted));
-            }
-            long[] tokens =
-                    TokenAllocator.allocate(
-                            state.ringOfAll(),
-                            member,
-                            joining.tokenCount(),
-                            joining.replicationFactor(),
-                            random);
-            return new ClusterTransformation.Register(
-                    joining.withTokens(Arrays.stream(tokens).boxed().toList()));
+            List<ClusterNode> nodes = allocation.apply(state);
+            return nodes.size() == 1
+                    ? new ClusterTransformation.Register(nodes.getFirst())
+                    : new ClusterTransformation.StartGroupJoin(nodes);
         };
     }
 
@@ -111,7 +130,7 @@ public final class ClusterPlans {
     /// The rows of users are where the ring says: there are none, or one node has all of them.
     public static ClusterPlanner placeRows() {
         return state -> {
-            boolean isTrue = state.nodes().size() == 1 || state.userTables().isEmpty();
+            boolean isTrue = state.nodes().size() == 1 || !state.hasUserTables();
             return isTrue && !state.hasRowsPlaced() ? new ClusterTransformation.PlaceRows() : null;
         };
     }

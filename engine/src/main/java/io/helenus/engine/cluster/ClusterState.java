@@ -10,7 +10,6 @@ import io.helenus.gossip.Location;
 import io.helenus.gossip.ring.Ring;
 import io.helenus.gossip.ring.RingChange;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +21,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The committed cluster metadata at one epoch. Immutable.
@@ -43,8 +43,13 @@ public final class ClusterState {
     private final Map<UUID, Long> recentProposals; // the oldest first
     private final DataPlacement rows;
     private final TopologyOperations operations;
+    private final Automation automation;
     private final RoleCatalog roles;
     private final int featureLevel;
+
+    // Derived on first use; threads that race compute equal values.
+    private volatile @Nullable Ring ring;
+    private volatile @Nullable List<RingChange> ringChanges;
 
     ClusterState(
             UUID clusterId,
@@ -58,8 +63,10 @@ public final class ClusterState {
             Map<UUID, Long> recentProposals,
             DataPlacement rows,
             TopologyOperations operations,
+            Automation automation,
             RoleCatalog roles,
             int featureLevel) {
+        this.automation = automation;
         this.roles = roles;
         this.featureLevel = featureLevel;
         this.rows = rows;
@@ -103,6 +110,7 @@ public final class ClusterState {
                 Map.of(),
                 DataPlacement.ON_RING,
                 TopologyOperations.NONE,
+                Automation.NONE,
                 RoleCatalog.EMPTY,
                 Release.of(first).featureLevel());
     }
@@ -241,26 +249,51 @@ public final class ClusterState {
         return operations;
     }
 
-    /// Tables of users, by keyspace and name.
-    public List<String> userTables() {
-        List<String> names = new ArrayList<>();
-        for (KeyspaceSchema keyspace : schema.keyspaces().values()) {
-            if (!SchemaNames.isSystem(keyspace.name())) {
-                keyspace.tables().keySet().forEach(name -> names.add(keyspace.name() + "." + name));
-            }
-        }
-        return names;
+    public Automation automation() {
+        return automation;
+    }
+
+    /// The members of the group that joins, leaves or shifts tokens, by host id; empty if there is none.
+    public List<ClusterNode> group() {
+        return operations.inProgress().keySet().stream()
+                .filter(operations::isInGroup)
+                .map(this::require)
+                .toList();
+    }
+
+    public boolean hasUserTables() {
+        return schema.keyspaces().values().stream()
+                .anyMatch(keyspace ->
+                        !SchemaNames.isSystem(keyspace.name()) && !keyspace.tables().isEmpty());
+    }
+
+    /// The keyspaces that have tables and whose rows are placed on the ring.
+    public List<KeyspaceSchema> placedKeyspaces() {
+        return schema.keyspaces().values().stream()
+                .filter(keyspace ->
+                        !SchemaNames.isSystem(keyspace.name())
+                                && !keyspace.tables().isEmpty()
+                                && keyspace.replication().strategy()
+                                        != ReplicationParams.Strategy.LOCAL)
+                .toList();
     }
 
     /// Nodes that own ranges: reads ask these.
     public Ring ring() {
-        Ring.Builder ring = Ring.builder();
-        for (ClusterNode node : nodes.values()) {
-            if (node.state().ownsRanges()) {
-                ring.add(node.member(), node.tokenArray());
-            }
+        Ring known = ring;
+        if (known == null) {
+            known = ringOf(node -> node.state().ownsRanges());
+            ring = known;
         }
-        return ring.build();
+        return known;
+    }
+
+    private Ring ringOf(Predicate<ClusterNode> isIncluded) {
+        Ring.Builder builder = Ring.builder();
+        nodes.values().stream()
+                .filter(isIncluded)
+                .forEach(node -> builder.add(node.member(), node.tokenArray()));
+        return builder.build();
     }
 
     /// The node whose operation streams or finishes before all others; null if none is in progress.
@@ -270,10 +303,12 @@ public final class ClusterState {
 
     /// What is under way to or from [#ring], by host id: writes go also to those who would own ranges after it.
     public List<RingChange> ringChanges() {
-        return nodes.values().stream()
-                .map(node -> RingTransitions.change(this, node))
-                .filter(Objects::nonNull)
-                .toList();
+        List<RingChange> known = ringChanges;
+        if (known == null) {
+            known = RingTransitions.changes(this);
+            ringChanges = known;
+        }
+        return known;
     }
 
     /// Whether the bootstrap, replacement, decommission, removal or move of a node is in its streaming phase.
@@ -295,13 +330,7 @@ public final class ClusterState {
 
     /// All tokens that are taken, those of joining nodes included.
     public Ring ringOfAll() {
-        Ring.Builder ring = Ring.builder();
-        for (ClusterNode node : nodes.values()) {
-            if (operations.replacementOf(node.hostId()) == null) {
-                ring.add(node.member(), node.tokenArray());
-            }
-        }
-        return ring.build();
+        return ringOf(node -> operations.replacementOf(node.hostId()) == null);
     }
 
     /// The node that best makes the members more, or null if they are enough or nobody is left: a
@@ -359,6 +388,7 @@ public final class ClusterState {
                 proposals,
                 edit.rows(),
                 edit.operations(),
+                edit.automation(),
                 edit.roles(),
                 edit.featureLevel());
     }

@@ -6,6 +6,7 @@ import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableRestore;
 import io.helenus.gossip.Endpoint;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.UUID;
 
@@ -147,4 +148,35 @@ public sealed interface ClusterTransformation {
 
     /// Declares nodes lost and replaces all metadata members. The only entry that is not decided by a majority.
     record RecoverMembers(SortedSet<UUID> lost, SortedSet<UUID> members) implements Operation {}
+
+    /// A change of the cluster's group or of its [Automation].
+    sealed interface Scaling extends ClusterTransformation {
+        @Override
+        default int requiredFeatureLevel() {
+            return FeatureLevel.SIX;
+        }
+    }
+
+    /// Registers nodes that bootstrap as a group. [Remove] drops one of them.
+    record StartGroupJoin(List<ClusterNode> nodes) implements Scaling {}
+
+    /// Begins the decommission of a group. [Abort] of any member aborts it for all.
+    record StartGroupLeave(SortedSet<UUID> hostIds) implements Scaling {}
+
+    /// Begins to give nodes other tokens, as a group. [Abort] of any member aborts it for all.
+    ///
+    /// @param tokens all future tokens of each node
+    record StartShift(SortedMap<UUID, List<Long>> tokens) implements Scaling {}
+
+    /// Switches reads to the group's new replicas or, if they have switched, ends its operation.
+    record AdvanceGroup() implements Scaling {}
+
+    /// A member of a leaving group has handed over its hints and batchlog.
+    record ConfirmHandover(UUID hostId) implements Scaling {}
+
+    /// Grants or releases a node's stop permit. The proposer has checked the quorums.
+    record SetStopPermit(UUID hostId, boolean isHeld) implements Scaling {}
+
+    /// Pauses or resumes unattended operations.
+    record PauseAutomation(boolean isPaused) implements Scaling {}
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// | departed | the new replicas | the node | the handover of its hints and batchlog |
 ///
 /// A replacement is a bootstrap whose only old replica is the dead node; that node is departed once the new one has
-/// arrived. Only one node streams at a time, and operations on dead nodes go first, because others may be waiting for
+/// arrived. Only one node or [group][GroupChange] streams at a time, and operations on dead nodes go first, because others may be waiting for
 /// that node. A cluster without user tables does not wait. [ReplicationChecks] orders these operations with replication
 /// changes.
 public final class MembershipChange implements StagedChange {
@@ -112,12 +112,12 @@ public final class MembershipChange implements StagedChange {
 
     private Step nextIn(
             ClusterState state, @Nullable ClusterNode node, ClusterPlanner registration) {
-        boolean hasTables = !state.userTables().isEmpty();
+        boolean hasTables = state.hasUserTables();
         if (node == null) {
             if (state.epoch() < registeredEpoch) { // planners see a state before it is durable here
                 return new Wait("this node has yet to store its registration");
             }
-            if (registeredEpoch > 0) {
+            if (registeredEpoch > 0 || state.operations().isAbortedSince(hostId, 0)) {
                 throw new InvalidTransformationException(
                         "The bootstrap was aborted; to begin again, start the node with an empty directory");
             }
@@ -126,6 +126,9 @@ public final class MembershipChange implements StagedChange {
             return first == null ? change(registration.plan(state)) : first;
         }
         registeredEpoch = state.epoch();
+        if (state.operations().isInGroup(hostId)) {
+            return waitForGroup(state, node);
+        }
         if (state.operations().of(hostId) instanceof NodeOperation.Replacement(UUID dead)
                 && state.members().contains(dead)) {
             return new Change(new ClusterTransformation.RemoveMember(dead));
@@ -176,7 +179,8 @@ public final class MembershipChange implements StagedChange {
                     other.state() == NodeState.JOINING
                             ? null // it yields, and resumes afterwards
                             : new Change(new ClusterTransformation.CancelLeave(other.hostId()));
-            case NodeOperation.Move _ ->
+            case NodeOperation.InGroup _ when other.state() == NodeState.JOINING -> null;
+            case NodeOperation.Move _, NodeOperation.InGroup _ ->
                     new Change(new ClusterTransformation.Abort(other.hostId()));
             case NodeOperation.Removal _, NodeOperation.Replacement _ ->
                     state.operations().lost().contains(dead.hostId())
@@ -195,6 +199,9 @@ public final class MembershipChange implements StagedChange {
                             .formatted(remover == null ? "decommission" : "removal", node));
         }
         NodeOperation operation = state.operations().of(hostId);
+        if (operation instanceof NodeOperation.InGroup) {
+            return leaveGroup(state, node);
+        }
         if (operation instanceof NodeOperation.Replacement) {
             return new Change(new ClusterTransformation.Remove(hostId));
         }
@@ -208,7 +215,7 @@ public final class MembershipChange implements StagedChange {
         if (!(operation instanceof NodeOperation.Removal)) {
             OperationChecks.requireIdle(state, node);
         }
-        boolean hasTables = !state.userTables().isEmpty();
+        boolean hasTables = state.hasUserTables();
         return switch (node.state()) {
             case JOINING -> new Change(new ClusterTransformation.Remove(hostId));
             case NORMAL, ARRIVED -> startLeave(state, node, hasTables);
@@ -229,6 +236,26 @@ public final class MembershipChange implements StagedChange {
             }
             case DEPARTED -> settle(state, node, new ClusterTransformation.Remove(hostId));
         };
+    }
+
+    /// The group's driver takes all steps but the handover. The removal of a dead member ends a group that depends on it.
+    private Step leaveGroup(ClusterState state, ClusterNode node) {
+        if (GroupChange.owesHandover(state, node)) {
+            return settle(state, node, new ClusterTransformation.ConfirmHandover(hostId));
+        }
+        if (remover == null || !state.isStreamingFor(node)) {
+            return waitForGroup(state, node);
+        }
+        if (node.state() == NodeState.JOINING) {
+            return new Change(new ClusterTransformation.Remove(hostId));
+        }
+        beginEpoch = Long.MAX_VALUE; // this abort is not the operator's
+        return new Change(new ClusterTransformation.Abort(hostId));
+    }
+
+    private static Wait waitForGroup(ClusterState state, ClusterNode node) {
+        return new Wait(
+                OperationChecks.describe(state, node) + "; waiting for the group to finish");
     }
 
     /// A live member adds its successor first. If one of the other two has died unnoticed, they would have no majority.
@@ -306,7 +333,7 @@ public final class MembershipChange implements StagedChange {
 
     static Wait waitFor(ClusterState state, ClusterNode other) {
         return new Wait(
-                "%s, and only one node can join or leave at a time; if it does not come back, remove it with 'helenus node removenode %s'"
+                "%s, and only one node or group can join or leave at a time; if it does not come back, remove it with 'helenus node removenode %s'"
                         .formatted(OperationChecks.describe(state, other), other.hostId()));
     }
 

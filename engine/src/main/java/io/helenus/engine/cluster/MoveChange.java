@@ -46,7 +46,7 @@ public final class MoveChange implements StagedChange {
             if (node.tokens().equals(List.of(token))) {
                 return new Done();
             }
-            MembershipChange.requirePlaced(state, !state.userTables().isEmpty());
+            MembershipChange.requirePlaced(state, state.hasUserTables());
             return new Change(new ClusterTransformation.StartMove(hostId, token));
         }
         if (!Long.valueOf(token).equals(targetOf(state, hostId))) {

@@ -20,6 +20,11 @@ public final class OperationChecks {
                     case NodeOperation.Removal _ -> "being removed";
                     case NodeOperation.Move _ ->
                             "moving to token " + MoveChange.targetOf(state, node.hostId());
+                    case NodeOperation.InGroup _ ->
+                            node.state() == NodeState.NORMAL
+                                    ? "shifting tokens"
+                                    : "%s in a group of %d"
+                                            .formatted(node.state(), state.group().size());
                     case null ->
                             replacement == null
                                     ? node.state().toString()
@@ -30,14 +35,18 @@ public final class OperationChecks {
 
     /// @param feature what needs the level, as the subject of a sentence
     public static void requireLevelThree(ClusterState state, String feature) {
-        if (state.featureLevel() < FeatureLevel.THREE) {
+        requireLevel(state, FeatureLevel.THREE, feature);
+    }
+
+    public static void requireLevel(ClusterState state, int level, String feature) {
+        if (state.featureLevel() < level) {
             throw new InvalidTransformationException(
                     "%s requires feature level %d, but the cluster is at level %d: upgrade all nodes first"
-                            .formatted(feature, FeatureLevel.THREE, state.featureLevel()));
+                            .formatted(feature, level, state.featureLevel()));
         }
     }
 
-    /// Refuses a node that is moving, being removed, replacing another one, or being replaced.
+    /// Refuses a node that is in a group, moving, being removed, replacing another one, or being replaced.
     public static void requireIdle(ClusterState state, ClusterNode node) {
         if (state.operations().of(node.hostId()) != null
                 || state.operations().replacementOf(node.hostId()) != null) {

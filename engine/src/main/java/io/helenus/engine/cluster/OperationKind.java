@@ -1,6 +1,7 @@
 package io.helenus.engine.cluster;
 
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The topology operations as operators know them.
@@ -9,7 +10,8 @@ public enum OperationKind {
     REPLACEMENT,
     DECOMMISSION,
     REMOVAL,
-    MOVE;
+    MOVE,
+    BALANCING;
 
     /// The operation of a node; null if it has none. A replacement is the operation of the new node.
     public static @Nullable OperationKind of(ClusterState state, ClusterNode node) {
@@ -20,12 +22,16 @@ public enum OperationKind {
             case NodeOperation.Replacement _ -> REPLACEMENT;
             case NodeOperation.Removal _ -> REMOVAL;
             case NodeOperation.Move _ -> MOVE;
-            case null ->
-                    switch (node.state()) {
-                        case JOINING, ARRIVED -> BOOTSTRAP;
-                        case LEAVING, DEPARTED -> DECOMMISSION;
-                        case NORMAL -> null;
-                    };
+            case NodeOperation.InGroup _ -> Objects.requireNonNullElse(of(node.state()), BALANCING);
+            case null -> of(node.state());
+        };
+    }
+
+    private static @Nullable OperationKind of(NodeState state) {
+        return switch (state) {
+            case JOINING, ARRIVED -> BOOTSTRAP;
+            case LEAVING, DEPARTED -> DECOMMISSION;
+            case NORMAL -> null;
         };
     }
 

@@ -3,8 +3,12 @@ package io.helenus.engine.cluster;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.SchemaNames;
+import io.helenus.gossip.ring.Placement;
+import io.helenus.gossip.ring.ReplicationStrategy;
 import io.helenus.gossip.ring.Ring;
 import java.util.Collection;
+import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Checks topology operations against every replication that is in effect. During a [Relocation] a keyspace has two, and
@@ -14,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// | operation | during a replication change |
 /// |---|---|
 /// | bootstrap, decommission | waits before it begins; if it has begun, the replication change waits instead |
-/// | move | is refused |
+/// | move, balancing, decommission of a group | is refused |
 /// | removenode, replacement | goes first: its node is dead, and the replication change may be waiting for that node |
 /// | another replication change | takes its place, unless that drops a data centre which the first is adding |
 /// | cleanup | keeps the ranges of both replications ([io.helenus.engine.cluster.placement.OwnedRanges]) |
@@ -65,6 +69,26 @@ public final class ReplicationChecks {
         ReplicaShortage shortage = isForced ? null : ReplicaShortage.without(leaving, state);
         if (shortage != null) {
             throw new InvalidTransformationException(shortage.toString());
+        }
+    }
+
+    /// Refuses the decommission of a group after which a range would have fewer replicas. A whole quorum may be among the
+    /// leaving nodes, so each of them needs a successor.
+    static void requireFullReplicationWithout(ClusterState state, Set<UUID> leaving) {
+        Ring after = state.ring().filter(member -> !leaving.contains(member.hostId()));
+        if (after.members().isEmpty()) {
+            throw new InvalidTransformationException(
+                    "At least one node has to stay in the cluster");
+        }
+        for (KeyspaceSchema keyspace : state.placedKeyspaces()) {
+            ReplicationStrategy strategy = keyspace.replication().onRing();
+            int had = Placement.of(state.ring(), strategy).naturalOfRange(0).size();
+            int left = Placement.of(after, strategy).naturalOfRange(0).size();
+            if (left < had) {
+                throw new InvalidTransformationException(
+                        "Not enough live nodes to maintain replication factor in keyspace %s: %d of its %d replicas would remain. Name fewer nodes, or lower the replication factor first"
+                                .formatted(keyspace.name(), left, had));
+            }
         }
     }
 

@@ -1,6 +1,11 @@
 package io.helenus.engine.cluster;
 
+import io.helenus.gossip.ring.Ring;
 import io.helenus.gossip.ring.RingChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -11,9 +16,46 @@ import org.jspecify.annotations.Nullable;
 final class RingTransitions {
     private RingTransitions() {}
 
+    /// All changes in progress. The group has a single one, which comes last.
+    static List<RingChange> changes(ClusterState state) {
+        List<RingChange> changes = new ArrayList<>();
+        for (ClusterNode node : state.nodes().values()) {
+            RingChange change =
+                    state.operations().isInGroup(node.hostId()) ? null : change(state, node);
+            if (change != null) {
+                changes.add(change);
+            }
+        }
+        if (!state.group().isEmpty()) {
+            changes.add(groupChange(state));
+        }
+        return List.copyOf(changes);
+    }
+
+    private static RingChange groupChange(ClusterState state) {
+        Set<UUID> removed = new TreeSet<>();
+        Ring.Builder added = Ring.builder();
+        for (ClusterNode node : state.group()) {
+            if (node.state().ownsRanges()) {
+                removed.add(node.hostId());
+            } else {
+                added.add(node.member(), node.tokenArray());
+            }
+            if (node.state() == NodeState.NORMAL
+                    && state.operations().of(node.hostId())
+                            instanceof NodeOperation.InGroup shift) {
+                added.add(node.member(), node.withTokens(shift.otherTokens()).tokenArray());
+            }
+        }
+        return new RingChange.Group(removed, added.build());
+    }
+
     /// Null if the node has no operation of its own.
     static @Nullable RingChange change(ClusterState state, ClusterNode node) {
         NodeOperation operation = state.operations().of(node.hostId());
+        if (operation instanceof NodeOperation.InGroup) {
+            return state.ringChanges().getLast();
+        }
         if (operation instanceof NodeOperation.Replacement(UUID dead)) {
             return node.state() == NodeState.JOINING
                     ? new RingChange.Replace(dead, node.member())
@@ -33,6 +75,9 @@ final class RingTransitions {
     }
 
     static boolean isStreaming(ClusterState state, ClusterNode node) {
+        if (state.operations().of(node.hostId()) instanceof NodeOperation.InGroup member) {
+            return member.phase() == NodeOperation.Phase.STREAMING;
+        }
         return node.state() == NodeState.JOINING
                 || node.state() == NodeState.LEAVING
                 || (state.operations().of(node.hostId()) instanceof NodeOperation.Move move
@@ -59,9 +104,7 @@ final class RingTransitions {
         if (!isStreaming(state, node)) {
             return 3;
         }
-        boolean isBootstrap =
-                node.state() == NodeState.JOINING && state.operations().of(node.hostId()) == null;
-        return isBootstrap ? 1 : 2;
+        return OperationKind.of(state, node) == OperationKind.BOOTSTRAP ? 1 : 2;
     }
 
     /// @throws IllegalArgumentException if tokens or addresses collide, or an operation does not fit the ring
@@ -69,9 +112,10 @@ final class RingTransitions {
         var _ = state.ringOfAll();
         for (UUID hostId : state.operations().inProgress().keySet()) {
             RingChange change = change(state, state.require(hostId));
-            if (change != null) {
+            if (change != null && !state.operations().isInGroup(hostId)) {
                 var _ = change.applyTo(state.ring());
             }
         }
+        var _ = groupChange(state).applyTo(state.ring());
     }
 }

@@ -8,7 +8,8 @@ package io.helenus.engine.cluster;
 /// under the other.
 ///
 /// Driven by one thread; the planners of its changes may run on another.
-public sealed interface StagedChange permits MembershipChange, MoveChange, RelocationChange {
+public sealed interface StagedChange
+        permits GroupChange, MembershipChange, MoveChange, RelocationChange {
     /// What is next.
     sealed interface Step {}
 

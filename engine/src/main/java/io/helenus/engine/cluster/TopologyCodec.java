@@ -1,12 +1,20 @@
 package io.helenus.engine.cluster;
 
 import io.helenus.engine.cluster.ClusterTransformation.Abort;
+import io.helenus.engine.cluster.ClusterTransformation.AdvanceGroup;
 import io.helenus.engine.cluster.ClusterTransformation.AdvanceMove;
+import io.helenus.engine.cluster.ClusterTransformation.ConfirmHandover;
 import io.helenus.engine.cluster.ClusterTransformation.DeclareLost;
+import io.helenus.engine.cluster.ClusterTransformation.PauseAutomation;
 import io.helenus.engine.cluster.ClusterTransformation.RecoverMembers;
+import io.helenus.engine.cluster.ClusterTransformation.SetStopPermit;
+import io.helenus.engine.cluster.ClusterTransformation.StartGroupJoin;
+import io.helenus.engine.cluster.ClusterTransformation.StartGroupLeave;
 import io.helenus.engine.cluster.ClusterTransformation.StartMove;
 import io.helenus.engine.cluster.ClusterTransformation.StartRemove;
 import io.helenus.engine.cluster.ClusterTransformation.StartReplace;
+import io.helenus.engine.cluster.ClusterTransformation.StartShift;
+import io.helenus.gossip.ring.TokenAllocator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -16,7 +24,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/// Serialises [TopologyOperations] and their transformations for [ClusterCodec]. Stateless.
+/// Serialises [TopologyOperations], [Automation] and their transformations for [ClusterCodec]. Stateless.
 final class TopologyCodec {
     static final int START_REPLACE = 14;
     static final int START_REMOVE = 15;
@@ -26,6 +34,14 @@ final class TopologyCodec {
     static final int DECLARE_LOST = 19;
     static final int RECOVER_MEMBERS = 20;
 
+    static final int START_GROUP_JOIN = 26;
+    static final int START_GROUP_LEAVE = 27;
+    static final int START_SHIFT = 28;
+    static final int ADVANCE_GROUP = 29;
+    static final int CONFIRM_HANDOVER = 30;
+    static final int SET_STOP_PERMIT = 31;
+    static final int PAUSE_AUTOMATION = 32;
+    static final int DROPPED_MAX = 1_024;
     static final int LOST_MAX = 1 << 16;
 
     private static final int UUID_BYTES = 16;
@@ -49,6 +65,26 @@ final class TopologyCodec {
         };
     }
 
+    static ClusterOutput write(ClusterOutput out, ClusterTransformation.Scaling change) {
+        return switch (change) {
+            case StartGroupJoin(var nodes) ->
+                    out.u8(START_GROUP_JOIN).list(nodes, ClusterOutput::node);
+            case StartGroupLeave(var hostIds) ->
+                    out.u8(START_GROUP_LEAVE).list(hostIds, ClusterOutput::uuid);
+            case StartShift(var tokens) ->
+                    out.u8(START_SHIFT)
+                            .map(
+                                    tokens,
+                                    ClusterOutput::uuid,
+                                    (to, own) -> to.list(own, ClusterOutput::i64));
+            case AdvanceGroup() -> out.u8(ADVANCE_GROUP);
+            case ConfirmHandover(UUID hostId) -> out.u8(CONFIRM_HANDOVER).uuid(hostId);
+            case SetStopPermit(UUID hostId, boolean isHeld) ->
+                    out.u8(SET_STOP_PERMIT).uuid(hostId).bool(isHeld);
+            case PauseAutomation(boolean isPaused) -> out.u8(PAUSE_AUTOMATION).bool(isPaused);
+        };
+    }
+
     /// @param kind which has been read already
     static ClusterTransformation read(ClusterInput in, int kind) {
         return switch (kind) {
@@ -62,6 +98,16 @@ final class TopologyCodec {
                     new RecoverMembers(
                             hostIds(in, "lost nodes", ClusterCodec.NODES_MAX),
                             hostIds(in, "members", ClusterCodec.MEMBERS_MAX));
+            case START_GROUP_JOIN ->
+                    new StartGroupJoin(
+                            in.list("nodes", ClusterCodec.NODES_MAX, UUID_BYTES, in::node));
+            case START_GROUP_LEAVE ->
+                    new StartGroupLeave(hostIds(in, "nodes", ClusterCodec.NODES_MAX));
+            case START_SHIFT -> new StartShift(byHostId(in, "shifts", () -> tokens(in)));
+            case ADVANCE_GROUP -> new AdvanceGroup();
+            case CONFIRM_HANDOVER -> new ConfirmHandover(in.uuid("a host id"));
+            case SET_STOP_PERMIT -> new SetStopPermit(in.uuid("a host id"), in.flag("a permit"));
+            case PAUSE_AUTOMATION -> new PauseAutomation(in.flag("a pause"));
             default -> throw in.wrong("ends kind %d, which is unknown".formatted(kind));
         };
     }
@@ -78,6 +124,8 @@ final class TopologyCodec {
             case NodeOperation.Removal(UUID coordinator) -> out.u8(2).uuid(coordinator);
             case NodeOperation.Move(long otherToken, boolean hasStreamed) ->
                     out.u8(3).i64(otherToken).bool(hasStreamed);
+            case NodeOperation.InGroup(long startEpoch, var phase, var tokens) ->
+                    out.u8(4).i64(startEpoch).u8(phase.ordinal()).list(tokens, ClusterOutput::i64);
         }
     }
 
@@ -94,8 +142,34 @@ final class TopologyCodec {
             case 1 -> new NodeOperation.Replacement(in.uuid("a host id"));
             case 2 -> new NodeOperation.Removal(in.uuid("a coordinator"));
             case 3 -> new NodeOperation.Move(in.i64("a token"), in.u8("a phase") != 0);
-            default -> throw in.wrong("ends operation %d, known are 1 to 3".formatted(kind));
+            case 4 -> new NodeOperation.InGroup(in.i64("an epoch"), phase(in), tokens(in));
+            default -> throw in.wrong("ends operation %d, known are 1 to 4".formatted(kind));
         };
+    }
+
+    private static NodeOperation.Phase phase(ClusterInput in) {
+        int number = in.u8("a phase");
+        NodeOperation.Phase[] phases = NodeOperation.Phase.values();
+        if (number >= phases.length) {
+            throw in.wrong("ends phase %d, known are 0 to %d".formatted(number, phases.length - 1));
+        }
+        return phases[number];
+    }
+
+    private static List<Long> tokens(ClusterInput in) {
+        List<Long> tokens =
+                in.list("tokens", TokenAllocator.TOKENS_MAX, Long.BYTES, () -> in.i64("a token"));
+        in.requireAscending("tokens", tokens);
+        return tokens;
+    }
+
+    static void writeAutomation(ClusterOutput out, Automation automation) {
+        out.bool(automation.isPaused()).list(automation.stopPermits(), ClusterOutput::uuid);
+    }
+
+    static Automation readAutomation(ClusterInput in) {
+        return new Automation(
+                in.flag("a pause"), hostIds(in, "stop permits", ClusterCodec.NODES_MAX));
     }
 
     private static <T> SortedMap<UUID, T> byHostId(
@@ -103,7 +177,7 @@ final class TopologyCodec {
         List<Map.Entry<UUID, T>> entries =
                 in.list(
                         what,
-                        ClusterCodec.NODES_MAX,
+                        ClusterCodec.NODES_MAX + DROPPED_MAX,
                         UUID_BYTES + Long.BYTES,
                         () -> Map.entry(in.uuid("a host id"), value.get()));
         in.requireAscending(what, entries.stream().map(Map.Entry::getKey).toList());

@@ -9,6 +9,7 @@ import io.helenus.engine.cluster.ClusterTransformation.StartRemove;
 import io.helenus.engine.cluster.ClusterTransformation.StartReplace;
 import io.helenus.gossip.ring.Murmur3Token;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -33,6 +34,10 @@ final class TopologyEdit {
 
     TopologyOperations operations() {
         return new TopologyOperations(inProgress, abortEpochs, lost);
+    }
+
+    GroupEdit group() {
+        return new GroupEdit(before, edit, inProgress);
     }
 
     void apply(ClusterTransformation.Operation change) {
@@ -80,7 +85,7 @@ final class TopologyEdit {
                                 .formatted(token, owner));
             }
         }
-        if (before.nodes().size() == 1 || before.userTables().isEmpty()) {
+        if (before.nodes().size() == 1 || !before.hasUserTables()) {
             put(node.withTokens(List.of(token))); // there is nothing to stream
         } else {
             inProgress.put(node.hostId(), new NodeOperation.Move(token, false));
@@ -98,6 +103,12 @@ final class TopologyEdit {
     }
 
     private void abort(ClusterNode node) {
+        if (before.operations().isInGroup(node.hostId())
+                && before.isStreamingFor(node)
+                && node.state() != NodeState.JOINING) {
+            before.group().forEach(this::revert);
+            return;
+        }
         boolean isMoving =
                 inProgress.get(node.hostId()) instanceof NodeOperation.Move move
                         && !move.hasStreamed();
@@ -106,6 +117,10 @@ final class TopologyEdit {
                     "Node %s has no decommission, removal or move that is still streaming"
                             .formatted(node));
         }
+        revert(node);
+    }
+
+    private void revert(ClusterNode node) {
         put(node.withState(NodeState.NORMAL));
         inProgress.remove(node.hostId());
         abortEpochs.put(node.hostId(), before.epoch() + 1);
@@ -147,7 +162,9 @@ final class TopologyEdit {
     boolean reserves(long token) {
         return inProgress.values().stream()
                 .anyMatch(each ->
-                        each instanceof NodeOperation.Move move && move.otherToken() == token);
+                        (each instanceof NodeOperation.Move move && move.otherToken() == token)
+                                || (each instanceof NodeOperation.InGroup shift
+                                        && shift.otherTokens().contains(token)));
     }
 
     void onTakeOver(UUID hostId) {
@@ -170,6 +187,9 @@ final class TopologyEdit {
             OperationChecks.requireIdle(before, node);
         }
         abortEpochs.remove(node.hostId());
+        if (node.state() == NodeState.JOINING && before.operations().isInGroup(node.hostId())) {
+            rememberDropped(node);
+        }
         if (inProgress.remove(node.hostId()) instanceof NodeOperation.Replacement(UUID deadId)) {
             ClusterNode dead = edit.require(deadId).withState(NodeState.NORMAL);
             put(
@@ -179,6 +199,19 @@ final class TopologyEdit {
                             : dead);
             abortEpochs.put(deadId, before.epoch() + 1);
         }
+    }
+
+    /// Another node has registered the joiner, which may never have seen a state that contains it.
+    private void rememberDropped(ClusterNode joiner) {
+        List<Map.Entry<UUID, Long>> dropped =
+                abortEpochs.entrySet().stream()
+                        .filter(each -> before.node(each.getKey()) == null)
+                        .sorted(Map.Entry.comparingByValue())
+                        .toList();
+        if (dropped.size() >= TopologyCodec.DROPPED_MAX) {
+            abortEpochs.remove(dropped.getFirst().getKey());
+        }
+        abortEpochs.put(joiner.hostId(), before.epoch() + 1);
     }
 
     private void put(ClusterNode node) {

@@ -9,11 +9,12 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The part of the cluster state that tracks replacements, removals, moves and their aborts. Empty below
+/// The part of the cluster state that tracks replacements, removals, moves, groups and their aborts. Empty below
 /// [FeatureLevel#THREE]. Immutable.
 ///
 /// @param inProgress by the host id of the node that joins, leaves or moves
-/// @param abortEpochs by host id, the epoch at which an operation on that node was last aborted
+/// @param abortEpochs by host id, the epoch at which an operation on that node was last aborted; also of the latest
+///     joiners that were dropped from a group
 /// @param lost the nodes that an operator has declared permanently dead. They stay in this set after their
 ///     removal, so that one that returns is still recognised.
 public record TopologyOperations(
@@ -33,6 +34,10 @@ public record TopologyOperations(
         return inProgress.get(hostId);
     }
 
+    public boolean isInGroup(UUID hostId) {
+        return of(hostId) instanceof NodeOperation.InGroup;
+    }
+
     /// The node that is replacing this one; null if there is none.
     public @Nullable UUID replacementOf(UUID hostId) {
         for (Map.Entry<UUID, NodeOperation> each : inProgress.entrySet()) {
@@ -50,7 +55,7 @@ public record TopologyOperations(
         return lost.contains(hostId) || replacementOf(hostId) != null;
     }
 
-    boolean isAbortedSince(UUID hostId, long epoch) {
+    public boolean isAbortedSince(UUID hostId, long epoch) {
         return abortEpochs.getOrDefault(hostId, 0L) > epoch;
     }
 }

@@ -20,6 +20,8 @@
 /// | `MembershipChange` | the steps of bootstrap, replacement, decommission and removenode |
 /// | `RelocationChange` | the steps of a change of a keyspace's replication |
 /// | `MoveChange` | the steps of a change of a node's token |
+/// | `GroupChange` | the steps of nodes that join, leave or shift tokens together |
+/// | `Automation` | stop permits, and the pause of unattended operations |
 /// | `TopologyOperations`, `NodeOperation` | replacements, removals and moves in progress, aborts, and lost nodes |
 /// | `RingTransitions`, `OperationChecks` | what each operation does to the ring, and when it may start |
 /// | `ReplicationChecks` | which operations wait for a replication change, or are refused |
@@ -92,19 +94,28 @@
 /// | 20 recover     | list of u128 lost nodes · list of u128 members, both ascending           |
 /// | 24 roles       | changes, see `RoleCodec`                                                 |
 /// | 25 create      | as kind 1 · changes, which are the grants to the creator                 |
+/// | 26 group join  | list of node; this and later kinds need level 6                          |
+/// | 27 group leave | list of u128 host ids, ascending                                         |
+/// | 28 shift       | list of (u128 host id · list of i64 tokens), all ascending               |
+/// | 29 group step  |                                                                          |
+/// | 30 handover    | u128 host id                                                             |
+/// | 31 stop permit | u128 host id · u8 1 if it is held                                        |
+/// | 32 pause       | u8 1 if automation is paused                                             |
 /// | node           | u128 host id · endpoint · endpoint for clients · text data centre ·      |
 /// |                | text rack · u8 state · text release · list of i64 tokens, ascending      |
-/// | state          | u8 format (level plus 1, at most 4) · i64 feature level (from format 3) ·   |
+/// | state          | u8 format (2, 3, 4, 5 from levels 1, 2, 3, 6) · i64 feature level (from format 3) ·   |
 /// |                | u128 cluster id · text name · i64 epoch · u128 hash ·    |
 /// |                | u128 last proposer · list of node, ascending by host id · list of u128   |
 /// |                | members, ascending · list of (u128 proposal · i64 epoch), ascending by   |
 /// |                | epoch · bytes schema · u8 1 if rows are placed · list of relocation,     |
 /// |                | ascending by keyspace; the last two not in format 1, whose rows are not  |
 /// |                | placed · from format 4: operations · role catalog, see `RoleCodec`       |
+/// |                | · from format 5: u8 1 if paused · list of u128 stop permits, ascending   |
 /// | operations     | list of (u128 host id · operation) · list of (u128 host id · i64 epoch   |
 /// |                | of the last abort) · list of u128 lost nodes, all ascending by host id   |
 /// | operation      | u8 1 · u128 replaced node; or u8 2 · u128 coordinator of the removal; or |
 /// |                | u8 3 · i64 other token of the move · u8 1 if it has streamed             |
+/// |                | or u8 4 · i64 first epoch of the group · u8 phase · list of i64 tokens   |
 /// | relocation     | text keyspace · u8 1 if its rows have moved · list of (text option ·     |
 /// |                | text value) of the previous replication                                  |
 ///

@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// - `MOVED_NODE` when it has other tokens, `REMOVED_NODE` when it has left. A client that asks for its
 ///   peers then does not find it any more.
 /// - `REMOVED_NODE` for the old address and `NEW_NODE` for the new one when its address for clients changes.
+/// - `REMOVED_NODE` before `DOWN` when a node with a stop permit closes its port, and `NEW_NODE` when it is back. Most
+///   drivers ignore `DOWN` while they have connections.
 ///
 /// None comes twice in a row. Nodes that are there already when this one starts are not new. Any thread;
 /// publishing never waits.
@@ -38,12 +41,14 @@ final class ClusterEvents implements GossipListener {
     private final EventSink sink;
     private final Map<UUID, Watched> nodes = new TreeMap<>(); // guarded by this
     private final Map<Endpoint, Health> health = new HashMap<>(); // guarded by this, asked only
+    private Set<UUID> stopPermits = Set.of(); // guarded by this
     private boolean stateKnown; // guarded by this
 
     /// What clients know of a node.
     private static final class Watched {
         ClusterNode node;
         boolean announced;
+        boolean isWithdrawn;
         @Nullable Status told;
 
         Watched(ClusterNode node, boolean announced) {
@@ -67,6 +72,7 @@ final class ClusterEvents implements GossipListener {
     synchronized void changed(ClusterState state) {
         boolean first = !stateKnown;
         stateKnown = true;
+        stopPermits = state.automation().stopPermits();
         for (ClusterNode node : state.nodes().values()) {
             if (!node.hostId().equals(self) && node.state() != NodeState.JOINING) {
                 member(node, first);
@@ -156,8 +162,16 @@ final class ClusterEvents implements GossipListener {
             return; // gossip has not heard of it yet
         }
         boolean serves = now.up && now.ready;
-        if (serves && !watched.announced) {
+        if (now.up
+                && !now.ready
+                && watched.told == Status.UP
+                && stopPermits.contains(watched.node.hostId())) {
+            watched.isWithdrawn = true;
+            publish(watched, Topology.REMOVED_NODE);
+        }
+        if (serves && (!watched.announced || watched.isWithdrawn)) {
             watched.announced = true;
+            watched.isWithdrawn = false;
             publish(watched, Topology.NEW_NODE);
         }
         Status status = serves ? Status.UP : Status.DOWN;

@@ -83,6 +83,21 @@ final class LocalMember {
         }
     }
 
+    /// Why this node serves no user tables in a state; null if it does.
+    @Nullable String dataRefusal(@Nullable ClusterState state) {
+        if (state == null || state.node(identity.hostId()) == null) {
+            return "This node is not a member of its cluster";
+        } else if (state.operations().isWrittenOff(identity.hostId())) {
+            return "This node is being replaced, or was declared lost, and serves no data";
+        } else if (!state.hasRowsPlaced() && state.nodes().size() > 1 && state.hasUserTables()) {
+            return ("This cluster of %d nodes was created by a release that did not replicate: its rows"
+                            + " are not on their replicas, so user tables can be neither read nor written."
+                            + " When all nodes are up and run this release, run 'helenus node repair' on one of them")
+                    .formatted(state.nodes().size());
+        }
+        return null;
+    }
+
     /// The tokens of the first node of a cluster.
     List<Long> firstTokens() {
         if (!identity.tokens().isEmpty()) {

@@ -7,6 +7,11 @@ import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.config.Setting;
+import io.helenus.engine.maintenance.topology.Membership;
+import io.helenus.engine.node.automation.DriverRingRefresh;
+import io.helenus.engine.node.automation.NodeAutomation;
+import io.helenus.engine.node.automation.NodeBalancing;
+import io.helenus.engine.node.automation.SafeStop;
 import io.helenus.engine.node.backup.BackupWiring;
 import io.helenus.engine.node.backup.NodeArchive;
 import io.helenus.engine.node.backup.NodeColdStorage;
@@ -73,6 +78,7 @@ public final class Node implements AutoCloseable {
     private final NodeQueries queries;
     private final NodeRepair repair;
     private final NodeAdmin admin;
+    private final SafeStop safeStop;
 
     /// Starts a node on this machine's disks; returns when it serves requests.
     ///
@@ -167,17 +173,34 @@ public final class Node implements AutoCloseable {
         admin =
                 services.add(
                         "administration",
-                        new NodeAdmin(opened, node, parts, peers, statistics, queries));
+                        new NodeAdmin(
+                                opened,
+                                node,
+                                parts,
+                                peers,
+                                statistics,
+                                queries,
+                                services::notices));
         services.add("activation", new NodeActivation(node, peers::transfers));
         services.add("snapshot expiry", new SnapshotExpiry(node));
         services.add("pacing", new NodePacing(node, ports::clients));
+        Membership membership = opened.agreed().membership();
+        NodeAutomation automation =
+                services.add("groups and spares", new NodeAutomation(node, membership));
+        opened.agreed().joinBy(automation.newAdmission(options.cluster().gossip().intervalNanos()));
+        services.add(
+                "balancing",
+                new NodeBalancing(node, membership, statistics.metrics().topPartitions()));
+        services.add("ring refresh of drivers", new DriverRingRefresh(node, ports::server));
+        safeStop = services.add("safe stop", new SafeStop(node, automation.peers(), ports::server));
         services.add("task status", new NodeTaskStatus(node));
         peers.wire(
                 node,
                 local,
                 views.status(),
                 repair.service(),
-                List.of(replicas, hints, node.disks()),
+                automation.standby(),
+                List.of(replicas, hints, node.disks(), automation.standby()),
                 services::connect);
         upkeep.finishBatches(node.coordinator());
         services.add("cold storage", new NodeColdStorage(node, files));
@@ -216,6 +239,7 @@ public final class Node implements AutoCloseable {
         parts.moveLast(admin);
         access.awaitLogins(metadata.servingStop());
         metadata.servingStop().started(this::closePorts);
+        safeStop.serving(control);
     }
 
     private void exportMetrics(AdminService control) {
@@ -340,7 +364,11 @@ public final class Node implements AutoCloseable {
 
     @Override
     public void close() {
-        shutDown(opened, parts, ports);
+        try {
+            safeStop.beforeShutdown();
+        } finally {
+            shutDown(opened, parts, ports);
+        }
     }
 
     /// @param opened null if the start failed while it read the disk

@@ -49,6 +49,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,6 +70,7 @@ final class NodeAdmin implements NodeService {
     private final NodePeers peers;
     private final NodeStatistics statistics;
     private final NodeQueries queries;
+    private final Supplier<List<String>> notices;
     private final ExecutorService workers;
     private final ClusterCollector collector;
     private @Nullable AdminServer server;
@@ -79,7 +81,9 @@ final class NodeAdmin implements NodeService {
             NodeParts parts,
             NodePeers peers,
             NodeStatistics statistics,
-            NodeQueries queries) {
+            NodeQueries queries,
+            Supplier<List<String>> notices) {
+        this.notices = notices;
         this.opened = opened;
         this.node = node;
         this.parts = parts;
@@ -125,7 +129,7 @@ final class NodeAdmin implements NodeService {
         Transfers transfers = peers.transfers();
         return Stream.of(
                         new NodeRoutes(control, node.storage(), tables).routes(),
-                        new RingRoutes(control).routes(),
+                        new RingRoutes(control, notices).routes(),
                         new GossipRoutes(control).routes(),
                         new MembershipRoutes(control).routes(),
                         new SnapshotRoutes(control, node.storage(), tables, wallMillis).routes(),

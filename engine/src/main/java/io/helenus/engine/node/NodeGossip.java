@@ -24,6 +24,7 @@ final class NodeGossip implements LocalState {
     private final Disks disks;
     private final BooleanSupplier servesClients;
     private final Supplier<String> unbuiltViews;
+    private final LocalState standby;
     private final LongSupplier nanoTime;
     private boolean hasToldViews;
     private long loadBytes = -1;
@@ -36,8 +37,10 @@ final class NodeGossip implements LocalState {
             Disks disks,
             BooleanSupplier servesClients,
             Supplier<String> unbuiltViews,
+            LocalState standby,
             LongSupplier nanoTime) {
         this.unbuiltViews = unbuiltViews;
+        this.standby = standby;
         this.info = info;
         this.epoch = epoch;
         this.storage = storage;
@@ -63,6 +66,7 @@ final class NodeGossip implements LocalState {
         }
         out.accept(StateKey.NATIVE_READY, Boolean.toString(serving));
         out.accept(StateKey.DISK_SPACE, disks.gossipState(nanoTime.getAsLong()));
+        standby.tell(out);
         String views = unbuiltViews.get();
         hasToldViews |= !views.isEmpty();
         if (hasToldViews) {

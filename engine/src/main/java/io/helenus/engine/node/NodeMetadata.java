@@ -3,6 +3,7 @@ package io.helenus.engine.node;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.MembershipChange;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.agreement.Outcome;
@@ -20,6 +21,7 @@ import io.helenus.engine.maintenance.topology.OperationResumer;
 import io.helenus.engine.maintenance.topology.Rebuild;
 import io.helenus.engine.maintenance.topology.TopologyChangeDriver;
 import io.helenus.engine.maintenance.topology.TopologyOperator;
+import io.helenus.engine.node.automation.AutomationSettings;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.options.ClusterOptions;
 import io.helenus.engine.node.options.NodeOptions;
@@ -47,6 +49,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -94,6 +97,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     private final AddressAnnouncer announcer;
     private final CompletableFuture<@Nullable ClusterState> stopped = new CompletableFuture<>();
     private volatile @Nullable String dataRefusal;
+    private volatile JoinPreparation.@Nullable Policy joinPolicy;
 
     private NodeMetadata(
             NodeOptions options,
@@ -138,14 +142,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         membership =
                 new Membership(
                         service,
-                        MembershipChange.join(
-                                identity.hostId(),
-                                state ->
-                                        ClusterPlans.register(
-                                                        member.joining(),
-                                                        options.settings().initialTokens(),
-                                                        random)
-                                                .plan(state)),
+                        MembershipChange.join(identity.hostId(), this::registration),
                         steps,
                         timer,
                         executors.virtualThreadPerTask("helenus-membership"),
@@ -157,6 +154,18 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                         files,
                         service::isUp,
                         executors.virtualThreadPerTask("helenus-rebuild"));
+    }
+
+    /// Called before [#enter].
+    void joinBy(JoinPreparation.Policy policy) {
+        joinPolicy = policy;
+    }
+
+    private @Nullable ClusterTransformation registration(ClusterState state) {
+        ClusterPlans.Joining self = member.joining();
+        return ClusterPlans.register(
+                        self, latest -> Objects.requireNonNull(joinPolicy).allocate(self, latest))
+                .plan(state);
     }
 
     private void leaveLog() {
@@ -235,7 +244,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                         service::isUp,
                         options.cluster().membership().replaceMemberAfter());
         follow(balancer::changed);
-        judge(service.current());
+        dataRefusal = member.dataRefusal(service.current());
     }
 
     /// Passes on the present state, if there is one, and each later one.
@@ -244,25 +253,6 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         ClusterState present = service.current();
         if (present != null) {
             follower.accept(present);
-        }
-    }
-
-    /// Rows that are elsewhere than the ring says would not be found.
-    private void judge(@Nullable ClusterState state) {
-        if (state == null || state.node(identity.hostId()) == null) {
-            dataRefusal = "This node is not a member of its cluster";
-        } else if (state.operations().isWrittenOff(identity.hostId())) {
-            dataRefusal = "This node is being replaced, or was declared lost, and serves no data";
-        } else if (!state.hasRowsPlaced()
-                && state.nodes().size() > 1
-                && !state.userTables().isEmpty()) {
-            dataRefusal =
-                    ("This cluster of %d nodes was created by a release that did not replicate: its rows"
-                                    + " are not on their replicas, so user tables can be neither read nor written."
-                                    + " When all nodes are up and run this release, run 'helenus node repair' on one of them")
-                            .formatted(state.nodes().size());
-        } else {
-            dataRefusal = null;
         }
     }
 
@@ -310,6 +300,10 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
             throw new IOException(
                     "Cannot replace node %s (replace_address): no seed belongs to a cluster. Add a live node of that cluster to the seeds"
                             .formatted(replaced));
+        }
+        if (options.settings().get(AutomationSettings.SPARE) && identity.tokens().isEmpty()) {
+            throw new IOException(
+                    "A spare cannot found a cluster (spare): add a live node of its cluster to the seeds");
         }
         joinMarker.clear();
         ClusterNode first = member.joining().withTokens(member.firstTokens());
@@ -415,7 +409,9 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         UUID dead =
                 service.state().node(hostId) == null && joinMarker.isSet()
                         ? new JoinPreparation(service, member.joining(), gossip)
-                                .run(options.cluster().membership().replaceAddress())
+                                .run(
+                                        options.cluster().membership().replaceAddress(),
+                                        Objects.requireNonNull(joinPolicy))
                         : null;
         ClusterState present =
                 awaitState(state -> state.node(hostId) != null || state.node(self()) == null);
@@ -519,7 +515,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     // ---- from then on
 
     private void keepUp(@Nullable ClusterState before, ClusterState after) {
-        judge(after);
+        dataRefusal = member.dataRefusal(after);
         UUID hostId = identity.hostId();
         if (after.node(hostId) == null) {
             ClusterNode last = before == null ? null : before.node(hostId);

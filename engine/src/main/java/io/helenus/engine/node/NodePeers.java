@@ -1,6 +1,7 @@
 package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.gossip.GossipListener;
+import io.helenus.engine.cluster.gossip.LocalState;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.connection.InternodeTls;
 import io.helenus.engine.maintenance.repair.RepairService;
@@ -63,6 +64,7 @@ final class NodePeers implements NodeService {
             LocalNode local,
             ViewBuildStatus viewBuilds,
             RepairService repairs,
+            LocalState standby,
             List<GossipListener> listeners,
             Consumer<Messenger> whenConnected)
             throws IOException {
@@ -76,7 +78,7 @@ final class NodePeers implements NodeService {
         List<GossipListener> allListeners =
                 new ArrayList<>(List.of(local.peerFacts(), newClusterEvents(node)));
         allListeners.addAll(listeners);
-        NodeInternode.Identity identity = newIdentity(node, local, viewBuilds);
+        NodeInternode.Identity identity = newIdentity(node, local, viewBuilds, standby);
         Coordinator coordinator = node.coordinator();
         RangeMovements moves = newMovements(node);
         agreed.membership().movesRowsWith(moves, () -> coordinator.handOver(node.hints()));
@@ -110,7 +112,7 @@ final class NodePeers implements NodeService {
     }
 
     private NodeInternode.Identity newIdentity(
-            NodeContext node, LocalNode local, ViewBuildStatus viewBuilds) {
+            NodeContext node, LocalNode local, ViewBuildStatus viewBuilds, LocalState standby) {
         return new NodeInternode.Identity(
                 options.settings().clusterName(),
                 LocalNode.PARTITIONER,
@@ -121,8 +123,9 @@ final class NodePeers implements NodeService {
                         node.cluster()::epoch,
                         node.storage(),
                         node.disks(),
-                        local::isServingClients,
+                        ports::acceptsClients,
                         viewBuilds::unbuilt,
+                        standby,
                         node.nanoTime()));
     }
 

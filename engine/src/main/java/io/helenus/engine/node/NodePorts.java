@@ -72,10 +72,20 @@ final class NodePorts {
         return clients;
     }
 
+    /// Null while the native protocol server is stopped.
+    @Nullable NativeServer server() {
+        ClientService service = clients;
+        return service == null ? null : service.server();
+    }
+
+    boolean acceptsClients() {
+        NativeServer server = server();
+        return server != null && server.isAccepting();
+    }
+
     /// Null unless the native protocol server listens.
     @Nullable InetSocketAddress nativeAddress() {
-        ClientService service = clients;
-        NativeServer server = service == null ? null : service.server();
+        NativeServer server = server();
         return server == null ? null : server.address();
     }
 

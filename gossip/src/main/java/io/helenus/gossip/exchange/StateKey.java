@@ -28,7 +28,9 @@ public enum StateKey {
     /// Ids of materialized views that have not got all rows of the node yet, with commas between them.
     UNBUILT_VIEWS(12),
     /// Capacity, free space and usage level of the data disk.
-    DISK_SPACE(13);
+    DISK_SPACE(13),
+    /// Describes a node that waits outside the ring, to join it or as a spare; empty once it has registered.
+    STANDBY(14);
 
     private static final StateKey[] BY_NUMBER = new StateKey[values().length + 1];
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The assignment of tokens to members. Immutable. A token's member owns the range that ends at the token: from the
@@ -99,9 +100,14 @@ public final class Ring {
 
     /// The part of the ring that a data centre has.
     public Ring inDataCenter(String dataCenter) {
+        return filter(member -> member.location().dataCenter().equals(dataCenter));
+    }
+
+    /// The ring of some of the members.
+    public Ring filter(Predicate<Member> isKept) {
         Builder part = builder();
         for (Member member : members) {
-            if (member.location().dataCenter().equals(dataCenter)) {
+            if (isKept.test(member)) {
                 part.add(member, tokensOf(member.hostId()));
             }
         }
@@ -187,7 +193,7 @@ public final class Ring {
         return after == ascending.length ? 0 : after;
     }
 
-    boolean hasToken(long token) {
+    public boolean hasToken(long token) {
         return Arrays.binarySearch(tokens, token) >= 0;
     }
 

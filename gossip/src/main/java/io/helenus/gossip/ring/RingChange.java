@@ -1,6 +1,7 @@
 package io.helenus.gossip.ring;
 
 import java.util.Arrays;
+import java.util.Set;
 import java.util.UUID;
 
 /// A ring change in progress: it is committed, but not complete until its data has been streamed.
@@ -85,6 +86,29 @@ public sealed interface RingChange {
         @Override
         public int hashCode() {
             return 31 * hostId.hashCode() + Arrays.hashCode(tokens);
+        }
+    }
+
+    /// Several members join, leave or get other tokens in one step. The rings in between never exist, so they add no
+    /// pending replicas.
+    ///
+    /// @param removed the members that leave or get other tokens
+    /// @param added the members that join or get other tokens, with their new tokens
+    record Group(Set<UUID> removed, Ring added) implements RingChange {
+        public Group {
+            removed = Set.copyOf(removed);
+        }
+
+        @Override
+        public Ring applyTo(Ring ring) {
+            Ring.Builder next = Ring.builder();
+            for (Member member : ring.members()) {
+                if (!removed.contains(member.hostId())) {
+                    next.add(member, ring.tokensOf(member.hostId()));
+                }
+            }
+            added.members().forEach(member -> next.add(member, added.tokensOf(member.hostId())));
+            return next.build();
         }
     }
 }

@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 
 /// Chooses the tokens of a joining node so that all nodes of its data centre end up with about the same replicated
-/// ownership.
+/// ownership, or with one in proportion to their weights.
 ///
 /// If each rack holds one replica of all data (there are as many racks as replicas), or every node holds all data, each
 /// rack is treated as a separate ring. The new node then takes exactly the excess ownership of each node in its rack,
@@ -45,10 +46,17 @@ public final class TokenAllocator {
     private final Member joining;
     private final int count;
     private final int factor;
+    private final ToDoubleFunction<Member> weight;
     private final RandomGenerator random;
 
     private TokenAllocator(
-            Ring ring, Member joining, int count, int factor, RandomGenerator random) {
+            Ring ring,
+            Member joining,
+            int count,
+            int factor,
+            ToDoubleFunction<Member> weight,
+            RandomGenerator random) {
+        this.weight = weight;
         this.ring = ring;
         this.joining = joining;
         this.count = count;
@@ -61,6 +69,17 @@ public final class TokenAllocator {
     /// @return tokens that the ring does not have, ascending
     public static long[] allocate(
             Ring ring, Member joining, int count, int factor, RandomGenerator random) {
+        return allocate(ring, joining, count, factor, _ -> 1, random);
+    }
+
+    /// @param weight positive, such as a node's disk capacity
+    public static long[] allocate(
+            Ring ring,
+            Member joining,
+            int count,
+            int factor,
+            ToDoubleFunction<Member> weight,
+            RandomGenerator random) {
         if (count < 1 || count > TOKENS_MAX) {
             throw new IllegalArgumentException(
                     "num_tokens is %d, must be in 1..%d".formatted(count, TOKENS_MAX));
@@ -70,7 +89,7 @@ public final class TokenAllocator {
                     "Replication factor to allocate tokens for is %d, must be at least 1"
                             .formatted(factor));
         }
-        return new TokenAllocator(ring, joining, count, factor, random).allocate();
+        return new TokenAllocator(ring, joining, count, factor, weight, random).allocate();
     }
 
     private long[] allocate() {
@@ -84,19 +103,14 @@ public final class TokenAllocator {
             return evenOut(dataCenter);
         }
         if (everyNodeHasAll || rackHasOneCopy) {
-            return evenOut(rackOnly(dataCenter));
+            return evenOut(
+                    dataCenter.filter(member -> member.location().equals(joining.location())));
         }
         return new Search(dataCenter, evenOut(dataCenter)).run();
     }
 
-    private Ring rackOnly(Ring dataCenter) {
-        Ring.Builder part = Ring.builder();
-        for (Member member : dataCenter.members()) {
-            if (member.location().equals(joining.location())) {
-                part.add(member, dataCenter.tokensOf(member.hostId()));
-            }
-        }
-        return part.build();
+    private double totalWeight(Ring peers) {
+        return peers.members().stream().mapToDouble(weight).sum() + weight.applyAsDouble(joining);
     }
 
     /// Tokens that even out how much of the ring itself each of the peers and the new node own.
@@ -149,10 +163,10 @@ public final class TokenAllocator {
         for (int i = 0; i < peers.tokenCount(); i++) {
             ranges.computeIfAbsent(peers.owner(i), _ -> new ArrayList<>()).add(peers.range(i));
         }
-        double target = 1.0 / (ranges.size() + 1);
+        double total = totalWeight(peers);
         List<Donor> donors = new ArrayList<>();
         for (Map.Entry<Member, List<TokenRange>> entry : ranges.entrySet()) {
-            donors.add(new Donor(entry.getValue(), target));
+            donors.add(new Donor(entry.getValue(), weight.applyAsDouble(entry.getKey()) / total));
         }
         return donors;
     }
@@ -229,7 +243,8 @@ public final class TokenAllocator {
         private final int[] baseOwners;
         private final ReplicaWalk walk;
         private final int[] found;
-        private final double target;
+        private final double[] targets; // by member
+
         private long[] own; // the tokens that are moved about
 
         // Rebuilt by each try: the ring with the tokens of that try.
@@ -247,7 +262,12 @@ public final class TokenAllocator {
                             Map.of(joining.location().dataCenter(), factor));
             walk = ReplicaWalk.networkTopology(members, strategy);
             found = new int[walk.replicasMax()];
-            target = (double) walk.replicasMax() / members.size();
+            double total = totalWeight(dataCenter);
+            targets =
+                    members.stream()
+                            .mapToDouble(member ->
+                                    walk.replicasMax() * weight.applyAsDouble(member) / total)
+                            .toArray();
             own = start;
             tokens = new long[baseTokens.length + count];
             owners = new int[tokens.length];
@@ -324,8 +344,8 @@ public final class TokenAllocator {
                 left = tokens[i];
             }
             double sum = 0;
-            for (double share : shares) {
-                double off = share / target - 1;
+            for (int i = 0; i < shares.length; i++) {
+                double off = shares[i] / targets[i] - 1;
                 sum += off * off * (off > 0 ? 2 : 1); // too much is worse than too little
             }
             return sum / shares.length;

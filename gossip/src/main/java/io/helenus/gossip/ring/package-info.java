@@ -5,7 +5,7 @@
 /// |-----------------------|----------------------------------------------------------------|
 /// | `Murmur3Token`        | the token of a partition key                                   |
 /// | `Ring`                | which member has which tokens                                  |
-/// | `RingChange`          | a join, leave, replace or move in progress                     |
+/// | `RingChange`          | a join, leave, replace or move in progress, or a group of them |
 /// | `ReplicationStrategy` | how replicas are found: Simple, NetworkTopology, Local         |
 /// | `Placement`           | replicas of every token, natural and pending, for one strategy |
 /// | `RangeMovement`       | what has to be streamed from one placement to the next         |

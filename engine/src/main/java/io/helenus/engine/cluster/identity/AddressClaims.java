@@ -64,7 +64,7 @@ public final class AddressClaims {
                 ("Another cluster named '%s' (id %s, reported by %s) has this node's address, %s,"
                                 + " registered to its node %s")
                         .formatted(own.name(), clusterId, from, messenger.self(), hostId);
-        boolean isEstablished = own.nodes().size() > 1 && !own.userTables().isEmpty();
+        boolean isEstablished = own.nodes().size() > 1 && own.hasUserTables();
         if (isEstablished || own.node(from) != null) {
             LOG.warn("{}. This node stays in its own cluster, {}", claim, own.clusterId());
             return;

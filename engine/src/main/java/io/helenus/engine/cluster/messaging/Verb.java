@@ -86,6 +86,10 @@ public enum Verb {
     /// Since version 6: a replica assigns the dot of a write; see [io.helenus.engine.replication.siblings.write].
     SIBLING_LEAD(108, false, Duration.ofSeconds(10)),
 
+    /// Since version 7: what a node knows of another; see [io.helenus.engine.maintenance.availability].
+    PEER_VIEW(201, false, Duration.ofSeconds(10)),
+    /// Since version 7: bytes and requests by token; see [io.helenus.engine.maintenance.balance].
+    RING_LOAD(202, false, Duration.ofMinutes(1)),
     /// A request of [io.helenus.engine.maintenance.topology].
     FETCH_ROWS(20, false, Duration.ofSeconds(10));
 

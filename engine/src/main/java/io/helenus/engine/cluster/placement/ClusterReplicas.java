@@ -107,6 +107,8 @@ public final class ClusterReplicas {
                 members.add(join.member());
             } else if (change instanceof RingChange.Replace replace) {
                 members.add(replace.member());
+            } else if (change instanceof RingChange.Group group) {
+                members.addAll(group.added().members());
             }
         }
         for (Member member : members) {
@@ -319,9 +321,11 @@ public final class ClusterReplicas {
     }
 
     /// Who can keep a write for a node that is away: those of this data centre if there are any.
-    public List<ReplicaNode> keepersFor(ReplicaNode away) {
+    public synchronized List<ReplicaNode> keepersFor(ReplicaNode away) {
         List<ReplicaNode> keepers = new ArrayList<>(others());
-        keepers.removeIf(node -> !node.isUp() || node.equals(away));
+        // A node outside the ring may leave, or abort its bootstrap, with the hint.
+        keepers.removeIf(node ->
+                !node.isUp() || node.equals(away) || ring.member(node.member().hostId()) == null);
         if (keepers.stream().anyMatch(ReplicaNode::isInLocalDatacenter)) {
             keepers.removeIf(node -> !node.isInLocalDatacenter());
         }

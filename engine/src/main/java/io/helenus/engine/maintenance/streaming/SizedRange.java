@@ -32,6 +32,18 @@ public record SizedRange(TokenRange range, long bytes) {
         return sizes;
     }
 
+    /// Adds the bytes that a table has on the local disk in each range.
+    public static void addLocalBytes(TableStore table, List<TokenRange> ranges, long[] bytes) {
+        List<SSTable> pinned = SSTableSlice.pinAll(table);
+        try {
+            pinned.stream()
+                    .filter(file -> file.isOpen() && !file.isCold())
+                    .forEach(file -> add(file, ranges, bytes));
+        } finally {
+            pinned.forEach(SSTable::release);
+        }
+    }
+
     private static void add(SSTable file, List<TokenRange> ranges, long[] bytes) {
         try (BlockExporter index =
                 new BlockExporter(file.reader(), file.table().settings().sstable())) {

@@ -15,6 +15,7 @@ import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,7 +30,7 @@ public final class JoinPreparation {
     private static final Logger LOG = LoggerFactory.getLogger(JoinPreparation.class);
 
     /// Gossip rounds after which all other nodes know of a new one, and it knows of them.
-    private static final int HEARD_ROUNDS = 4;
+    public static final int HEARD_ROUNDS = 4;
 
     /// Gossip rounds for which a node that the seed sees up may take to show that it is.
     private static final int SUSPECT_ROUNDS = 30;
@@ -45,6 +46,20 @@ public final class JoinPreparation {
         boolean wasUpAtSeed(UUID hostId);
     }
 
+    /// Decides how a node joins that has no `replace_address`.
+    public interface Policy {
+        /// Blocks until it is clear which node this one replaces.
+        ///
+        /// @return null for an ordinary bootstrap
+        @Nullable UUID awaitVacancy(ClusterPlans.Joining self) throws IOException;
+
+        /// Blocks while further nodes arrive that can join with this one, and for at least [#HEARD_ROUNDS].
+        void awaitGroup(ClusterPlans.Joining self, Gossip gossip) throws IOException;
+
+        /// This node with its tokens, and the others of its group. Any thread.
+        List<ClusterNode> allocate(ClusterPlans.Joining self, ClusterState state);
+    }
+
     private final ClusterMetadata cluster;
     private final ClusterPlans.Joining self;
     private final Gossip gossip;
@@ -55,21 +70,26 @@ public final class JoinPreparation {
         this.gossip = gossip;
     }
 
-    /// @param replaceAddress names the node to replace; null for an ordinary bootstrap
+    /// @param replaceAddress names the node to replace; null if the policy decides
     /// @return the host id of the node to replace; null for an ordinary bootstrap
     /// @throws IOException if that node cannot be replaced
-    public @Nullable UUID run(@Nullable String replaceAddress) throws IOException {
+    public @Nullable UUID run(@Nullable String replaceAddress, Policy policy) throws IOException {
         abortPredecessor();
-        ClusterNode dead = replaceAddress == null ? null : claim(replaceAddress);
-        if (dead != null || !cluster.state().userTables().isEmpty()) {
-            // Writes wait for this node once it is registered, so coordinators must see it up by
-            // then.
-            for (int i = 0; i < HEARD_ROUNDS; i++) {
-                gossip.awaitRound();
+        String name = replaceAddress;
+        if (name == null) {
+            UUID vacant = policy.awaitVacancy(self);
+            if (vacant == null) {
+                if (cluster.state().hasUserTables()) {
+                    policy.awaitGroup(self, gossip);
+                }
+                return null;
             }
+            name = vacant.toString();
         }
-        if (dead == null) {
-            return null;
+        ClusterNode dead = claim(name);
+        // Writes wait for this node once it is registered, so coordinators must see it up by then.
+        for (int i = 0; i < HEARD_ROUNDS; i++) {
+            gossip.awaitRound();
         }
         if (!dead.endpoint().equals(self.endpoint())) {
             requireDown(dead);

@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.GroupChange;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.MemberPlacement;
 import io.helenus.engine.cluster.MembershipChange;
@@ -224,6 +225,18 @@ public final class Membership {
                 () ->
                         steps.take(
                                 new MoveChange(self, token, epoch), state -> move(state, self), 0));
+    }
+
+    /// Takes the remaining steps of the cluster's group. Completes like [#leave].
+    CompletionStage<Outcome> driveGroup() {
+        return drive(
+                cluster.state().clusterId(),
+                "group operation",
+                () ->
+                        steps.take(
+                                new GroupChange(),
+                                state -> move(state, state.group().getFirst().hostId()),
+                                0));
     }
 
     /// Whether this node is running a decommission, move or removal of a node.

@@ -71,7 +71,7 @@ public final class OperationResumer {
 
     private Next check() {
         ClusterState state = cluster.state();
-        ClusterNode node = hasResumed ? null : state.nextToMove();
+        ClusterNode node = hasResumed ? null : subject(state);
         CompletionStage<?> resumed =
                 node == null || membership.isDriving(node.hostId()) ? null : resume(state, node);
         hasResumed = resumed != null;
@@ -80,6 +80,16 @@ public final class OperationResumer {
         }
         LOG.info("Resuming the {} of node {}", OperationKind.of(state, node), node);
         return Next.when(resumed.handle((result, failure) -> ended(node, result, failure)));
+    }
+
+    /// All members of a leaving group take part at once. They learn of their decommission here.
+    private @Nullable ClusterNode subject(ClusterState state) {
+        ClusterNode self = state.node(cluster.hostId());
+        boolean leavesInGroup =
+                self != null
+                        && state.operations().isInGroup(self.hostId())
+                        && self.state().shown() == NodeState.LEAVING;
+        return leavesInGroup ? self : state.nextToMove();
     }
 
     private static Next ended(

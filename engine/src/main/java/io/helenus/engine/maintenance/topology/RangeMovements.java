@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeOperation;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Timer;
@@ -124,6 +125,8 @@ public final class RangeMovements {
                     case NodeOperation.Replacement _ -> "Replacement by";
                     case NodeOperation.Removal _ -> "Removal of";
                     case NodeOperation.Move _ -> "Move of";
+                    case NodeOperation.InGroup _ ->
+                            "Group %s with".formatted(OperationKind.of(state, subject));
                     case null ->
                             subject.state() == NodeState.JOINING
                                     ? "Bootstrap of"

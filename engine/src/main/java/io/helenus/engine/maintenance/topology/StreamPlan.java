@@ -8,7 +8,6 @@ import io.helenus.engine.maintenance.streaming.QuorumOverlap;
 import io.helenus.engine.maintenance.streaming.RangeFetch.Part;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
-import io.helenus.engine.schema.SchemaNames;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Member;
 import io.helenus.gossip.ring.Placement;
@@ -19,6 +18,7 @@ import io.helenus.gossip.ring.Ring;
 import io.helenus.gossip.ring.TokenRange;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,27 +38,22 @@ final class StreamPlan {
     private final ClusterState state;
     private final boolean isLeaving;
     private final boolean isRemoval;
+    private final boolean isGroup;
 
     /// @param subject the node that joins, leaves or moves
     StreamPlan(ClusterState state, ClusterNode subject) {
         this.state = state;
         isLeaving = subject.state() == NodeState.LEAVING;
         isRemoval = state.operations().of(subject.hostId()) instanceof NodeOperation.Removal;
+        isGroup = state.operations().isInGroup(subject.hostId());
         Ring before = state.ring();
         Ring after = state.ringAfter(subject);
-        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
-            boolean isPlaced =
-                    !SchemaNames.isSystem(keyspace.name())
-                            && !keyspace.tables().isEmpty()
-                            && keyspace.replication().strategy()
-                                    != ReplicationParams.Strategy.LOCAL;
-            if (isPlaced) {
-                ReplicationStrategy strategy = state.readBy(keyspace).onRing();
-                movements.put(
-                        keyspace,
-                        RangeMovement.between(
-                                Placement.of(before, strategy), Placement.of(after, strategy)));
-            }
+        for (KeyspaceSchema keyspace : state.placedKeyspaces()) {
+            ReplicationStrategy strategy = state.readBy(keyspace).onRing();
+            movements.put(
+                    keyspace,
+                    RangeMovement.between(
+                            Placement.of(before, strategy), Placement.of(after, strategy)));
         }
     }
 
@@ -91,7 +86,10 @@ final class StreamPlan {
             for (RangeMovement movement : ofKeyspace) {
                 for (Member gaining : movement.gained()) {
                     if (gaining.hostId().equals(hostId)) {
-                        Sources sources = sources(state.readBy(keyspace), movement, gaining, isUp);
+                        Sources sources =
+                                isGroup
+                                        ? sourcesInGroup(movement, gaining, isUp)
+                                        : sources(state.readBy(keyspace), movement, gaining, isUp);
                         bySources
                                 .computeIfAbsent(sources, _ -> new ArrayList<>())
                                 .add(movement.range());
@@ -119,7 +117,33 @@ final class StreamPlan {
         List<Member> lost = usable(movement.lost());
         boolean isLostDead =
                 isLeaving && lost.stream().noneMatch(each -> isUp.test(each.endpoint()));
-        List<Member> from = lost.isEmpty() || isLostDead ? others : lost;
+        return requireUp(lost.isEmpty() || isLostDead ? others : lost, others, isUp);
+    }
+
+    /// A range may exchange several replicas at once. Each new one streams from a different old one of its data centre, so a
+    /// write keeps its number of copies there. Without such a partner it streams from all old replicas.
+    private Sources sourcesInGroup(
+            RangeMovement movement, Member gaining, Predicate<Endpoint> isUp) {
+        List<Member> gained = inDatacenterOf(gaining, movement.gained().members());
+        List<Member> lost = inDatacenterOf(gaining, usable(movement.lost()));
+        List<Member> all = usable(movement.before());
+        return requireUp(
+                gained.size() == lost.size() ? List.of(lost.get(gained.indexOf(gaining))) : all,
+                all,
+                isUp);
+    }
+
+    /// By rack, so that partners tend to share one, and then by host id, so that all nodes pair them alike.
+    private static List<Member> inDatacenterOf(Member gaining, List<Member> members) {
+        return members.stream()
+                .filter(each ->
+                        each.location().dataCenter().equals(gaining.location().dataCenter()))
+                .sorted(Comparator.comparing(Member::location).thenComparing(Member::hostId))
+                .toList();
+    }
+
+    private static Sources requireUp(
+            List<Member> from, List<Member> others, Predicate<Endpoint> isUp) {
         for (Member member : from) {
             if (!isUp.test(member.endpoint())) {
                 throw new IllegalStateException(

@@ -1,15 +1,23 @@
 package io.helenus.engine.maintenance.topology;
 
 import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.MoveChange;
+import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationChecks;
 import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.metadata.ClusterListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.gossip.ring.Ring;
+import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,7 +25,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks and starts the operator's commands to move a token, assassinate a node and abort an operation. Any thread;
+/// Checks and starts the operator's commands to move tokens, decommission a group, assassinate a node and abort an operation. Any thread;
 /// never blocks. Each stage completes with `Unchanged` on success, and each method throws an
 /// [InvalidTransformationException] if the command is refused at once.
 public final class TopologyOperator {
@@ -52,15 +60,91 @@ public final class TopologyOperator {
         if (!Long.valueOf(token).equals(MoveChange.targetOf(state, self.hostId()))) {
             OperationChecks.requireSingleToken(self);
             OperationChecks.requireNoOperation(state, "move a token");
-            for (ClusterNode node : state.nodes().values()) {
-                if (!isUp.test(node) && !state.userTables().isEmpty()) {
-                    throw new InvalidTransformationException(
-                            "Node %s is down and may have to send or receive data: start, replace or remove it first"
-                                    .formatted(node));
-                }
-            }
+            requireAllUp(state);
         }
         return membership.move(token, state.epoch());
+    }
+
+    private void requireAllUp(ClusterState state) {
+        for (ClusterNode node : state.nodes().values()) {
+            if (!isUp.test(node) && state.hasUserTables()) {
+                throw new InvalidTransformationException(
+                        "Node %s is down and may have to send or receive data: start, replace or remove it first"
+                                .formatted(node));
+            }
+        }
+    }
+
+    /// Decommissions nodes as a group, or waits for their decommission that is in progress.
+    public CompletionStage<Outcome> decommission(SortedSet<UUID> hostIds) {
+        return runGroup(
+                state -> {
+                    boolean hasBegun =
+                            state.group().stream()
+                                    .filter(node -> node.state().shown() == NodeState.LEAVING)
+                                    .map(ClusterNode::hostId)
+                                    .toList()
+                                    .containsAll(hostIds);
+                    if (hasBegun) {
+                        return null;
+                    }
+                    requireAllUp(state);
+                    return new ClusterTransformation.StartGroupLeave(hostIds);
+                },
+                state -> hostIds.stream().allMatch(hostId -> state.node(hostId) == null));
+    }
+
+    /// Gives nodes other tokens, as a group.
+    ///
+    /// @param planned the ring for which they were chosen
+    public CompletionStage<Outcome> shift(Ring planned, SortedMap<UUID, List<Long>> tokens) {
+        return runGroup(
+                state -> {
+                    if (!state.ring().equals(planned)) {
+                        throw new InvalidTransformationException(
+                                "The ring has changed since it was measured: try again");
+                    }
+                    requireAllUp(state);
+                    return new ClusterTransformation.StartShift(tokens);
+                },
+                state ->
+                        state.nodes().values().stream()
+                                .anyMatch(node -> node.tokens().equals(tokens.get(node.hostId()))));
+    }
+
+    private CompletionStage<Outcome> runGroup(
+            ClusterPlanner start, Predicate<ClusterState> hasSucceeded) {
+        return cluster.propose(start)
+                .thenCompose(outcome ->
+                        switch (outcome) {
+                            case Outcome.Committed(_, ClusterState begun) ->
+                                    awaitGroup(begun, hasSucceeded);
+                            case Outcome.Unchanged(ClusterState begun) ->
+                                    awaitGroup(begun, hasSucceeded);
+                            case Outcome.Refused _, Outcome.Unavailable _, Outcome.Unknown _ ->
+                                    CompletableFuture.completedStage(outcome);
+                        });
+    }
+
+    private CompletionStage<Outcome> awaitGroup(
+            ClusterState begun, Predicate<ClusterState> hasSucceeded) {
+        CompletableFuture<Outcome> end = new CompletableFuture<>();
+        ClusterListener listener =
+                (_, state) -> {
+                    if (state.epoch() >= begun.epoch() && state.group().isEmpty()) {
+                        boolean _ =
+                                end.complete(
+                                        hasSucceeded.test(state)
+                                                ? new Outcome.Unchanged(state)
+                                                : new Outcome.Refused(
+                                                        state,
+                                                        new InvalidTransformationException(
+                                                                "the operation was aborted")));
+                    }
+                };
+        cluster.addListener(listener);
+        listener.changed(null, cluster.state());
+        return end.whenComplete((_, _) -> cluster.removeListener(listener));
     }
 
     /// Removes a dead node at once, without streaming.

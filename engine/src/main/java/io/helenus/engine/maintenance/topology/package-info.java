@@ -8,7 +8,8 @@
 /// |---|---|
 /// | `Membership` | the entry point for bootstrap, decommission and removenode |
 /// | `JoinPreparation` | frees a new node's address, and finds the dead node that it replaces |
-/// | `TopologyOperator` | the entry point for move, assassinate and abort |
+/// | `TopologyOperator` | the entry point for move, balancing, the decommission of a group, assassinate and abort |
+/// | `GroupDriver` | drives the nodes that join, leave or shift tokens together, and drops dead joiners |
 /// | `OperationResumer` | resumes a decommission, move or removal that has lost its driver |
 /// | `Rebuild`, `RebuildPlan` | stream the ranges that this node already owns again |
 /// | `TopologyChangeDriver` | runs the steps of a [io.helenus.engine.cluster.StagedChange]: proposes, waits, streams |
@@ -37,7 +38,7 @@
 /// 4. After an fsync the node becomes `ARRIVED`: reads go to it, and writes still go to the old replicas too.
 /// 5. When all live nodes have applied that entry, it becomes `NORMAL`. The old replicas then clean up.
 ///
-/// Only one node joins or leaves at a time, and neither begins during a replication change
+/// Only one node or group joins or leaves at a time, and neither begins during a replication change
 /// ([io.helenus.engine.cluster.ReplicationChecks]). A cluster without user tables skips steps 2 to 4.
 ///
 /// # Decommission and removenode
@@ -45,6 +46,12 @@
 /// These take the same steps through `LEAVING` and `DEPARTED`. The driving node, which is the leaving one or the one that
 /// runs `removenode`, polls every node that gains ranges, and its first request starts streaming there. A decommissioned
 /// node hands over its hints and batchlog entries before it is removed.
+///
+/// # Groups
+///
+/// A group takes the same steps with one entry each, so its only pending replicas are those of its final ring. A `NORMAL`
+/// node drives it. Each leaving member records its handover, and the last entry removes all of them. Where a range
+/// exchanges several replicas, each new one streams from a different old one.
 ///
 /// # Replacement, move and abort
 ///

@@ -1,5 +1,6 @@
 package io.helenus.engine.node.service;
 
+import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
@@ -49,4 +50,10 @@ public record NodeContext(
         Hints hints,
         Disks disks,
         LatencyPacer pacer,
-        Predicate<Endpoint> isUp) {}
+        Predicate<Endpoint> isUp) {
+
+    /// Whether a node is up; this one is.
+    public boolean isLive(ClusterNode node) {
+        return node.hostId().equals(cluster.hostId()) || isUp.test(node.endpoint());
+    }
+}

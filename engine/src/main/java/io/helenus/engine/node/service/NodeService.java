@@ -38,6 +38,11 @@ public interface NodeService extends AutoCloseable {
     /// Adds the service's current metrics, under the rules of [io.helenus.engine.util.metrics.registry.MetricSource].
     default void collect(MetricSnapshot out) {}
 
+    /// What the service is doing or waiting for, as lines of `nodetool status` and of the console. Any thread.
+    default List<String> notices() {
+        return List.of();
+    }
+
     /// Starts the work that does not need other nodes.
     default void prepare() throws IOException {}
 

@@ -55,6 +55,10 @@ public final class NodeServices {
         entries.forEach(entry -> out.include(entry.service()::collect));
     }
 
+    public List<String> notices() {
+        return entries.stream().flatMap(entry -> entry.service().notices().stream()).toList();
+    }
+
     public void prepare() throws IOException {
         for (Entry entry : entries) {
             entry.service().prepare();

@@ -95,6 +95,12 @@
 /// | GET    | `/v1/metrics`                  | prefix                    | the metric registry, as on `/metrics`      |
 /// | GET    | `/v1/pools`                    |                           | thread pools and their pending tasks       |
 /// | POST | `/v1/snapshots/expire` | | deletes the expired snapshots |
+/// | POST | `/v1/decommission/group` | nodes | decommissions nodes together |
+/// | GET | `/v1/balance` | | the token shifts that would balance the disks |
+/// | POST | `/v1/balance` | | carries them out |
+/// | POST | `/v1/safestop` | timeout_seconds, allow_quorum_loss | waits for a stop permit, dismisses clients and drains |
+/// | POST | `/v1/automation/pause` | | pauses unattended operations in the whole cluster |
+/// | POST | `/v1/automation/resume` | | resumes them |
 /// | GET | `/v1/tasks`                    |                           | the status of the background tasks         |
 /// | GET    | `/v1/hotpartitions`            | top                       | the most requested partitions lately       |
 /// | GET    | `/v1/toppartitions`            | keyspace, table, top,     | sample for the given duration, then        |

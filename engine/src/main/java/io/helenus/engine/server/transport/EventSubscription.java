@@ -29,6 +29,10 @@ final class EventSubscription {
         }
     }
 
+    boolean isRegistered() {
+        return !registered.isEmpty();
+    }
+
     void send(ServerEvent event, ByteWriter scratch) {
         if (!registered.contains(event.type())
                 || connection.closed()

@@ -8,6 +8,7 @@ import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.throttle.LatencyCounts;
 import io.helenus.engine.util.tls.TlsServer;
+import io.helenus.sstable.model.ByteWriter;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -29,6 +30,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -178,6 +180,45 @@ public final class NativeServer implements AutoCloseable {
                 LOG.debug("Dropping event {} after shutdown", event, e);
             }
         }
+    }
+
+    /// Sends an event to the clients of one driver that have registered for it.
+    public void publishTo(DriverKind driver, ServerEvent event) {
+        forEachOf(driver, connection -> connection.events.send(event, new ByteWriter(128)));
+    }
+
+    /// Closes a driver's connections after their requests in flight. Later requests on them are not executed.
+    ///
+    /// @param areControl selects the connections that have registered for events, or the others
+    public void drain(DriverKind driver, boolean areControl) {
+        forEachOf(
+                driver,
+                connection -> {
+                    if (connection.events.isRegistered() == areControl) {
+                        connection.drain();
+                    }
+                });
+    }
+
+    private void forEachOf(DriverKind driver, Consumer<Connection> action) {
+        for (Connection connection : shared.connections) {
+            if (DriverKind.of(connection.info().driverName()) == driver) {
+                connection.onLoop(() -> action.accept(connection));
+            }
+        }
+    }
+
+    /// Refuses new connections, and keeps serving the others.
+    public void stopAccepting() throws InterruptedException {
+        Channel listening = listener;
+        if (listening != null) {
+            listening.close().await();
+        }
+    }
+
+    public boolean isAccepting() {
+        Channel listening = listener;
+        return listening != null && listening.isOpen();
     }
 
     /// The clients connected now, in no particular order.

@@ -2,11 +2,14 @@ package io.helenus.engine.util.metrics;
 
 import io.helenus.engine.util.metrics.TopPartitions.Hot;
 import io.helenus.engine.util.metrics.TopPartitions.Partition;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /// Estimates the most requested partitions of the current and the previous time window, in fixed memory. Any thread.
 ///
@@ -16,6 +19,7 @@ final class PartitionSketch {
     private static final int CAPACITY = 128;
     private static final int SAMPLES_PER_STEP = 512;
     private static final int WEIGHT_MAX = 256;
+    private static final int RECENT_SAMPLES = 1_024;
 
     private static final class Window {
         final Ranking<Partition> ranking = new Ranking<>(CAPACITY);
@@ -26,6 +30,7 @@ final class PartitionSketch {
     private final ReentrantLock lock = new ReentrantLock();
     private Window current = new Window(); // guarded by the lock, as the next
     private Window previous = new Window();
+    private @Nullable Deque<Partition> recent; // guarded by the lock; kept from the first query on
     private volatile int weight = 1; // a power of two
 
     /// Decides by a hash of the request's time, which needs no random generator and no state per thread.
@@ -49,6 +54,12 @@ final class PartitionSketch {
             if (isSampled(micros, oneIn)) {
                 current.ranking.count(partition, oneIn);
                 current.requests += oneIn;
+                if (recent != null) {
+                    if (recent.size() == RECENT_SAMPLES) {
+                        recent.removeFirst();
+                    }
+                    recent.addLast(partition);
+                }
                 if (++current.samples % SAMPLES_PER_STEP == 0 && oneIn < WEIGHT_MAX) {
                     weight = 2 * oneIn;
                 }
@@ -98,6 +109,23 @@ final class PartitionSketch {
         return merged.values().stream()
                 .sorted(Comparator.comparingDouble(Hot::share).reversed())
                 .toList();
+    }
+
+    /// The latest samples, which share the request rate equally.
+    List<TopPartitions.TokenRate> recent(double seconds) {
+        lock.lock();
+        try {
+            if (recent == null) {
+                recent = new ArrayDeque<>();
+            }
+            double rate =
+                    (previous.requests + current.requests) / seconds / Math.max(1, recent.size());
+            return recent.stream()
+                    .map(each -> new TopPartitions.TokenRate(each.table(), each.token(), rate))
+                    .toList();
+        } finally {
+            lock.unlock();
+        }
     }
 
     private static Hot sum(Hot one, Hot other) {

@@ -2,6 +2,7 @@ package io.helenus.engine.util.metrics;
 
 import io.helenus.gossip.ring.Murmur3Token;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -228,6 +229,16 @@ public final class TopPartitions {
     /// The partitions that stand out in the sketch, the busiest first.
     public synchronized List<Hot> hot(PartitionOperation operation) {
         return sketch(operation).estimate(windowSeconds());
+    }
+
+    /// A sampled request, with the rate that it stands for.
+    public record TokenRate(UUID table, long token, double requestsPerSecond) {}
+
+    /// Samples of the latest requests. The first call starts to collect them.
+    public synchronized List<TokenRate> recentTokens() {
+        List<TokenRate> samples = new ArrayList<>(reads.recent(windowSeconds()));
+        samples.addAll(writes.recent(windowSeconds()));
+        return samples;
     }
 
     public void countRateLimited(PartitionOperation operation) {

@@ -17,6 +17,7 @@
  * @property {{name: string, nodes: RingNode[]}[]} datacenters
  * @property {{token: string, address: string}[]} tokens ascending
  * @property {{description: string}[]} operations
+ * @property {string[]} notices
  *
  * @typedef {object} Series
  * @property {Record<string, string>} labels

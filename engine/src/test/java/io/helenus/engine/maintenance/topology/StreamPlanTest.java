@@ -10,6 +10,7 @@ import io.helenus.engine.cluster.ClusterFixture;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
+import io.helenus.engine.cluster.LevelThreeFixture;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
 import io.helenus.engine.schema.ReplicationParams;
@@ -18,6 +19,7 @@ import io.helenus.gossip.Location;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The sources of a node that joins a data centre with fewer nodes than replicas. Nodes 2 to 4 are in `west`, 5 and 6
@@ -76,5 +78,26 @@ final class StreamPlanTest {
     @Test
     void theyMustOverlapEveryQuorum() {
         assertThatThrownBy(() -> partsWithout(2, 3, 4)).hasMessageContaining("is down");
+    }
+
+    /// Token 6500 exchanges all three replicas, and a quorum may have been any two of the old ones.
+    @Test
+    void eachNodeOfAGroupStreamsFromADifferentOldReplica() {
+        List<ClusterNode> group =
+                Stream.of(7, 8, 9).map(number -> LevelThreeFixture.node(number, "a1")).toList();
+        ClusterState state =
+                apply(
+                        LevelThreeFixture.withTable(
+                                LevelThreeFixture.cluster("a1 a1 a1"), "'a': 3"),
+                        new ClusterTransformation.StartGroupJoin(group));
+        StreamPlan together = new StreamPlan(state, group.getFirst());
+        assertThat(
+                        group.stream()
+                                .flatMap(node -> together.of(node.hostId(), _ -> true).stream())
+                                .filter(part ->
+                                        part.ranges().stream()
+                                                .anyMatch(range -> range.contains(6500)))
+                                .flatMap(part -> part.from().stream()))
+                .containsExactlyInAnyOrder(host(1), host(2), host(3));
     }
 }

@@ -23,6 +23,7 @@ final class CommandList implements AdminCommands {
         ProcessCommands.addTo(commands);
         NodeCommands.addActivity(commands);
         commands.add(ProcessCommands.StopDaemon.class);
+        commands.add(ProcessCommands.SafeStop.class);
         commands.add(MembershipCommands.Decommission.class);
         commands.add(MembershipCommands.RemoveNode.class);
         TopologyCommands.addTo(commands);

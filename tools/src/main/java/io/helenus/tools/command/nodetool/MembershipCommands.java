@@ -4,6 +4,7 @@ import io.helenus.engine.util.json.Json;
 import io.helenus.tools.lib.admin.AdminClient;
 import io.helenus.tools.lib.admin.AdminFailure;
 import java.io.PrintWriter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,9 +26,21 @@ final class MembershipCommands {
                         "Proceed even if fewer nodes remain than a keyspace's replication factor.")
         private boolean isForced;
 
+        @Parameters(
+                paramLabel = "NODE",
+                description =
+                        "Decommission these nodes together instead: their IP addresses or host ids.")
+        private List<String> nodes = List.of();
+
         @Override
         Json.Members send(AdminClient node) throws AdminFailure {
-            return node.post("/v1/decommission", Json.object().put("force", isForced));
+            if (nodes.isEmpty()) {
+                return node.post("/v1/decommission", Json.object().put("force", isForced));
+            }
+            if (isForced) {
+                throw usage("--force takes no NODE: run it on each node in turn");
+            }
+            return node.post("/v1/decommission/group", Json.object().putTexts("nodes", nodes));
         }
     }
 

@@ -3,12 +3,14 @@ package io.helenus.tools.command.nodetool;
 import io.helenus.engine.util.json.Json;
 import io.helenus.tools.lib.admin.AdminClient;
 import io.helenus.tools.lib.admin.AdminFailure;
+import io.helenus.tools.lib.admin.SafeStopOptions;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Commands about the node's process and its part in gossip.
@@ -72,13 +74,17 @@ final class ProcessCommands {
     }
 
     @Command(name = "stopdaemon", description = "Drain the node and end its process.")
-    static final class StopDaemon extends NodeAction {
+    static class StopDaemon extends NodeAction {
         private static final Duration POLL = Duration.ofMillis(100);
         private static final int POLLS_MAX = 600;
 
+        Json.Members drain(AdminClient node) throws AdminFailure {
+            return node.post("/v1/drain", Json.object());
+        }
+
         @Override
-        Json.Members send(AdminClient node) throws AdminFailure {
-            Json.Members drained = node.post("/v1/drain", Json.object());
+        final Json.Members send(AdminClient node) throws AdminFailure {
+            Json.Members drained = drain(node);
             try {
                 Json.Members _ = node.post("/v1/stop", Json.object());
             } catch (AdminFailure e) {
@@ -95,6 +101,19 @@ final class ProcessCommands {
                 LockSupport.parkNanos(POLL.toNanos());
             }
             return drained;
+        }
+    }
+
+    @Command(
+            name = "safestop",
+            description =
+                    "Wait until every range keeps its quorum without this node, let clients move to other nodes, and end the process.")
+    static final class SafeStop extends StopDaemon {
+        @Mixin private SafeStopOptions options = new SafeStopOptions();
+
+        @Override
+        Json.Members drain(AdminClient node) throws AdminFailure {
+            return options.drain(node);
         }
     }
 

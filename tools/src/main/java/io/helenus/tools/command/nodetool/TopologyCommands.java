@@ -28,6 +28,8 @@ final class TopologyCommands {
         commands.add(AbortBootstrap.class);
         commands.add(AbortDecommission.class);
         commands.add(AbortMove.class);
+        commands.add(BalanceCommand.class);
+        commands.add(AbortBalance.class);
         commands.post(
                         "recovermetadata",
                         "/v1/metadata/recover",
@@ -51,6 +53,9 @@ final class TopologyCommands {
             out.println("%s: %s".formatted(operation.text("description"), operation.text("phase")));
         }
         printLost(status, out);
+        if (status.get("notices") != null) {
+            status.texts("notices").forEach(out::println);
+        }
     }
 
     private static void printLost(Json.Members response, PrintWriter out) {
@@ -129,6 +134,13 @@ final class TopologyCommands {
     static final class AbortMove extends Abort {
         AbortMove() {
             super("move");
+        }
+    }
+
+    @Command(name = "abortbalance", description = "Abort a balancing; all nodes keep their tokens.")
+    static final class AbortBalance extends Abort {
+        AbortBalance() {
+            super("balancing");
         }
     }
 

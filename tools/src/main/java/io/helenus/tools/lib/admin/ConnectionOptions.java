@@ -73,6 +73,10 @@ public final class ConnectionOptions {
             description = "A credentials file of the shell.")
     private @Nullable String credentials;
 
+    public int port() {
+        return port;
+    }
+
     public String host() {
         return host;
     }

@@ -56,7 +56,8 @@ public final class GossipStates {
         @Nullable StateKey key = StateKey.of(number);
         return switch (key) {
             case null -> "X_" + number;
-            case HOST_ID, RACK, RELEASE_VERSION, METADATA_EPOCH, LOAD, UNBUILT_VIEWS -> key.name();
+            case HOST_ID, RACK, RELEASE_VERSION, METADATA_EPOCH, LOAD, UNBUILT_VIEWS, STANDBY ->
+                    key.name();
             case DISK_SPACE -> "DISK_SPACE";
             case DATA_CENTER -> "DC";
             case SCHEMA_VERSION -> "SCHEMA";

@@ -25,12 +25,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The routes that show the cluster's nodes, their tokens and ownership, and the replicas of a key.
-public record RingRoutes(NodeControl node) {
+///
+/// @param notices what the services of the node are doing or waiting for
+public record RingRoutes(NodeControl node, Supplier<List<String>> notices) {
 
     public List<AdminRoute> routes() {
         return List.of(
@@ -61,6 +65,12 @@ public record RingRoutes(NodeControl node) {
                 .put("schema_version", view.state().schema().version().toString())
                 .put("owns_effective", ownership.isEffective())
                 .put("note", ownership.note())
+                .putTexts("notices", notices.get())
+                .putTexts(
+                        "stop_permits",
+                        view.state().automation().stopPermits().stream()
+                                .map(UUID::toString)
+                                .toList())
                 .put("operations", TopologyRoutes.json(view.state()))
                 .putTexts(
                         "lost",

@@ -17,6 +17,7 @@ import io.helenus.engine.util.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,7 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
                 AdminRoute.get(
                         "/v1/operations", _ -> Json.object().put("operations", json(state()))),
                 AdminRoute.post("/v1/operations/abort", checked(this::abort), "operation", "node"),
+                AdminRoute.post("/v1/decommission/group", checked(this::decommission), "nodes"),
                 AdminRoute.post("/v1/move", checked(this::move), "token"),
                 AdminRoute.post("/v1/assassinate", checked(this::assassinate), "node"),
                 AdminRoute.post("/v1/removenode/force", checked(_ -> forceRemoval())),
@@ -39,7 +41,7 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
     }
 
     /// Reports a refusal by the cluster state as a conflict, whether it is thrown or fails the stage.
-    static AdminRoute.Action checked(AdminRoute.Action action) {
+    public static AdminRoute.Action checked(AdminRoute.Action action) {
         return request -> {
             try {
                 return action.run(request)
@@ -69,19 +71,22 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
     /// The operations in progress.
     static Json json(ClusterState state) {
         List<Json> operations = new ArrayList<>();
+        List<ClusterNode> group = state.group();
+        Set<UUID> groupReceivers =
+                group.isEmpty() ? Set.of() : TopologyOperator.receivers(state, group.getFirst());
         for (ClusterNode subject : state.nodes().values()) {
             OperationKind kind = OperationKind.of(state, subject);
             if (kind != null) {
+                boolean isInGroup = state.operations().isInGroup(subject.hostId());
+                Set<UUID> receivers =
+                        isInGroup ? groupReceivers : TopologyOperator.receivers(state, subject);
                 operations.add(
                         Json.object()
                                 .put("operation", kind.toString())
                                 .put("host_id", subject.hostId().toString())
                                 .put("address", address(subject))
-                                .put("phase", phase(state, subject))
-                                .putTexts(
-                                        "receivers",
-                                        addresses(
-                                                state, TopologyOperator.receivers(state, subject)))
+                                .put("phase", phase(state, isInGroup ? group.getFirst() : subject))
+                                .putTexts("receivers", addresses(state, receivers))
                                 .put("description", OperationChecks.describe(state, subject)));
             }
         }
@@ -105,6 +110,20 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
         } catch (IllegalArgumentException e) {
             throw AdminException.invalid(String.valueOf(e.getMessage()));
         }
+    }
+
+    private CompletionStage<Json> decommission(AdminRequest request) {
+        ClusterState state = state();
+        SortedSet<UUID> hostIds = new TreeSet<>();
+        request.texts("nodes").forEach(name -> hostIds.add(find(state, name).hostId()));
+        if (hostIds.isEmpty()) {
+            throw AdminException.missing("nodes");
+        }
+        return operator.decommission(hostIds)
+                .thenApply(outcome -> {
+                    AdminException.requireDone("The nodes did not leave", outcome);
+                    return Json.object().putTexts("decommissioned", addresses(state, hostIds));
+                });
     }
 
     private CompletionStage<Json> move(AdminRequest request) {
@@ -154,9 +173,10 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
                     case "decommission" -> OperationKind.DECOMMISSION;
                     case "removal" -> OperationKind.REMOVAL;
                     case "move" -> OperationKind.MOVE;
+                    case "balancing" -> OperationKind.BALANCING;
                     default ->
                             throw AdminException.invalid(
-                                    "operation is '%s', must be bootstrap, decommission, removal or move"
+                                    "operation is '%s', must be bootstrap, decommission, removal, move or balancing"
                                             .formatted(name));
                 };
         ClusterState state = state();
@@ -173,7 +193,8 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
 
     private static ClusterNode onlySubject(ClusterState state, OperationKind kind) {
         List<ClusterNode> subjects = subjects(state, kind);
-        if (subjects.size() != 1) {
+        // Any member stands for a group that leaves or is balanced.
+        if (subjects.isEmpty() || (subjects.size() > 1 && kind == OperationKind.BOOTSTRAP)) {
             throw AdminException.conflict(
                     subjects.isEmpty()
                             ? "No %s is in progress".formatted(kind)

@@ -355,7 +355,7 @@ public final class AdminService implements NodeControl {
                     !node.hostId().equals(metadata.hostId())
                             && internode != null
                             && !internode.isUp(node.endpoint());
-            if (isDown && !state.userTables().isEmpty()) {
+            if (isDown && state.hasUserTables()) {
                 throw AdminException.conflict(
                         "Node %s is down and may have to receive data from this node: start it, or remove it with 'helenus node removenode %s'; with --force this node waits for it"
                                 .formatted(node, node.hostId()));

@@ -74,11 +74,18 @@ public final class ClusterViewSource {
         for (ClusterNode node : now.nodes().values()) {
             if (node.state() != NodeState.JOINING
                     && !node.hostId().equals(self.hostId())
+                    && !isWithdrawing(now, node)
                     && !PlaceholderAddress.matches(node.endpoint())) {
                 peers.add(peer(now, node, self));
             }
         }
         return peers;
+    }
+
+    /// Drivers close their connections gracefully only to a node that is no longer listed.
+    private boolean isWithdrawing(ClusterState now, ClusterNode node) {
+        PeerGossipStates.Facts said = facts.of(node.endpoint());
+        return now.automation().stopPermits().contains(node.hostId()) && said.up() && !said.ready();
     }
 
     private NodeInfo peer(ClusterState now, ClusterNode node, NodeInfo self) {

@@ -104,6 +104,7 @@ export function overview(traffic) {
           h('div', { class: 'topology' }, ringPicture(ring), nodeTable(ring, reported, latest)),
           ring.operations.map(({ description }) => notice('warn', description)),
           ring.datacenters.flatMap(({ nodes }) => nodes.flatMap(lowDisk)),
+          ring.notices.map((text) => h('p', {}, text)),
         ),
       );
       update(notices, missingNodes(reported));

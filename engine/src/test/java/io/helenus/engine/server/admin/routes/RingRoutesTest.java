@@ -101,7 +101,7 @@ class RingRoutesTest {
         Json.Members members = Json.object();
         parameters.forEach(members::put);
         AdminRoute route =
-                new RingRoutes(new Control())
+                new RingRoutes(new Control(), List::of)
                         .routes().stream()
                                 .filter(each -> each.path().equals(path))
                                 .findFirst()

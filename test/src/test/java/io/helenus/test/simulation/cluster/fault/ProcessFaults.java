@@ -14,6 +14,7 @@ import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.machine.World;
 import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,16 +26,25 @@ public final class ProcessFaults implements Part {
             EnumSet.of(Verb.GOSSIP, Verb.CLOCK, Verb.METADATA_EPOCH);
 
     private final Scenario scenario;
+    private final boolean hasStopPermits;
 
     public ProcessFaults(Scenario scenario) {
         this.scenario = scenario;
         Plan plan = scenario.plan;
+        hasStopPermits = plan.trait("stop-permits", plan.chance("stop-permits").happens(0.5));
         plan.action("crash", 0.3, 8, step -> crash(step, false));
         plan.action("power-loss", 0.2, 6, step -> crash(step, true));
         plan.action("restart", 0.15, 3, this::restart);
         plan.action("long-outage", plan.has("short-grace") ? 0.4 : 0.04, 1, this::longOutage);
         plan.action("pause", 0.2, 3, this::pause);
         plan.action("clock-step", 0.1, 3, this::stepClock);
+    }
+
+    @Override
+    public void configure(SimulatedNode node, Map<String, String> values) {
+        if (hasStopPermits) {
+            values.put("stop_permit_timeout", "10s");
+        }
     }
 
     private void crash(Step step, boolean losesPower) {

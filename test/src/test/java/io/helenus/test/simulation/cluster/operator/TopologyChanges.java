@@ -18,6 +18,7 @@ import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.model.Disturbance;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,6 +30,11 @@ public final class TopologyChanges implements Part {
     private final Scenario scenario;
     private final SimulatedCluster cluster;
     private final List<SimulatedNode> leaving = new ArrayList<>();
+
+    /// Whether nodes join and leave in groups, and balancing takes the place of moves.
+    private final boolean hasGroups;
+
+    private final boolean hasSpares;
     private boolean hasLostNode;
     private int commands;
     private @Nullable Disturbance movement;
@@ -37,6 +43,8 @@ public final class TopologyChanges implements Part {
         this.scenario = scenario;
         cluster = scenario.cluster;
         Plan plan = scenario.plan;
+        hasGroups = plan.trait("groups", plan.chance("groups").happens(0.4));
+        hasSpares = plan.trait("spares", plan.chance("spares").happens(0.4));
         plan.action("bootstrap", 0.18, 2, moving(this::bootstrap));
         plan.action("decommission", 0.18, 2, moving(this::decommission));
         plan.action("replace", 0.1, 1, moving(step -> lose(step, true)));
@@ -105,6 +113,14 @@ public final class TopologyChanges implements Part {
     }
 
     private void bootstrap(Step step) {
+        for (int others = hasGroups ? step.chance.oneOf(1, 2) : 0; others > 0; others--) {
+            scenario.start("joiner", () -> bootstrapOne(step));
+            step.sleep(MILLI, 3 * SECOND);
+        }
+        bootstrapOne(step);
+    }
+
+    private void bootstrapOne(Step step) {
         if (cluster.nodes().size() < SimulatedCluster.NODES_MAX) {
             SimulatedNode node =
                     cluster.add(
@@ -127,6 +143,22 @@ public final class TopologyChanges implements Part {
     }
 
     private void decommission(Step step) {
+        List<SimulatedNode> staying = new ArrayList<>(staying());
+        if (hasGroups && staying.size() > (hasLostNode ? 3 : 2)) {
+            Collections.shuffle(staying, step.chance);
+            List<SimulatedNode> group =
+                    staying.subList(0, staying.size() - 2 >= cluster.leastReplicas() ? 2 : 1);
+            leaving.addAll(group);
+            command(
+                    step,
+                    cluster.anyNode(step.chance),
+                    "/v1/decommission/group",
+                    Json.object()
+                            .putTexts(
+                                    "nodes",
+                                    group.stream().map(node -> node.hostId().toString()).toList()));
+            return;
+        }
         decommission(step, cluster.anyNode(step.chance));
     }
 
@@ -144,6 +176,16 @@ public final class TopologyChanges implements Part {
     }
 
     private void move(Step step) {
+        if (hasGroups) {
+            cluster.serving().forEach(node -> scenario.admin.post(node, "/v1/flush"));
+            AdminClient.Reply reply =
+                    scenario.admin.post(cluster.anyNode(step.chance), "/v1/balance");
+            if (reply.isOk() && !reply.body().items("shifts").isEmpty()) {
+                step.exercised("the ring is balanced");
+                return;
+            }
+            step.log("balance: " + (reply.isOk() ? "nothing to shift" : reply));
+        }
         command(
                 step,
                 cluster.anyNode(step.chance),
@@ -191,6 +233,9 @@ public final class TopologyChanges implements Part {
                         step.log(
                                 "%s starts at %s to replace %s"
                                         .formatted(node, node.address(), dead));
+                        if (hasSpares) {
+                            replaceUnattended(step, node, dead);
+                        }
                         join(step, node);
                     } else if (dead.isMember()) {
                         error =
@@ -206,6 +251,31 @@ public final class TopologyChanges implements Part {
                 });
         step.exercised(dead + " has left the ring");
         cluster.forget(dead);
+    }
+
+    /// Starts a spare or a wiped node. Where that must not act, as with two replicas, the operator names the dead node.
+    private void replaceUnattended(Step step, SimulatedNode node, SimulatedNode dead) {
+        node.settings.putAll(
+                Map.of(
+                        "replace_address",
+                        "",
+                        "spare",
+                        "true",
+                        "auto_replace_wiped",
+                        "true",
+                        "auto_replace_after",
+                        "20s"));
+        node.start();
+        if (!scenario.world.await(
+                60 * SECOND,
+                () ->
+                        !dead.isMember()
+                                || cluster.state().operations().replacementOf(dead.hostId())
+                                        != null)) {
+            step.log(node + " has not acted, and gets a replace_address");
+            node.settings.put("replace_address", dead.address());
+            node.kill();
+        }
     }
 
     /// A node cannot be replaced or removed during its own move, whose proposal may be committed after its death.

@@ -1,0 +1,211 @@
+package io.helenus.engine.maintenance.availability;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.ClusterTransformation;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Obtains this node's stop permit. A permit that the node holds without wanting one, as after its restart, is released
+/// once the other nodes see it up and have replayed their hints. Any thread.
+public final class StopPermits {
+    private static final Logger LOG = LoggerFactory.getLogger(StopPermits.class);
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /// Drivers need a few seconds to reconnect to a node that is back.
+    private static final int RELEASE_CHECKS_MIN = 4;
+
+    /// Hint replay may be paused or throttled, and quorums do not depend on it.
+    private static final int RELEASE_CHECKS_MAX = 300;
+
+    private record Request(
+            QuorumCheck check, long deadlineNanos, CompletableFuture<Void> granted) {}
+
+    private final ClusterMetadata cluster;
+    private final PeerViews peers;
+    private final Predicate<ClusterNode> isUp;
+    private final LongSupplier nanoTime;
+    private final BackgroundTask task;
+    private final AtomicReference<@Nullable Request> wanted = new AtomicReference<>();
+    private volatile @Nullable String status;
+    private int releaseChecks; // owned by the task
+
+    public StopPermits(
+            ClusterMetadata cluster,
+            PeerViews peers,
+            Predicate<ClusterNode> isUp,
+            BackgroundTasks tasks,
+            LongSupplier nanoTime) {
+        this.cluster = cluster;
+        this.peers = peers;
+        this.isUp = isUp;
+        this.nanoTime = nanoTime;
+        task =
+                tasks.define("stop_permit", "Obtaining or releasing this node's stop permit")
+                        .retryWith(Backoff.fixed(CHECK_NANOS))
+                        .logFailures()
+                        .build(this::run);
+    }
+
+    /// To be called with the present state once the node serves, and with each later one.
+    public void changed(ClusterState state) {
+        if (holds(state)) {
+            task.schedule(CHECK_NANOS);
+        }
+    }
+
+    public void stop() {
+        task.stop();
+    }
+
+    /// What this node waits for; null if it does not.
+    public @Nullable String status() {
+        return status;
+    }
+
+    /// Completes when the node may stop. Fails with an [InvalidTransformationException] if the time is up, or if waiting
+    /// cannot help. A second call shares the first one's request.
+    public CompletionStage<Void> acquire(QuorumCheck check, Duration timeout) {
+        ClusterState state = cluster.state();
+        String never = check.obstacle(state, self(state), Set.of());
+        if (never != null) {
+            return CompletableFuture.failedStage(
+                    new InvalidTransformationException(
+                            "This node cannot stop safely, because %s. --allow-quorum-loss accepts that, for one replica at a time"
+                                    .formatted(never)));
+        }
+        Request request =
+                new Request(
+                        check, nanoTime.getAsLong() + timeout.toNanos(), new CompletableFuture<>());
+        Request earlier = wanted.compareAndExchange(null, request);
+        task.wake();
+        return earlier == null ? request.granted : earlier.granted;
+    }
+
+    private ClusterNode self(ClusterState state) {
+        ClusterNode self = state.node(cluster.hostId());
+        if (self == null) {
+            throw new InvalidTransformationException("This node is not in the cluster");
+        }
+        return self;
+    }
+
+    private boolean holds(ClusterState state) {
+        return state.automation().stopPermits().contains(cluster.hostId());
+    }
+
+    private Next run() {
+        Request request = wanted.get();
+        if (request == null) {
+            return release();
+        }
+        if (request.granted.isDone()) {
+            return Next.IDLE;
+        }
+        releaseChecks = 0;
+        return Next.when(
+                cluster.propose(state -> grant(state, request.check))
+                        .handle((outcome, failure) -> {
+                            if (outcome instanceof Outcome.Committed
+                                    || outcome instanceof Outcome.Unchanged) {
+                                status = null;
+                                LOG.info("This node has its stop permit");
+                                boolean _ = request.granted.complete(null);
+                                return Next.IDLE;
+                            }
+                            String why =
+                                    failure == null
+                                            ? outcome.told("")
+                                            : ": " + failure.getMessage();
+                            report("This node waits for a stop permit" + why);
+                            if (nanoTime.getAsLong() - request.deadlineNanos >= 0) {
+                                wanted.set(null);
+                                boolean _ =
+                                        request.granted.completeExceptionally(
+                                                new InvalidTransformationException(
+                                                        "This node has not got a stop permit in time"
+                                                                + why));
+                            }
+                            return Next.after(CHECK_NANOS);
+                        }));
+    }
+
+    /// Below feature level 6 the log has no permits, so only the nodes that are down count.
+    private @Nullable ClusterTransformation grant(ClusterState state, QuorumCheck check) {
+        Set<UUID> unavailable = new TreeSet<>(state.automation().stopPermits());
+        state.nodes().values().stream()
+                .filter(isUp.negate())
+                .forEach(node -> unavailable.add(node.hostId()));
+        unavailable.remove(cluster.hostId());
+        String obstacle = check.obstacle(state, self(state), unavailable);
+        if (obstacle != null) {
+            throw new InvalidTransformationException(obstacle);
+        }
+        // A permit that is still held is granted anew, which supersedes a release with an unknown
+        // outcome.
+        return state.featureLevel() < FeatureLevel.SIX || state.nodes().size() == 1
+                ? null
+                : new ClusterTransformation.SetStopPermit(cluster.hostId(), true);
+    }
+
+    private Next release() {
+        ClusterState state = cluster.state();
+        if (!holds(state)) {
+            status = null;
+            return Next.IDLE;
+        }
+        if (++releaseChecks < RELEASE_CHECKS_MIN) {
+            return Next.after(CHECK_NANOS);
+        }
+        return Next.when(
+                peers.objection(self(state), this::objectionToRelease)
+                        .thenCompose(objection -> {
+                            if (objection.isPresent()) {
+                                report(
+                                        "This node keeps its stop permit, because "
+                                                + objection.get());
+                                return CompletableFuture.completedStage(Next.after(CHECK_NANOS));
+                            }
+                            report("This node has caught up, and releases its stop permit");
+                            return cluster.propose(latest ->
+                                            holds(latest)
+                                                    ? new ClusterTransformation.SetStopPermit(
+                                                            cluster.hostId(), false)
+                                                    : null)
+                                    .thenApply(_ -> Next.after(CHECK_NANOS));
+                        }));
+    }
+
+    private @Nullable String objectionToRelease(PeerViews.View view) {
+        if (!view.isUp()) {
+            return "sees it down";
+        }
+        return view.hasHints() && releaseChecks < RELEASE_CHECKS_MAX ? "has hints for it" : null;
+    }
+
+    private void report(String text) {
+        if (!text.equals(status)) {
+            LOG.info("{}", text);
+            status = text;
+        }
+    }
+}

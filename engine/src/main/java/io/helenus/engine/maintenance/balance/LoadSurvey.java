@@ -1,0 +1,225 @@
+package io.helenus.engine.maintenance.balance;
+
+import io.helenus.engine.cluster.ClusterCodec;
+import io.helenus.engine.cluster.ClusterInput;
+import io.helenus.engine.cluster.ClusterOutput;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.disk.DiskUsage;
+import io.helenus.engine.cluster.disk.Disks;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.maintenance.balance.RingLoad.Sample;
+import io.helenus.engine.maintenance.streaming.SizedRange;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.metrics.TopPartitions;
+import io.helenus.gossip.ring.Member;
+import io.helenus.gossip.ring.Murmur3Token;
+import io.helenus.gossip.ring.Placement;
+import io.helenus.gossip.ring.ReplicationStrategy;
+import io.helenus.gossip.ring.Ring;
+import io.helenus.gossip.ring.TokenRange;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Measures bytes and requests by token on all nodes. Any thread.
+public final class LoadSurvey {
+    private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int ENTRIES_MAX = 1 << 22;
+    private static final double THOUSANDTHS = 1_000;
+
+    private record Reported(String keyspace, long token, long amount) {}
+
+    private final ClusterMetadata cluster;
+    private final StorageEngine storage;
+    private final Disks disks;
+    private final TopPartitions partitions;
+    private final Executor workers;
+    private volatile @Nullable Messenger messenger;
+
+    /// @param workers may read SSTable indexes, and compute for a while
+    public LoadSurvey(
+            ClusterMetadata cluster,
+            StorageEngine storage,
+            Disks disks,
+            TopPartitions partitions,
+            Executor workers) {
+        this.cluster = cluster;
+        this.storage = storage;
+        this.disks = disks;
+        this.partitions = partitions;
+        this.workers = workers;
+    }
+
+    public void connect(Messenger messages) {
+        messenger = messages;
+        messages.register(
+                Verb.RING_LOAD,
+                workers,
+                (from, request) ->
+                        messages.respond(
+                                from,
+                                request,
+                                report(new ClusterInput(request.payload()).flag("requests"))));
+    }
+
+    /// Completes on a worker. Fails with an [InvalidTransformationException] if a node does not report.
+    public CompletionStage<RingLoad> measure(ClusterState state, boolean withRequests) {
+        Map<UUID, DiskUsage> usages = new TreeMap<>();
+        List<CompletableFuture<ByteBuffer>> reports = new ArrayList<>();
+        for (Member member : state.ring().members()) {
+            DiskUsage disk = disks.of(member.endpoint());
+            if (disk == null) {
+                return CompletableFuture.failedStage(
+                        missing(member, "its disk capacity is not known yet"));
+            }
+            usages.put(member.hostId(), disk);
+            reports.add(ask(member, withRequests));
+        }
+        return CompletableFuture.allOf(reports.toArray(new CompletableFuture<?>[0]))
+                .thenApplyAsync(
+                        _ -> {
+                            List<Sample> bytes = new ArrayList<>();
+                            List<Sample> requests = new ArrayList<>();
+                            for (CompletableFuture<ByteBuffer> report : reports) {
+                                ClusterInput in = new ClusterInput(report.resultNow());
+                                read(state, in, 1, bytes);
+                                read(state, in, THOUSANDTHS, requests);
+                            }
+                            return RingLoad.of(state.ring(), usages, bytes, requests);
+                        },
+                        workers);
+    }
+
+    private static InvalidTransformationException missing(Member member, String why) {
+        return new InvalidTransformationException(
+                "Cannot measure node %s: %s".formatted(member.endpoint(), why));
+    }
+
+    private CompletableFuture<ByteBuffer> ask(Member member, boolean withRequests) {
+        if (member.hostId().equals(cluster.hostId())) {
+            return CompletableFuture.supplyAsync(() -> report(withRequests), workers);
+        }
+        CompletableFuture<ByteBuffer> response = new CompletableFuture<>();
+        Objects.requireNonNull(messenger)
+                .request(
+                        member.endpoint(),
+                        Verb.RING_LOAD,
+                        MessagingVersion.V7,
+                        ByteBuffer.wrap(new ClusterOutput().bool(withRequests).toBytes()),
+                        TIMEOUT_NANOS,
+                        ResponseHandler.of(
+                                message -> response.complete(message.payload()),
+                                failure ->
+                                        response.completeExceptionally(
+                                                missing(member, failure.text()))));
+        return response;
+    }
+
+    private static void read(
+            ClusterState state, ClusterInput in, double unit, List<Sample> samples) {
+        Map<String, ReplicationStrategy> strategies = new TreeMap<>();
+        state.placedKeyspaces()
+                .forEach(keyspace ->
+                        strategies.put(keyspace.name(), keyspace.replication().onRing()));
+        for (Reported each :
+                in.list(
+                        "samples",
+                        ENTRIES_MAX,
+                        2 * Long.BYTES,
+                        () ->
+                                new Reported(
+                                        in.text("a keyspace", ClusterCodec.NAME_BYTES_MAX),
+                                        in.i64("a token"),
+                                        in.i64("an amount")))) {
+            ReplicationStrategy strategy = strategies.get(each.keyspace);
+            if (strategy != null) {
+                samples.add(new Sample(strategy, each.token, each.amount / unit));
+            }
+        }
+    }
+
+    private ByteBuffer report(boolean withRequests) {
+        ClusterState state = cluster.state();
+        ClusterOutput out = new ClusterOutput();
+        for (List<Reported> part :
+                List.of(bytes(state), withRequests ? requests(state) : List.<Reported>of())) {
+            out.list(part, (to, each) -> to.text(each.keyspace).i64(each.token).i64(each.amount));
+        }
+        return ByteBuffer.wrap(out.toBytes());
+    }
+
+    /// Keyspaces with equal replication are reported together, under the name of the first.
+    private List<Reported> bytes(ClusterState state) {
+        Map<ReplicationStrategy, List<KeyspaceSchema>> byStrategy = new LinkedHashMap<>();
+        state.placedKeyspaces()
+                .forEach(keyspace ->
+                        byStrategy
+                                .computeIfAbsent(
+                                        keyspace.replication().onRing(), _ -> new ArrayList<>())
+                                .add(keyspace));
+        List<Reported> reported = new ArrayList<>();
+        byStrategy.forEach((strategy, keyspaces) -> {
+            List<TokenRange> owned = ownedSlices(state.ring(), strategy);
+            long[] bytes = new long[owned.size()];
+            for (KeyspaceSchema keyspace : keyspaces) {
+                for (TableSchema schema : keyspace.storedTables()) {
+                    TableStore table = storage.table(schema.id());
+                    if (table != null) {
+                        SizedRange.addLocalBytes(table, owned, bytes);
+                    }
+                }
+            }
+            for (int i = 0; i < bytes.length; i++) {
+                reported.add(
+                        new Reported(keyspaces.getFirst().name(), owned.get(i).right(), bytes[i]));
+            }
+        });
+        return reported;
+    }
+
+    private List<TokenRange> ownedSlices(Ring ring, ReplicationStrategy strategy) {
+        Placement placement = Placement.of(ring, strategy);
+        List<TokenRange> owned = new ArrayList<>();
+        long left = Murmur3Token.MIN;
+        for (long right : TokenDensity.slices(ring)) {
+            if (placement.natural(right).contains(cluster.hostId())) {
+                owned.add(new TokenRange(left, right));
+            }
+            left = right;
+        }
+        return owned;
+    }
+
+    private List<Reported> requests(ClusterState state) {
+        List<Reported> reported = new ArrayList<>();
+        for (TopPartitions.TokenRate sample : partitions.recentTokens()) {
+            TableSchema table = state.schema().table(sample.table());
+            if (table != null) {
+                reported.add(
+                        new Reported(
+                                table.keyspace(),
+                                sample.token(),
+                                Math.round(sample.requestsPerSecond() * THOUSANDTHS)));
+            }
+        }
+        return reported;
+    }
+}

@@ -1,0 +1,194 @@
+package io.helenus.engine.maintenance.standby;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterPlans.Joining;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.OperationChecks;
+import io.helenus.engine.cluster.PlaceholderAddress;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.maintenance.availability.PeerViews;
+import io.helenus.engine.maintenance.availability.QuorumCheck;
+import io.helenus.engine.maintenance.topology.JoinPreparation;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Decides when this node, a spare or one that has lost its data directory, replaces a dead node. The conditions must hold
+/// in every check for the whole delay. Time is counted in checks, so a pause of this node adds none.
+public final class AutoReplacement {
+    private static final Logger LOG = LoggerFactory.getLogger(AutoReplacement.class);
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /// Lets a member that has only changed its address register the new one.
+    private static final Duration WIPED_DELAY = Duration.ofSeconds(30);
+
+    /// @param delay `auto_replace_after`
+    public record Options(boolean isSpare, boolean replacesWiped, Duration delay) {}
+
+    private final ClusterMetadata cluster;
+    private final StandbyNodes standby;
+    private final PeerViews peers;
+    private final Predicate<ClusterNode> isUp;
+    private final BackgroundTasks tasks;
+    private final Options options;
+    private final CompletableFuture<Optional<UUID>> vacancy = new CompletableFuture<>();
+    private volatile @Nullable String status;
+
+    // Owned by the task.
+    private @Nullable UUID candidate;
+    private long checks;
+
+    public AutoReplacement(
+            ClusterMetadata cluster,
+            StandbyNodes standby,
+            PeerViews peers,
+            Predicate<ClusterNode> isUp,
+            BackgroundTasks tasks,
+            Options options) {
+        this.cluster = cluster;
+        this.standby = standby;
+        this.peers = peers;
+        this.isUp = isUp;
+        this.tasks = tasks;
+        this.options = options;
+    }
+
+    /// Completes with the node to replace, or with none if this node is to bootstrap. Called once.
+    CompletionStage<Optional<UUID>> watch(Joining self) {
+        if (options.isSpare) {
+            standby.announce(self, true);
+        } else if (predecessor(cluster.state(), self) == null) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        tasks.define("auto_replace", "Watching for a dead node to replace")
+                .retryWith(Backoff.fixed(CHECK_NANOS))
+                .logFailures()
+                .build(() -> check(self))
+                .schedule(JoinPreparation.HEARD_ROUNDS * CHECK_NANOS);
+        return vacancy;
+    }
+
+    /// What this node waits for; null if it does not.
+    public @Nullable String status() {
+        return vacancy.isDone() ? null : status;
+    }
+
+    /// The member at this node's address, even if an earlier attempt has already given it a placeholder.
+    private @Nullable ClusterNode predecessor(ClusterState state, Joining self) {
+        return state.nodes().values().stream()
+                .filter(node ->
+                        options.replacesWiped
+                                && (node.endpoint().equals(self.endpoint())
+                                        || node.endpoint()
+                                                .equals(
+                                                        PlaceholderAddress.of(
+                                                                node.hostId(), self.endpoint()))))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private Next check(Joining self) {
+        ClusterState state = cluster.state();
+        ClusterNode wiped = predecessor(state, self);
+        if (wiped == null && !options.isSpare) {
+            boolean _ = vacancy.complete(Optional.empty());
+            return Next.IDLE;
+        }
+        List<ClusterNode> down = state.nodes().values().stream().filter(isUp.negate()).toList();
+        if (down.size() != 1) {
+            return waitBecause(
+                    down.isEmpty() ? "all nodes are up" : "several nodes are down, " + down);
+        }
+        ClusterNode dead = down.getFirst();
+        String obstacle = obstacle(state, self, dead);
+        if (obstacle != null) {
+            return waitBecause(obstacle);
+        }
+        checks = dead.hostId().equals(candidate) ? checks + 1 : 0;
+        candidate = dead.hostId();
+        Duration delay =
+                wiped != null && WIPED_DELAY.compareTo(options.delay) < 0
+                        ? WIPED_DELAY
+                        : options.delay;
+        report(
+                "This node replaces %s if that stays down for %d s"
+                        .formatted(dead, delay.toSeconds()));
+        if (checks * CHECK_NANOS < delay.toNanos()) {
+            return Next.after(CHECK_NANOS);
+        }
+        // No peer can see a node up whose address this one has.
+        return wiped != null
+                ? replace(dead)
+                : Next.when(
+                        peers.objection(dead, view -> view.isUp() ? "sees it up" : null)
+                                .thenApply(objection ->
+                                        objection
+                                                .map(why ->
+                                                        waitBecause(
+                                                                "%s is down for this node, but %s"
+                                                                        .formatted(dead, why)))
+                                                .orElseGet(() -> replace(dead))));
+    }
+
+    private @Nullable String obstacle(ClusterState state, Joining self, ClusterNode dead) {
+        if (state.automation().isPaused()) {
+            return "automation is paused";
+        }
+        if (!dead.location().equals(self.location())) {
+            return "%s is down, but in another rack".formatted(dead);
+        }
+        try {
+            OperationChecks.requireLevel(state, FeatureLevel.SIX, "automatic replacement");
+            OperationChecks.requireReplaceable(state, dead, self.location());
+        } catch (InvalidTransformationException e) {
+            return e.getMessage();
+        }
+        if (state.automation().stopPermits().stream()
+                .anyMatch(holder -> !holder.equals(dead.hostId()))) {
+            return "another node is restarting";
+        }
+        for (Joining spare : standby.spares(state)) {
+            if (predecessor(state, self) == null
+                    && spare.location().equals(self.location())
+                    && spare.hostId().compareTo(self.hostId()) < 0) {
+                return "spare %s goes first".formatted(spare.endpoint());
+            }
+        }
+        return QuorumCheck.STRICT.obstacle(state, dead, Set.of());
+    }
+
+    private Next replace(ClusterNode dead) {
+        LOG.warn(
+                "Replacing node {} automatically: it is the only node that is down, and every range has a live quorum",
+                dead);
+        boolean _ = vacancy.complete(Optional.of(dead.hostId()));
+        return Next.IDLE;
+    }
+
+    private Next waitBecause(String reason) {
+        candidate = null;
+        report("This node replaces no node: " + reason);
+        return Next.after(CHECK_NANOS);
+    }
+
+    private void report(String text) {
+        if (!text.equals(status)) {
+            LOG.info("{}", text);
+            status = text;
+        }
+    }
+}

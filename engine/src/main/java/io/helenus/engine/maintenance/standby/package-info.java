@@ -1,0 +1,19 @@
+/// What a new node does while it waits outside the ring: it finds the others that join with it, or watches for a dead node
+/// to replace. The starting thread calls `JoinAdmission`, through [io.helenus.engine.maintenance.topology.JoinPreparation].
+///
+/// | class | job | thread |
+/// |---|---|---|
+/// | `JoinAdmission` | the entry point: waits for a group or a vacancy | the starting thread |
+/// | `StandbyNodes` | gossips that this node waits, and lists the others that do | any |
+/// | `GroupAllocation` | the members of a bootstrap group, with tokens weighted by disk capacity | any |
+/// | `AutoReplacement` | decides when a spare or a wiped node replaces a dead one | its background task |
+///
+/// A waiting node follows the metadata log, but is not in it, so one that dies leaves nothing behind. The first joiner
+/// that sees no further arrivals registers all of them in one entry.
+///
+/// The gossip state `STANDBY` is a JSON object with the members `spare`, `host_id`, `data_center`, `rack`,
+/// `native_address`, `native_port`, `release`, `tokens` (their number) and `factor` (for token allocation).
+@NullMarked
+package io.helenus.engine.maintenance.standby;
+
+import org.jspecify.annotations.NullMarked;

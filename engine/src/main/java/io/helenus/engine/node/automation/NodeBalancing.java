@@ -1,0 +1,259 @@
+package io.helenus.engine.node.automation;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.OperationChecks;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.maintenance.balance.BalancePlan;
+import io.helenus.engine.maintenance.balance.BalancePlanner;
+import io.helenus.engine.maintenance.balance.BalancePolicy;
+import io.helenus.engine.maintenance.balance.LoadSurvey;
+import io.helenus.engine.maintenance.topology.Membership;
+import io.helenus.engine.maintenance.topology.TopologyOperator;
+import io.helenus.engine.node.service.NodeContext;
+import io.helenus.engine.node.service.NodeService;
+import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.server.admin.AdminException;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.server.admin.routes.TopologyRoutes;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
+import io.helenus.engine.util.json.Json;
+import io.helenus.engine.util.metrics.TopPartitions;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
+import io.helenus.gossip.ring.Member;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Balances the ring for `nodetool balance`, and by itself with `auto_balance`.
+public final class NodeBalancing implements NodeService {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeBalancing.class);
+    private static final String PATH = "/v1/balance";
+    private static final int QUEUE = 16;
+    private static final long IDLE_SECONDS = 10;
+
+    /// A day at the default interval. It bounds what a load that keeps moving can cause.
+    private static final int REST_INTERVALS = 288;
+
+    private final NodeContext node;
+    private final TopologyOperator operator;
+    private final ExecutorService worker;
+    private final LoadSurvey survey;
+    private final long intervalNanos;
+    private final BalancePolicy policy = new BalancePolicy(); // owned by the task
+    private final AtomicLong movedBytes = new AtomicLong();
+    private volatile long restEndNanos;
+    private volatile @Nullable String status;
+    private @Nullable BackgroundTask task;
+
+    public NodeBalancing(NodeContext node, Membership membership, TopPartitions partitions) {
+        this.node = node;
+        operator = new TopologyOperator(node.cluster(), membership, node::isLive);
+        worker = node.executors().bounded("helenus-balance", 1, QUEUE, IDLE_SECONDS);
+        survey = new LoadSurvey(node.cluster(), node.storage(), node.disks(), partitions, worker);
+        intervalNanos = node.settings().get(AutomationSettings.BALANCE_INTERVAL).toNanos();
+        restEndNanos = node.nanoTime().getAsLong();
+    }
+
+    @Override
+    public void connect(Messenger messenger) {
+        survey.connect(messenger);
+    }
+
+    @Override
+    public void start() {
+        if (node.settings().get(AutomationSettings.BALANCE)) {
+            node.cluster().addListener(this::changed);
+            task =
+                    node.tasks()
+                            .define("auto_balance", "Balancing bytes and requests between nodes")
+                            .runOn(worker)
+                            .onLeader(this::leads, intervalNanos)
+                            .retryWith(Backoff.fixed(intervalNanos))
+                            .logFailures()
+                            .build(this::check);
+            task.schedule(intervalNanos);
+        }
+    }
+
+    /// Every node tracks the rest, so that a new leader keeps it. A change of the membership ends it.
+    private void changed(@Nullable ClusterState before, ClusterState after) {
+        long now = node.nanoTime().getAsLong();
+        if (before == null || before.nodes().size() != after.nodes().size()) {
+            restEndNanos = now;
+        } else if (before.group().stream().anyMatch(member -> member.state() == NodeState.NORMAL)) {
+            restEndNanos = now + REST_INTERVALS * intervalNanos;
+        }
+    }
+
+    private boolean leads() {
+        ClusterState state = node.cluster().state();
+        if (node.cluster().isLeader(state, node::isLive)) {
+            return true;
+        }
+        policy.reset();
+        status =
+                state.nodes().values().stream()
+                        .filter(node::isLive)
+                        .findFirst()
+                        .map(leader -> "node %s decides".formatted(leader.endpoint()))
+                        .orElse(null);
+        return false;
+    }
+
+    private Next check() {
+        ClusterState state = node.cluster().state();
+        if (state.automation().isPaused()) {
+            return waitBecause("automation is paused");
+        }
+        if (restEndNanos - node.nanoTime().getAsLong() > 0) {
+            return waitBecause("resting after the last balancing");
+        }
+        try {
+            requireSteady(state);
+        } catch (InvalidTransformationException e) {
+            return waitBecause(String.valueOf(e.getMessage()));
+        }
+        return Next.when(
+                survey.measure(state, true)
+                        .thenCompose(load -> {
+                            BalancePolicy.Decision decision = policy.observe(load);
+                            report(decision.reason());
+                            BalancePlan plan = decision.plan();
+                            return plan == null
+                                    ? CompletableFuture.completedStage(Next.after(intervalNanos))
+                                    : run(plan).thenApply(_ -> Next.after(intervalNanos));
+                        }));
+    }
+
+    private Next waitBecause(String reason) {
+        policy.reset();
+        report(reason);
+        return Next.after(intervalNanos);
+    }
+
+    private void report(String text) {
+        if (!text.equals(status)) {
+            LOG.info("Automatic balancing: {}", text);
+            status = text;
+        }
+    }
+
+    private void requireSteady(ClusterState state) {
+        OperationChecks.requireLevel(state, FeatureLevel.SIX, "Balancing");
+        OperationChecks.requireNoOperation(state, "balance the ring");
+        for (ClusterNode each : state.nodes().values()) {
+            if (!node.isLive(each) || state.automation().stopPermits().contains(each.hostId())) {
+                throw new InvalidTransformationException(
+                        "Cannot balance the ring while node %s is down or restarting"
+                                .formatted(each));
+            }
+        }
+    }
+
+    private CompletionStage<BalancePlan> run(BalancePlan plan) {
+        if (plan.shifts().isEmpty()) {
+            return CompletableFuture.completedStage(plan);
+        }
+        LOG.info(
+                "Balancing shifts {} tokens, and streams about {} bytes",
+                plan.shifts().size(),
+                plan.bytes());
+        return operator.shift(plan.ring(), plan.tokens())
+                .thenApply(outcome -> {
+                    AdminException.requireDone("The ring was not balanced", outcome);
+                    movedBytes.addAndGet(plan.bytes());
+                    return plan;
+                });
+    }
+
+    @Override
+    public List<AdminRoute> routes(NodeControl control) {
+        return List.of(
+                new AdminRoute(
+                        "GET",
+                        PATH,
+                        Set.of(),
+                        TopologyRoutes.checked(_ -> plan(control).thenApply(NodeBalancing::json))),
+                AdminRoute.post(
+                        PATH,
+                        TopologyRoutes.checked(_ ->
+                                plan(control)
+                                        .thenCompose(this::run)
+                                        .thenApply(NodeBalancing::json))));
+    }
+
+    private CompletionStage<BalancePlan> plan(NodeControl control) {
+        ClusterState state = control.cluster().state();
+        requireSteady(state);
+        return survey.measure(state, false).thenApply(BalancePlanner::plan);
+    }
+
+    private static Json json(BalancePlan plan) {
+        List<Json> shifts = new ArrayList<>();
+        List<Json> nodes = new ArrayList<>();
+        plan.shifts()
+                .forEach(shift ->
+                        shifts.add(
+                                json(shift.node())
+                                        .put("from", Long.toString(shift.from()))
+                                        .put("to", Long.toString(shift.to()))));
+        plan.shares()
+                .forEach(share ->
+                        nodes.add(
+                                json(share.node())
+                                        .put("location", share.node().location().toString())
+                                        .put("bytes_before", share.bytesBefore())
+                                        .put("bytes_after", share.bytesAfter())
+                                        .put("share_before", share.before())
+                                        .put("share_after", share.after())));
+        return Json.object()
+                .put("bytes", plan.bytes())
+                .put("shifts", new Json.Items(shifts))
+                .put("nodes", new Json.Items(nodes));
+    }
+
+    private static Json.Members json(Member member) {
+        return Json.object().put("address", member.endpoint().address().getHostAddress());
+    }
+
+    @Override
+    public List<String> notices() {
+        String text = status;
+        return text == null ? List.of() : List.of("Automatic balancing: " + text);
+    }
+
+    @Override
+    public void collect(MetricSnapshot out) {
+        out.counter(
+                        "helenus_balanced_bytes_total",
+                        "Estimated bytes moved by the balancing that this node has started.")
+                .add(movedBytes.get());
+    }
+
+    @Override
+    public void stop() {
+        if (task != null) {
+            task.stop();
+        }
+    }
+
+    @Override
+    public void close() {
+        worker.shutdown();
+        NodeThreads.awaitEnd(worker, IDLE_SECONDS);
+    }
+}

@@ -1,0 +1,6 @@
+/// `helenus rolling`: restarts or upgrades all nodes of a cluster. `RollingCommand` parses the command line, and
+/// `RollingRestart` runs a virtual thread for each node of a rack. It uses only the admin API and the operator's command.
+@NullMarked
+package io.helenus.tools.command.rolling;
+
+import org.jspecify.annotations.NullMarked;
