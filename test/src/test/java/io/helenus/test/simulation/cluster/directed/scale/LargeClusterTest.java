@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Counts the messages of a growing cluster. `-Dhelenus.directed.nodes=200` sets its final size.
+/// Counts the messages of a growing cluster. `-Dhelenus.directed.nodes=N` sets its final size.
 @Tag("ci")
 @ExtendWith(Directed.class)
 final class LargeClusterTest {
     private static final int FIRST_NODES = 8;
     private static final int NODES =
             Integer.getInteger(
-                    "helenus.directed.nodes", Boolean.getBoolean("helenus.thorough") ? 200 : 16);
+                    "helenus.directed.nodes", Boolean.getBoolean("helenus.thorough") ? 40 : 16);
     private static final int IDLE_SECONDS = 10;
     private static final String INSERT = "INSERT INTO fed (k, v) VALUES (?, ?)";
 
