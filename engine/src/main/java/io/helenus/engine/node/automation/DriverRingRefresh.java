@@ -22,6 +22,8 @@ public final class DriverRingRefresh implements NodeService {
     /// Less than the Python driver waits before it reconnects.
     private static final long PYTHON_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    private static final long PYTHON_ROUND_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     /// Well beyond the second for which the Java driver collects events.
     private static final long JAVA_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -59,18 +61,22 @@ public final class DriverRingRefresh implements NodeService {
             return;
         }
         refreshJavaAndPython(after);
-        later(GOCQL_NANOS, server -> server.drain(DriverKind.GOCQL, true));
-        long delay = GOCQL_NANOS;
+        long delay = 0;
         for (ClusterNode each : moved) {
-            delay += GOCQL_NANOS;
-            publish(delay, DriverKind.GOCQL, Topology.REMOVED_NODE, each);
-            delay += GOCQL_NANOS;
-            publish(delay, DriverKind.GOCQL, Topology.NEW_NODE, each);
+            long end = delay + 3 * GOCQL_NANOS;
+            if (isSelf(each)) {
+                later(delay, server -> server.divertControl(DriverKind.GOCQL));
+                later(end, server -> server.divertControl(null));
+            } else {
+                publish(delay + 2 * GOCQL_NANOS, DriverKind.GOCQL, Topology.REMOVED_NODE, each);
+                publish(end, DriverKind.GOCQL, Topology.NEW_NODE, each);
+            }
+            delay = end + GOCQL_NANOS;
         }
     }
 
     /// One removal is enough for these. A node never announces its own, because a client that may use no other node would
-    /// not find it again. So the first live node is announced, except that this one announces the second, a little later.
+    /// not find it again.
     private void refreshJavaAndPython(ClusterState state) {
         List<ClusterNode> pair =
                 state.nodes().values().stream()
@@ -80,23 +86,33 @@ public final class DriverRingRefresh implements NodeService {
         if (pair.size() < 2) {
             return;
         }
-        int own = pair.indexOf(state.node(node.cluster().hostId()));
-        if (own >= 0) {
-            // Without requests in flight to the removed node, the Python driver repeats none that
-            // were executed.
-            later(own * JAVA_NANOS, server -> server.drain(DriverKind.PYTHON, false));
-        }
-        int announced = own == 0 ? 1 : 0;
-        ClusterNode subject = pair.get(announced);
         publish(
-                announced * JAVA_NANOS + PYTHON_NANOS,
-                DriverKind.PYTHON,
+                0,
+                DriverKind.JAVA,
                 Topology.REMOVED_NODE,
-                subject);
-        publish(0, DriverKind.JAVA, Topology.REMOVED_NODE, subject);
+                isSelf(pair.getFirst()) ? pair.getLast() : pair.getFirst());
         later(JAVA_NANOS, server -> server.drain(DriverKind.JAVA, true));
         // For a client that was too slow to handle the removal before it reconnected.
         pair.forEach(each -> publish(4 * JAVA_NANOS, DriverKind.JAVA, Topology.NEW_NODE, each));
+
+        // A Python client whose control connection is to the first node misses round 1. It moves
+        // that connection and gets
+        // round 2 or, if it is idle, stays and gets round 3.
+        long delay = 0;
+        for (ClusterNode subject : List.of(pair.getFirst(), pair.getFirst(), pair.getLast())) {
+            if (isSelf(subject)) {
+                // Without requests in flight to the removed node, the driver repeats none that were
+                // executed.
+                later(delay, server -> server.drain(DriverKind.PYTHON, false));
+            } else {
+                publish(delay + PYTHON_NANOS, DriverKind.PYTHON, Topology.REMOVED_NODE, subject);
+            }
+            delay += PYTHON_ROUND_NANOS;
+        }
+    }
+
+    private boolean isSelf(ClusterNode member) {
+        return member.hostId().equals(node.cluster().hostId());
     }
 
     private void publish(long delayNanos, DriverKind driver, Topology change, ClusterNode subject) {

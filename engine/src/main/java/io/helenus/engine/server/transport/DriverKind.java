@@ -12,8 +12,8 @@ public enum DriverKind {
     /// Rereads all tokens when any node is removed. It then repeats the requests in flight to that node, idempotent or not,
     /// and does the same when the node closes a connection.
     PYTHON("python"),
-    /// Rereads a node's tokens only after that node was removed, and those of its control node only after a reconnection
-    /// too. Its older releases send no name.
+    /// Rereads a node's tokens only after that node was removed, and while its control connection is to another.
+    /// Its older releases send no name.
     GOCQL("gocql"),
     OTHER("");
 

@@ -1,5 +1,7 @@
 package io.helenus.engine.server.transport;
 
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.server.transport.protocol.Protocol;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.channel.Channel;
@@ -23,6 +25,12 @@ final class EventSubscription {
     }
 
     void register(List<ServerEvent.Type> types) {
+        DriverKind diverted = loop.shared.diverted;
+        if (diverted != null && diverted == DriverKind.of(connection.info().driverName())) {
+            throw new CqlException(
+                    ErrorCode.IS_BOOTSTRAPPING,
+                    "The tokens of this node have just moved: register for events on another node, or retry in a few seconds");
+        }
         registered.addAll(types);
         if (!registered.isEmpty()) {
             loop.subscribers.add(connection);

@@ -200,6 +200,14 @@ public final class NativeServer implements AutoCloseable {
                 });
     }
 
+    /// Moves a driver's control connections to other nodes, until this is called with null.
+    public void divertControl(@Nullable DriverKind driver) {
+        shared.diverted = driver;
+        if (driver != null) {
+            drain(driver, true);
+        }
+    }
+
     private void forEachOf(DriverKind driver, Consumer<Connection> action) {
         for (Connection connection : shared.connections) {
             if (DriverKind.of(connection.info().driverName()) == driver) {

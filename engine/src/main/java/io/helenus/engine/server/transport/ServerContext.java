@@ -29,6 +29,9 @@ final class ServerContext {
     /// Set before the server starts; null if it has no service levels.
     @Nullable ServiceLevelScheduler scheduler;
 
+    /// The driver whose control connections have to go to other nodes for now.
+    volatile @Nullable DriverKind diverted;
+
     /// Set before the server starts.
     RequestBudget budget;
 
