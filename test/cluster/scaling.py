@@ -33,9 +33,10 @@ DRIVERS = ("java", "python", "node", "go")
 LOGIN = ("cassandra", "admin password")
 SETTINGS = ("authenticator=PasswordAuthenticator", "write_request_timeout=5s", "cas_contention_timeout=4s",
             "counter_write_request_timeout=9s", "read_request_timeout=9s", "auto_replace_after=3s")
-TABLES = ("lwt (k int, d text, PRIMARY KEY (k, d))", "counts (k int, d text, n counter, PRIMARY KEY (k, d))",
+TABLES = ("lwt (k int, d text, PRIMARY KEY ((k, d)))",
+          "counts (k int, d text, n counter, PRIMARY KEY (k, d))",
           "txn (k int, d text, PRIMARY KEY ((k, d))) WITH transactional_mode = 'full'")
-STATEMENTS = ("SELECT k FROM lwt WHERE k = ?",
+STATEMENTS = ("SELECT k FROM counts WHERE k = ?",
               "INSERT INTO lwt (k, d) VALUES (?, '{0}') IF NOT EXISTS",
               "UPDATE counts SET n = n + 1 WHERE k = ? AND d = '{0}'",
               "BEGIN TRANSACTION INSERT INTO txn (k, d) VALUES (?, '{0}');"

@@ -261,6 +261,11 @@ public final class ClusterState {
                 .toList();
     }
 
+    /// Whether a node only waits for the rest of its leaving group. It must serve no clients, whose hints would leave with it.
+    public boolean hasDepartedInGroup(UUID hostId) {
+        return operations.isInGroup(hostId) && require(hostId).state() == NodeState.DEPARTED;
+    }
+
     public boolean hasUserTables() {
         return schema.keyspaces().values().stream()
                 .anyMatch(keyspace ->

@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.NodeOperation.InGroup;
 import io.helenus.engine.cluster.NodeOperation.Phase;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The steps of the group that joins, leaves or shifts tokens. They are those of a [MembershipChange], taken for all
@@ -11,8 +12,13 @@ import org.jspecify.annotations.Nullable;
 public final class GroupChange implements StagedChange {
     private static final Step ADVANCE = new Change(new ClusterTransformation.AdvanceGroup());
 
+    private final Predicate<ClusterNode> isUp;
     private volatile @Nullable StreamedLayout streamed;
     private volatile @Nullable StreamedLayout settled;
+
+    public GroupChange(Predicate<ClusterNode> isUp) {
+        this.isUp = isUp;
+    }
 
     @Override
     public Step next(ClusterState state) {
@@ -34,7 +40,20 @@ public final class GroupChange implements StagedChange {
             }
         }
         StreamedLayout layout = streamed;
-        return layout != null && layout.isStillOf(state) ? ADVANCE : new MoveRows(state);
+        if (layout == null || !layout.isStillOf(state)) {
+            return new MoveRows(state);
+        }
+        // A node may have died since it finished streaming, and the old replicas delete their
+        // copies after the switch.
+        for (ClusterNode node : state.nodes().values()) {
+            if (!isUp.test(node)
+                    && (group.getFirst().state() != NodeState.JOINING || group.contains(node))) {
+                return new Wait(
+                        "The group has streamed, and waits for node %s, which is down"
+                                .formatted(node));
+            }
+        }
+        return ADVANCE;
     }
 
     private static Step replaceMetadataMember(ClusterState state, ClusterNode leaving) {

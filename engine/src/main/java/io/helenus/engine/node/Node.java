@@ -186,7 +186,8 @@ public final class Node implements AutoCloseable {
         services.add("pacing", new NodePacing(node, ports::clients));
         Membership membership = opened.agreed().membership();
         NodeAutomation automation =
-                services.add("groups and spares", new NodeAutomation(node, membership));
+                services.add(
+                        "groups and spares", new NodeAutomation(node, membership, peers::epochOf));
         opened.agreed().joinBy(automation.newAdmission(options.cluster().gossip().intervalNanos()));
         services.add(
                 "balancing",
@@ -282,7 +283,9 @@ public final class Node implements AutoCloseable {
         ClientService clients = ports.clients();
         if (clients != null) {
             opened.guard().serving(parts.add("native protocol server", clients));
-            clients.start();
+            if (!cluster().state().hasDepartedInGroup(cluster().hostId())) {
+                clients.start();
+            }
         }
     }
 
@@ -365,7 +368,9 @@ public final class Node implements AutoCloseable {
     @Override
     public void close() {
         try {
-            safeStop.beforeShutdown();
+            if (opened.agreed().servingStop().reason() == null) {
+                safeStop.beforeShutdown();
+            }
         } finally {
             shutDown(opened, parts, ports);
         }

@@ -45,7 +45,7 @@ final class GroupChangeTest {
     /// Runs the group's driver, and the leaving nodes' handovers when it waits for them.
     private static List<ClusterState> finish(ClusterState begun) {
         List<ClusterState> states = new ArrayList<>(List.of(begun));
-        GroupChange change = new GroupChange();
+        GroupChange change = new GroupChange(_ -> true);
         while (true) {
             ClusterState state = states.getLast();
             switch (change.next(state)) {
@@ -93,6 +93,14 @@ final class GroupChangeTest {
     }
 
     @Test
+    void readsDoNotSwitchToAJoinerThatHasDiedAfterStreaming() {
+        ClusterState joining = apply(SIX, JOIN);
+        GroupChange change = new GroupChange(node -> !node.hostId().equals(host(8)));
+        change.moved(joining);
+        assertThat(change.next(joining)).isInstanceOf(StagedChange.Wait.class);
+    }
+
+    @Test
     void allMetadataMembersCanLeaveTogether() {
         assertThat(finish(apply(SIX, leave(1, 2, 3))).getLast().members())
                 .containsExactly(host(4), host(5), host(6));
@@ -101,7 +109,7 @@ final class GroupChangeTest {
     @Test
     void theOthersStreamAgainWhenAJoinerIsDropped() {
         ClusterState joining = apply(SIX, JOIN);
-        GroupChange change = new GroupChange();
+        GroupChange change = new GroupChange(_ -> true);
         change.moved(joining);
         ClusterState dropped =
                 apply(joining, ClusterPlans.abort(host(8), OperationKind.BOOTSTRAP).plan(joining));

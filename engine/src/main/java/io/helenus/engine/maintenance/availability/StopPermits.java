@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
 /// Obtains this node's stop permit. A permit that the node holds without wanting one, as after its restart, is released
 /// once the other nodes see it up and have replayed their hints. Any thread.
 public final class StopPermits {
+    /// Begins the error of a request that may be repeated.
+    public static final String TIMED_OUT = "This node has not got a stop permit in time";
+
     private static final Logger LOG = LoggerFactory.getLogger(StopPermits.class);
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -128,7 +131,8 @@ public final class StopPermits {
                             if (outcome instanceof Outcome.Committed
                                     || outcome instanceof Outcome.Unchanged) {
                                 status = null;
-                                LOG.info("This node has its stop permit");
+                                LOG.info(
+                                        "The cluster keeps its quorums without this node, which stops now");
                                 boolean _ = request.granted.complete(null);
                                 return Next.IDLE;
                             }
@@ -142,8 +146,7 @@ public final class StopPermits {
                                 boolean _ =
                                         request.granted.completeExceptionally(
                                                 new InvalidTransformationException(
-                                                        "This node has not got a stop permit in time"
-                                                                + why));
+                                                        TIMED_OUT + why));
                             }
                             return Next.after(CHECK_NANOS);
                         }));

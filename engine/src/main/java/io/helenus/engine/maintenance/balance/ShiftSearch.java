@@ -13,12 +13,10 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.ToDoubleFunction;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /// Shifts the tokens of one domain in small steps. A step is taken only if its receivers still have less than its sources
@@ -42,6 +40,9 @@ final class ShiftSearch {
     private static final int JUMPING_TOKENS_MAX = 200;
 
     private static final int JUMPS_TRIED_MAX = 32;
+
+    /// Its multiples spread evenly over the ring.
+    private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
 
     /// Of an average range.
     private static final double WIDTH_MIN = 0.005;
@@ -174,10 +175,10 @@ final class ShiftSearch {
     ShiftSearch improvedByJumps(double ratio) {
         ShiftSearch best = this;
         if (full.isEmpty() && positions.length <= JUMPING_TOKENS_MAX) {
-            RandomGenerator choices = new SplittableRandom(ring.token(0));
+
             for (int i = 0; i < JUMPS_TRIED_MAX && best.highestRatio() > ratio; i++) {
                 ShiftSearch other =
-                        best.afterJump(choices.nextInt(positions.length), choices.nextLong());
+                        best.afterJump(i * positions.length / JUMPS_TRIED_MAX, i * GOLDEN_RATIO);
                 other.run(goal);
                 if (other.highestRatio() < best.highestRatio() - (goal - 1)) {
                     best = other;

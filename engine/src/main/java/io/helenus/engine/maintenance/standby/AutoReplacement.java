@@ -161,6 +161,10 @@ public final class AutoReplacement {
                 .anyMatch(holder -> !holder.equals(dead.hostId()))) {
             return "another node is restarting";
         }
+        ClusterNode other = state.nextToMove();
+        if (other != null && !state.isStreamingFor(other)) {
+            return "the operation of %s is finishing".formatted(other);
+        }
         for (Joining spare : standby.spares(state)) {
             if (predecessor(state, self) == null
                     && spare.location().equals(self.location())

@@ -5,19 +5,24 @@ import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationKind;
+import io.helenus.engine.cluster.TopologyOperations;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.util.background.BackgroundTask;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
+import io.helenus.gossip.Endpoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,12 +35,21 @@ public final class GroupDriver {
     /// Balancing outlasts a restart, but must not delay the replacement of a dead node.
     private static final Duration BALANCING_TIMEOUT = Duration.ofMinutes(2);
 
+    /// A node that gossips but does not apply the metadata, as with a full disk, is passed over after this time.
+    private static final long LAG_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /// The latest step of the group, and when this node applied it.
+    private record Progress(TopologyOperations operations, long epoch, long nanos) {}
+
     private final ClusterMetadata cluster;
+    private final ToLongFunction<Endpoint> epochOf;
+    private final LongSupplier nanoTime;
     private final Membership membership;
     private final Predicate<ClusterNode> isUp;
     private final Duration joinerTimeout;
     private final BackgroundTask steps;
     private final BackgroundTask watch;
+    private volatile @Nullable Progress progress;
 
     /// Consecutive checks in which each node was down. A pause of this node adds none. Owned by the watch.
     private final Map<UUID, Long> downChecks = new TreeMap<>();
@@ -46,7 +60,11 @@ public final class GroupDriver {
             Membership membership,
             BackgroundTasks tasks,
             Predicate<ClusterNode> isUp,
+            ToLongFunction<Endpoint> epochOf,
+            LongSupplier nanoTime,
             Duration joinerTimeout) {
+        this.epochOf = epochOf;
+        this.nanoTime = nanoTime;
         this.cluster = cluster;
         this.membership = membership;
         this.isUp = isUp;
@@ -70,6 +88,10 @@ public final class GroupDriver {
     /// To be called with the present state, and with each later one.
     public void changed(ClusterState state) {
         if (!state.group().isEmpty()) {
+            Progress last = progress;
+            if (last == null || !last.operations.equals(state.operations())) {
+                progress = new Progress(state.operations(), state.epoch(), nanoTime.getAsLong());
+            }
             steps.schedule(0);
             watch.schedule(CHECK_NANOS);
         }
@@ -82,7 +104,16 @@ public final class GroupDriver {
 
     private boolean isLeader() {
         return cluster.isLeader(
-                cluster.state(), node -> node.state() == NodeState.NORMAL && isUp.test(node));
+                cluster.state(),
+                node -> node.state() == NodeState.NORMAL && isUp.test(node) && !lags(node));
+    }
+
+    private boolean lags(ClusterNode node) {
+        Progress last = progress;
+        return last != null
+                && nanoTime.getAsLong() - last.nanos > LAG_NANOS
+                && !node.hostId().equals(cluster.hostId())
+                && epochOf.applyAsLong(node.endpoint()) < last.epoch;
     }
 
     private Next drive() {

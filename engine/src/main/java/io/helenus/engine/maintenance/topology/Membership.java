@@ -234,7 +234,7 @@ public final class Membership {
                 "group operation",
                 () ->
                         steps.take(
-                                new GroupChange(),
+                                new GroupChange(isUp),
                                 state -> move(state, state.group().getFirst().hostId()),
                                 0));
     }

@@ -67,6 +67,11 @@ public final class TopologyOperator {
 
     private void requireAllUp(ClusterState state) {
         for (ClusterNode node : state.nodes().values()) {
+            if (state.automation().stopPermits().contains(node.hostId()) && isUp.test(node)) {
+                throw new InvalidTransformationException(
+                        "Node %s is restarting: wait until it has released its stop permit"
+                                .formatted(node));
+            }
             if (!isUp.test(node) && state.hasUserTables()) {
                 throw new InvalidTransformationException(
                         "Node %s is down and may have to send or receive data: start, replace or remove it first"

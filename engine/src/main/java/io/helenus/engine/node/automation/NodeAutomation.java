@@ -18,10 +18,12 @@ import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.util.json.Json;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
+import io.helenus.gossip.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.ToLongFunction;
 
 /// Wires group operations and automatic replacement, and serves the switch that pauses all unattended operations.
 public final class NodeAutomation implements NodeService {
@@ -34,7 +36,8 @@ public final class NodeAutomation implements NodeService {
     private final AutoReplacement replacement;
     private final GroupDriver groups;
 
-    public NodeAutomation(NodeContext node, Membership membership) {
+    public NodeAutomation(
+            NodeContext node, Membership membership, ToLongFunction<Endpoint> epochOf) {
         this.node = node;
         Settings settings = node.settings();
         standby = new StandbyNodes(node.cluster(), node.isUp(), node.nanoTime());
@@ -56,6 +59,8 @@ public final class NodeAutomation implements NodeService {
                         membership,
                         node.tasks(),
                         node::isLive,
+                        epochOf,
+                        node.nanoTime(),
                         settings.get(AutomationSettings.GROUP_TIMEOUT));
     }
 

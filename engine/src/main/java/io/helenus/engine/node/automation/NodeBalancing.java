@@ -133,7 +133,7 @@ public final class NodeBalancing implements NodeService {
                             BalancePolicy.Decision decision = policy.observe(load);
                             report(decision.reason());
                             BalancePlan plan = decision.plan();
-                            return plan == null
+                            return plan == null || node.cluster().state().automation().isPaused()
                                     ? CompletableFuture.completedStage(Next.after(intervalNanos))
                                     : run(plan).thenApply(_ -> Next.after(intervalNanos));
                         }));

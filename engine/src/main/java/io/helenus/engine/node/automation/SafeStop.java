@@ -1,9 +1,12 @@
 package io.helenus.engine.node.automation;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.OperationChecks;
 import io.helenus.engine.maintenance.availability.PeerViews;
 import io.helenus.engine.maintenance.availability.QuorumCheck;
 import io.helenus.engine.maintenance.availability.StopPermits;
+import io.helenus.engine.maintenance.topology.TopologyChangeDriver;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.server.admin.AdminException;
@@ -14,16 +17,17 @@ import io.helenus.engine.server.admin.routes.TopologyRoutes;
 import io.helenus.engine.server.transport.DriverKind;
 import io.helenus.engine.server.transport.NativeServer;
 import io.helenus.engine.util.json.Json;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,6 +94,7 @@ public final class SafeStop implements NodeService {
         if (!own.mode().equals("NORMAL")) {
             throw AdminException.conflict("The node is " + own.mode());
         }
+        OperationChecks.requireLevel(node.cluster().state(), FeatureLevel.SIX, "A stop permit");
         return permits.acquire(check, timeout)
                 .thenComposeAsync(
                         _ -> {
@@ -106,24 +111,19 @@ public final class SafeStop implements NodeService {
         Duration timeout = node.settings().get(AutomationSettings.STOP_PERMIT_TIMEOUT);
         if (own == null
                 || timeout.isZero()
-                || !own.mode().equals("NORMAL")
-                || !own.isServingClients()
+                || !Set.of("NORMAL", "MOVING", "LEAVING").contains(own.mode())
+                || node.cluster().state().node(node.cluster().hostId()) == null
                 || node.storage().writeRefusal() != null
                 || node.cluster().state().nodes().size() == 1) {
             return;
         }
         try {
-            var _ =
-                    permits.acquire(QuorumCheck.ONE_AT_A_TIME, timeout)
-                            .toCompletableFuture()
-                            .get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = TopologyChangeDriver.await(permits.acquire(QuorumCheck.ONE_AT_A_TIME, timeout));
             withdraw(own);
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (IOException e) {
             LOG.warn(
-                    "Stopping without a stop permit (stop_permit_timeout is {} s); requests may fail",
-                    timeout.toSeconds());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+                    "Stopping without a stop permit, so requests may fail. {}",
+                    Objects.requireNonNullElse(e.getCause(), e).getMessage());
         }
     }
 

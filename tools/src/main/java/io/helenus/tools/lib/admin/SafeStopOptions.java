@@ -1,10 +1,15 @@
 package io.helenus.tools.lib.admin;
 
+import io.helenus.engine.maintenance.availability.StopPermits;
 import io.helenus.engine.util.json.Json;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Option;
 
 /// The options of `nodetool safestop` and `helenus rolling` for a node's stop permit.
 public final class SafeStopOptions {
+    /// Requests are short, so that a node does not drain long after its command was interrupted.
+    private static final int REQUEST_SECONDS = 5;
+
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
@@ -19,10 +24,20 @@ public final class SafeStopOptions {
 
     /// Returns when the node has its permit and is drained.
     public Json.Members drain(AdminClient node) throws AdminFailure {
-        return node.post(
-                "/v1/safestop",
-                Json.object()
-                        .put("timeout_seconds", timeoutSeconds)
-                        .put("allow_quorum_loss", allowsQuorumLoss));
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+        while (true) {
+            try {
+                return node.post(
+                        "/v1/safestop",
+                        Json.object()
+                                .put("timeout_seconds", Math.min(timeoutSeconds, REQUEST_SECONDS))
+                                .put("allow_quorum_loss", allowsQuorumLoss));
+            } catch (AdminFailure e) {
+                if (!String.valueOf(e.getMessage()).contains(StopPermits.TIMED_OUT)
+                        || System.nanoTime() - deadline >= 0) {
+                    throw e;
+                }
+            }
+        }
     }
 }

@@ -229,7 +229,7 @@ public final class AdminService implements NodeControl {
     @Override
     public void serveClients() throws IOException {
         requireStarted();
-        if (mode != Mode.NORMAL) {
+        if (mode != Mode.NORMAL || metadata.state().hasDepartedInGroup(metadata.hostId())) {
             throw AdminException.conflict(
                     mode == Mode.DRAINED || mode == Mode.DRAINING
                             ? "The node has been drained: restart it"
@@ -321,7 +321,9 @@ public final class AdminService implements NodeControl {
                         outcome -> AdminException.requireDone("The node did not leave", outcome))
                 .whenComplete((_, failure) -> {
                     mode = failure == null ? Mode.DECOMMISSIONED : before;
-                    if (failure != null && hadClients) {
+                    if (failure != null
+                            && hadClients
+                            && !metadata.state().hasDepartedInGroup(metadata.hostId())) {
                         serveAgain();
                     }
                 })
