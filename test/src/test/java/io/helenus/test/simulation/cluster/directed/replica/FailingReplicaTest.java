@@ -38,6 +38,7 @@ final class FailingReplicaTest {
             script.execute(ALL, "INSERT INTO kv (k, v, b) VALUES (?, ?, ?)", k, k, blob);
         }
         script.postAll("/v1/flush");
+        script.postAll("/v1/compact"); // a stalled compaction would hold up the schema change
         for (SimulatedNode node : script.nodes()) {
             Path directory = script.table(node, "kv").directory();
             node.disk.setObserver(path -> {
