@@ -17,8 +17,8 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
 from pathlib import Path
 
-from nodes import LAUNCHER, start_node
-from repair import ONE, Cql, admin, helenus, latencies, write_rows
+from nodes import LAUNCHER, Cql, admin, start_node
+from repair import ONE, helenus, latencies, write_rows
 
 Period = tuple[float, float]
 
