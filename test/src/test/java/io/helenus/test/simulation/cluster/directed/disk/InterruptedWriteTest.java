@@ -83,7 +83,7 @@ final class InterruptedWriteTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "aPowerLossAfterRecoveryKeepsTheManifest | cannot be read | storage/manifest/Manifest.java | opened.force(); | opened.size();",
+                "aPowerLossAfterRecoveryKeepsTheManifest | cannot be read | storage/manifest/Manifest.java | sync(); | ;",
                 "aCrashWhileStampingIsNoRestore | have to agree | storage/metadatalog/RestoreDetector.java | Files.deleteIfExists( | Files.exists(",
                 "aHalfOpenConnectionLosesNoLaterRequest | WRITE_TIMEOUT | cluster/messaging/connection/OutboundLane.java | peer.probeConnections(); | ;"
             })
