@@ -10,6 +10,7 @@ import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,10 +22,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class InterruptedWriteTest {
     private static final int ROUNDS = 6;
 
-    /// Kills a node before it first creates or fsyncs a file of this name.
-    private static void killAt(SimulatedNode node, String file) {
+    /// Kills a node before it opens a file of this name for writing, or fsyncs it, for the n-th time.
+    private static void killAt(SimulatedNode node, String file, int nth) {
+        AtomicInteger seen = new AtomicInteger();
         node.disk.setObserver(path -> {
-            if (path.endsWith(file)) {
+            if (path.endsWith(file) && seen.incrementAndGet() == nth) {
                 node.disk.setObserver(null);
                 node.kill();
             }
@@ -39,7 +41,7 @@ final class InterruptedWriteTest {
         for (int round = 0; round < ROUNDS; round++) {
             script.insert(node, ALL, 5);
             script.post(node, "/v1/flush");
-            killAt(node, "manifest");
+            killAt(node, "manifest", 2);
             script.scenario.admin.post(node, "/v1/compact", Json.object().put("keyspace", "ks"));
             assertThat(node.isServing()).isFalse();
             script.startAll();
@@ -55,7 +57,7 @@ final class InterruptedWriteTest {
     void aCrashWhileStampingIsNoRestore(Script script) {
         script.start(3);
         SimulatedNode node = script.node(1);
-        killAt(node, "anchor.stamp.tmp");
+        killAt(node, "anchor.stamp.tmp", 1);
         script.execute(script.node(0), ALL, "ALTER TABLE kv ADD a int");
         script.await("the crash", 5, () -> !node.isServing());
         script.stop(script.node(2));
