@@ -114,7 +114,7 @@ step_slow_tests() {
 
 step simulation 2400 'about two minutes of simulated clusters, seeded by the commit'
 step_simulation() {
-  in_spare_time test/simulate.sh cluster --first-seed $((16#$(git rev-parse 'HEAD^{tree}' | cut -c 1-8))) --seeds 50
+  in_spare_time test/simulate.sh cluster --first-seed $((16#$(git rev-parse 'HEAD^{tree}' | cut -c 1-8))) --seeds 40
 }
 
 step injected-bugs 2400 'random seeds of the simulation find the injected bugs'

@@ -133,7 +133,9 @@ def balance() -> None:
             wait_until(f"{driver} routes to replicas",
                        lambda: routes_to_replicas(driver, counts[driver], fresh.metadata), 90)
     wait_until("cleanup", lambda: not list(work.glob("*/metadata/cleanup-pending")))
-    loads = {node: admin(node.address, LOGIN, "info")["load_bytes"] for node in nodes}
+    # The drivers' own tables and Paxos state are small, and mostly in memtables.
+    loads = {node: sum(file.stat().st_size for file in node.data.glob("data/bench/*/*.sst"))
+             for node in nodes}
     mean = sum(loads.values()) / sum(disk_gib.get(node, 1) for node in nodes)
     fullest = max(loads[node] / disk_gib.get(node, 1) for node in nodes) / mean
     report(f"balanced: the fullest disk has {fullest:.3f} times the mean")
