@@ -34,6 +34,10 @@ final class OutboundLane {
     /// A seed that has lost its data contacts nobody, and must be found before it founds a cluster.
     private static final long URGENT_BACKOFF_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
+    /// How long a connection proves that the wrong node is at an address. Nothing is written to it, so it would stay
+    /// half-open for ever after that host has lost power and the right node has taken the address.
+    private static final long MISMATCH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private enum State {
         /// No connection, and no reason against one.
         IDLE,
@@ -337,7 +341,9 @@ final class OutboundLane {
     private void write(boolean everything) {
         Channel target = channel;
         String mismatch = lane == Lane.URGENT ? null : shared.hosts().mismatch(to, peerHostId);
-        if (mismatch != null) {
+        if (mismatch != null && lived() > MISMATCH_NANOS) {
+            failed(attempt, DropReason.CONNECTION_LOST, mismatch);
+        } else if (mismatch != null) {
             queue.dropAll(DropReason.UNREACHABLE, mismatch);
         } else if (target != null) {
             queue.write(target, version, compress, everything);
