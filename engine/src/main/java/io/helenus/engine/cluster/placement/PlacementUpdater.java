@@ -44,7 +44,8 @@ public final class PlacementUpdater {
             return;
         }
         layout = now;
-        oldestServed = before == null ? 0 : before.epoch();
+        // After a start, the age of the layout is unknown, so no older epoch is safe.
+        oldestServed = (before == null ? now : before).epoch();
     }
 
     /// See [io.helenus.engine.cluster.placement.ClusterEpochs#oldestServed].
