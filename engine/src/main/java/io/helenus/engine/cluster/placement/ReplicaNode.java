@@ -3,6 +3,7 @@ package io.helenus.engine.cluster.placement;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Member;
+import org.jspecify.annotations.Nullable;
 
 /// A node as a target of requests. The same object is used for as long as the node is in the cluster. Any thread.
 public final class ReplicaNode {
@@ -106,6 +107,17 @@ public final class ReplicaNode {
     /// Whether another replica had better forward writes for now.
     public boolean isSlowToForward(long nowNanos) {
         return wasSlowToForward && nowNanos - slowToForwardAtNanos <= REMEMBERED_NANOS;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+
+    /// The simulation gives all objects one identity hash code, which makes the placement of a large ring quadratic.
+    @Override
+    public int hashCode() {
+        return member.hostId().hashCode();
     }
 
     @Override

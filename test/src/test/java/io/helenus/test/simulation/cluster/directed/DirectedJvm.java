@@ -21,6 +21,9 @@ final class DirectedJvm {
     /// The [Watchdog] ends an idle JVM, which frees its memory. One that is close to that is not reused.
     private static final long IDLE_NANOS_MAX = 100 * SECOND;
 
+    private static final int SMALL_CLUSTER_NODES_MAX = 50;
+    private static final int MIB_PER_NODE = 40;
+
     private static @Nullable Process process;
     private static long lastUsed;
 
@@ -64,8 +67,17 @@ final class DirectedJvm {
         if (process != null) {
             process.destroy();
         }
+        int nodes = Integer.getInteger("helenus.directed.nodes", 0);
+        boolean isLarge = nodes > SMALL_CLUSTER_NODES_MAX;
         ProcessBuilder builder =
-                SimulatedJvm.command(directory, false, DirectedRunner.class, List.of());
+                SimulatedJvm.command(directory, isLarge, DirectedRunner.class, List.of());
+        if (isLarge) {
+            builder.command()
+                    .replaceAll(option ->
+                            option.startsWith("-Xmx")
+                                    ? "-Xmx" + nodes * MIB_PER_NODE + "m"
+                                    : option);
+        }
         for (String name : System.getProperties().stringPropertyNames()) {
             if (name.startsWith("helenus.")) {
                 builder.command().add(1, "-D" + name + "=" + System.getProperty(name));
