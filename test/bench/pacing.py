@@ -3,10 +3,11 @@
 
 Each node coordinates 200 QUORUM requests per second. A fourth node joins under this load, and a fifth
 without it. Exits with 1 if a p99 is more than twice that without background work, or if the idle cluster
-streams less than 96 MiB/s. On a machine with few cores, the joining node's own work delays clients too."""
+streams less than 96 MiB/s. The fourth node has the lowest CPU priority, in place of a machine of its own."""
 
 import argparse
 import ipaddress
+import os
 import random
 import sys
 import tempfile
@@ -89,6 +90,8 @@ def main() -> None:
         work = Path(stack.enter_context(tempfile.TemporaryDirectory()))
 
         def start(address: str) -> int:
+            if address == fourth:
+                os.nice(19)  # Linux applies it to this thread and its child only
             return start_node(stack, LAUNCHER, work, address, members[0], "auto_repair_enabled=false",
                               "memory_total=768MiB", *options.set)
 
@@ -108,6 +111,8 @@ def main() -> None:
         repair = phase("repair", lambda: admin(members[0], "/v1/repair", {"keyspace": "bench", "full": True}))
         print(admin(members[0], "/v1/pacing")["description"])
         joining = p99_during("bootstrap", members, options.rows, lambda: bootstrap(start, fourth)[0])
+        while any(work.glob("*/metadata/cleanup-pending")):
+            time.sleep(0.5)
         _, idle = bootstrap(start, fifth)
     print(f"p99 ratio {repair / baseline:.2f} during repair, {joining / baseline:.2f} during bootstrap "
           f"(limit 2); idle streaming {idle:.0f} MiB/s (at least 96)")
