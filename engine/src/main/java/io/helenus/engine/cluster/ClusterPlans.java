@@ -66,18 +66,6 @@ public final class ClusterPlans {
     /// the state that it comes into; one that was registered before tells its addresses and release
     /// if they are others by now.
     ///
-    /// @param wanted tokens that an operator has chosen, or none
-    public static ClusterPlanner register(
-            Joining joining, List<Long> wanted, RandomGenerator random) {
-        return register(
-                joining,
-                state ->
-                        List.of(
-                                wanted.isEmpty()
-                                        ? joining.withTokensIn(state.ringOfAll(), _ -> 1, random)
-                                        : joining.withTokens(wanted)));
-    }
-
     /// @param allocation the node with its tokens, and any others that join with it as a group
     public static ClusterPlanner register(
             Joining joining, Function<ClusterState, List<ClusterNode>> allocation) {

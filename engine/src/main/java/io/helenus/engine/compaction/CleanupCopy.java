@@ -2,10 +2,9 @@ package io.helenus.engine.compaction;
 
 import io.helenus.engine.storage.SSTable;
 import io.helenus.sstable.file.BlockExporter;
-import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.ByteWriter;
-import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,38 +30,22 @@ final class CleanupCopy implements AutoCloseable {
     boolean hasForeignData() {
         byte[] from = {};
         for (OwnedTokens.Range each : owned) {
-            if (each.start() != Long.MIN_VALUE && hasData(from, start(each))) {
+            if (each.start() != Long.MIN_VALUE
+                    && SSTableCursor.hasEntry(file.reader(), from, start(each))) {
                 return true;
             }
             if (each.end() == Long.MAX_VALUE) {
                 return false;
             }
-            from = keyAfter(each.end());
+            from = RowKeys.afterToken(each.end());
         }
-        return hasData(from, null);
-    }
-
-    private boolean hasData(byte[] start, byte @Nullable [] end) {
-        try (SSTableCursor cursor =
-                new SSTableCursor()
-                        .open(
-                                file.reader(),
-                                start,
-                                0,
-                                start.length,
-                                end,
-                                0,
-                                end == null ? 0 : end.length,
-                                false,
-                                ReadMode.SCAN)) {
-            return cursor.next() != RowCursor.Kind.END;
-        }
+        return SSTableCursor.hasEntry(file.reader(), from, null);
     }
 
     /// The approximate size of the output.
     long estimate() {
         return owned.stream()
-                .filter(each -> hasData(start(each), end(each)))
+                .filter(each -> SSTableCursor.hasEntry(file.reader(), start(each), end(each)))
                 .mapToLong(each -> blocks.estimate(start(each), end(each)))
                 .sum();
     }
@@ -91,15 +74,11 @@ final class CleanupCopy implements AutoCloseable {
     }
 
     private static byte[] start(OwnedTokens.Range range) {
-        return keyAfter(range.start());
+        return RowKeys.afterToken(range.start());
     }
 
     private static byte @Nullable [] end(OwnedTokens.Range range) {
-        return range.end() == Long.MAX_VALUE ? null : keyAfter(range.end());
-    }
-
-    private static byte[] keyAfter(long token) {
-        return new ByteWriter(Long.BYTES).writeLong((token + 1) ^ Long.MIN_VALUE).toArray();
+        return range.end() == Long.MAX_VALUE ? null : RowKeys.afterToken(range.end());
     }
 
     @Override

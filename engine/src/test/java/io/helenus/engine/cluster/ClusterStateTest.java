@@ -147,7 +147,13 @@ final class ClusterStateTest {
                         wanted.release(),
                         16,
                         3);
-        ClusterPlanner planner = ClusterPlans.register(joining, List.of(), new Random(1));
+        ClusterPlanner planner =
+                ClusterPlans.register(
+                        joining,
+                        now ->
+                                List.of(
+                                        joining.withTokensIn(
+                                                now.ringOfAll(), _ -> 1, new Random(1))));
         ClusterTransformation planned = Objects.requireNonNull(planner.plan(first()));
         assertThat(planned).isInstanceOf(Register.class);
         ClusterState state = apply(first(), planned);

@@ -148,6 +148,25 @@ public final class SSTableCursor extends AbstractCursor {
         return open(reader, start.array(), 0, 0, null, 0, 0, reverse, mode);
     }
 
+    /// Whether a file has an entry from `start` to before `end`, or to its own end if that is null.
+    public static boolean hasEntry(SSTableReader reader, byte[] start, byte @Nullable [] end) {
+        int endLength = end == null ? 0 : end.length;
+        try (SSTableCursor cursor =
+                new SSTableCursor()
+                        .open(
+                                reader,
+                                start,
+                                0,
+                                start.length,
+                                end,
+                                0,
+                                endLength,
+                                false,
+                                ReadMode.SCAN)) {
+            return cursor.next() != Kind.END;
+        }
+    }
+
     static Kind kind(int code) {
         return switch (code) {
             case SSTableFormat.CODE_ROW -> Kind.ROW;

@@ -109,4 +109,9 @@ public final class RowKeys {
                         prefixOffset,
                         prefixOffset + prefixLength);
     }
+
+    /// The first row key after all those of a token, which must not be the highest.
+    public static byte[] afterToken(long token) {
+        return new ByteWriter(Long.BYTES).writeLong((token + 1) ^ Long.MIN_VALUE).toArray();
+    }
 }

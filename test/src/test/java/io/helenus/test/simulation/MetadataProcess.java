@@ -76,7 +76,15 @@ final class MetadataProcess implements SimulatedDisk.User {
                 MembershipChange.join(
                         node.hostId(),
                         ClusterPlans.register(
-                                joining(), List.of(), new SplittableRandom(node.index)));
+                                joining(),
+                                state ->
+                                        List.of(
+                                                joining()
+                                                        .withTokensIn(
+                                                                state.ringOfAll(),
+                                                                _ -> 1,
+                                                                new SplittableRandom(
+                                                                        node.index)))));
     }
 
     private boolean isAlive() {

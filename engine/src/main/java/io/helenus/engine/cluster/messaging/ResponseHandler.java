@@ -1,7 +1,10 @@
 package io.helenus.engine.cluster.messaging;
 
 import io.helenus.gossip.Endpoint;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// The callback of a request. Exactly one of its methods is called, once, on the executor that was passed with it, and
 /// never within the call that sends the request.
@@ -23,5 +26,13 @@ public interface ResponseHandler {
                 failed.accept(failure);
             }
         };
+    }
+
+    /// Completes a future with the response's payload, or with the exception that `cause` makes of a failure.
+    static ResponseHandler completing(
+            CompletableFuture<ByteBuffer> payload, Function<RequestFailure, Exception> cause) {
+        return of(
+                response -> payload.complete(response.payload()),
+                failure -> payload.completeExceptionally(cause.apply(failure)));
     }
 }

@@ -89,11 +89,8 @@ public final class PeerViews {
                         MessagingVersion.V7,
                         ByteBuffer.wrap(new ClusterOutput().uuid(subject.hostId()).toBytes()),
                         TIMEOUT_NANOS,
-                        ResponseHandler.of(
-                                message -> response.complete(message.payload()),
-                                failure ->
-                                        response.completeExceptionally(
-                                                new IOException(failure.text()))));
+                        ResponseHandler.completing(
+                                response, failure -> new IOException(failure.text())));
         return response.thenApply(bytes ->
                         Optional.ofNullable(
                                 check.objection(new View(bytes.get() != 0, bytes.get() != 0))))

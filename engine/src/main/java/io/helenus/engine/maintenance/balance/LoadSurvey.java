@@ -125,11 +125,8 @@ public final class LoadSurvey {
                         MessagingVersion.V7,
                         ByteBuffer.wrap(new ClusterOutput().bool(withRequests).toBytes()),
                         TIMEOUT_NANOS,
-                        ResponseHandler.of(
-                                message -> response.complete(message.payload()),
-                                failure ->
-                                        response.completeExceptionally(
-                                                missing(member, failure.text()))));
+                        ResponseHandler.completing(
+                                response, failure -> missing(member, failure.text())));
         return response;
     }
 

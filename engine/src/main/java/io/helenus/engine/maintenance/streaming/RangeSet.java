@@ -1,7 +1,7 @@
 package io.helenus.engine.maintenance.streaming;
 
 import io.helenus.gossip.ring.TokenRange;
-import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -80,15 +80,11 @@ public record RangeSet(List<TokenRange> ranges) {
 
     /// The first row key of a range that does not wrap.
     public static byte[] startKey(TokenRange range) {
-        return keyAfter(range.left());
+        return RowKeys.afterToken(range.left());
     }
 
     /// The first row key after a range that does not wrap; null at the end of the ring.
     public static byte @Nullable [] endKey(TokenRange range) {
-        return range.right() == Long.MAX_VALUE ? null : keyAfter(range.right());
-    }
-
-    private static byte[] keyAfter(long token) {
-        return new ByteWriter(Long.BYTES).writeLong((token + 1) ^ Long.MIN_VALUE).toArray();
+        return range.right() == Long.MAX_VALUE ? null : RowKeys.afterToken(range.right());
     }
 }

@@ -5,10 +5,8 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.file.BlockExporter;
 import io.helenus.sstable.file.CorruptSSTableException;
-import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.ByteWriter;
-import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 import java.util.List;
@@ -46,20 +44,8 @@ public record SSTableSlice(SSTable file, RangeSet ranges) {
         for (TokenRange range : ranges.ranges()) {
             byte[] start = RangeSet.startKey(range);
             byte[] end = RangeSet.endKey(range);
-            int endLength = end == null ? 0 : end.length;
-            try (SSTableCursor cursor =
-                    new SSTableCursor()
-                            .open(
-                                    file.reader(),
-                                    start,
-                                    0,
-                                    start.length,
-                                    end,
-                                    0,
-                                    endLength,
-                                    false,
-                                    ReadMode.SCAN)) {
-                if (cursor.next() != RowCursor.Kind.END) {
+            try {
+                if (SSTableCursor.hasEntry(file.reader(), start, end)) {
                     return true;
                 }
             } catch (CorruptSSTableException e) {

@@ -134,21 +134,13 @@ public final class ClusterCollector {
                 MessagingVersion.V4,
                 StandardCharsets.UTF_8.encode(String.join(",", reports)),
                 TIMEOUT_NANOS,
-                new ResponseHandler() {
-                    @Override
-                    public void onResponse(Endpoint from, Message response) {
-                        boolean _ = payload.complete(response.payload());
-                    }
-
-                    @Override
-                    public void onFailure(Endpoint from, RequestFailure failure) {
-                        String reason =
-                                failure.reason() == RequestFailure.Reason.TIMEOUT
-                                        ? "it did not respond in time"
-                                        : failure.text();
-                        boolean _ = payload.completeExceptionally(new IOException(reason));
-                    }
-                });
+                ResponseHandler.completing(
+                        payload,
+                        failure ->
+                                new IOException(
+                                        failure.reason() == RequestFailure.Reason.TIMEOUT
+                                                ? "it did not respond in time"
+                                                : failure.text())));
         // Not on the event loop: the statistics of a thousand tables are a megabyte.
         return payload.thenApplyAsync(bytes -> Json.parse(text(bytes)), workers);
     }
