@@ -34,6 +34,7 @@ OPERATIONS = {
     "counter": "counter increment",
     "lwt": "lightweight transaction",
     "transaction": "transaction",
+    "contended": "transfer among five accounts",
 }
 PERCENTILES = ("p50", "p99", "p99.9", "p99.99", "max")
 UNCACHED = "-uncached"

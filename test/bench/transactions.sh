@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # CPU of three nodes for an uncontended LWT, and for uncontended transactions over 2, 10 and 100 partitions, at RF 3.
-# With --peer DIR (see peer/README.md), also the LWT of Apache Cassandra 5.0 with its default settings.
+# Then the throughput of 16 clients on five keys. With --peer DIR (see peer/README.md), also of Apache Cassandra 6.
 #
 #   test/bench/transactions.sh [--sizes 2,10,100] [--heap SIZE] [--warmup SECONDS] [--max-warmup SECONDS] [--seconds N]
 #                              [--results DIR] [--peer DIR] [--first-address IP]
@@ -14,19 +14,19 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 
 sizes=2,10,100 heap=1G warmup=5 max_warmup=60 seconds=8 peer=${HELENUS_PEER:-}
 take_options 'sizes heap warmup max-warmup seconds first-address' 'results peer' "$@"
-connection=(--consistency LOCAL_QUORUM --replication 3)
+connection=(--consistency QUORUM --replication 3)
+
+export PEER_VERSION=${PEER_VERSION:-6.0-alpha2}
 
 begin_results
-start_server helenus 3
-measure helenus lwt --concurrency 64
-for size in ${sizes//,/ }; do
-  # About 128 partitions are in flight at every size.
-  measure helenus transaction --transaction-size "$size" --concurrency $(((128 + size - 1) / size))
-done
-stop_server
-if [ -n "$peer" ]; then
-  start_server cassandra-default 3
-  measure cassandra-default lwt --concurrency 64
+for name in helenus ${peer:+cassandra-accord}; do
+  start_server "$name" 3
+  measure "$name" lwt --concurrency 64
+  for size in ${sizes//,/ }; do
+    # About 128 partitions are in flight at every size.
+    measure "$name" transaction --transaction-size "$size" --concurrency $(((128 + size - 1) / size))
+  done
+  measure "$name" contended --concurrency 16
   stop_server
-fi
+done
 report

@@ -13,7 +13,7 @@ fail() {
   exit 1
 }
 
-[ -e "$profile" ] || fail "PEER_PROFILE is $PEER_PROFILE, must be default, latest or auth"
+[ -e "$profile" ] || fail "PEER_PROFILE is $PEER_PROFILE, must be default, latest, auth or accord"
 ! pid=$(peer_pid) || fail "process $pid is already running in $cass_home"
 case $* in
   --fresh) rm -rf "$cass_home" ;;

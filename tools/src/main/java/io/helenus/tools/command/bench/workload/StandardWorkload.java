@@ -17,7 +17,8 @@ public enum StandardWorkload {
     LATEST20("--partitions", "--value-size", "--distribution"),
     COUNTER("--rows", "--first-row", "--distribution"),
     LWT,
-    TRANSACTION("--transaction-size");
+    TRANSACTION("--transaction-size"),
+    CONTENDED;
 
     @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
     private final Set<String> dataOptions;
@@ -51,6 +52,7 @@ public enum StandardWorkload {
             case TIMESERIES -> new TimeSeriesTable(keyspace, shape).append();
             case LATEST20 -> new TimeSeriesTable(keyspace, shape).newestRows();
             case COUNTER -> new CounterWorkload(keyspace, shape);
+            case CONTENDED -> new ContendedWorkload(keyspace);
             case LWT -> new LwtWorkload(keyspace, shape);
             case TRANSACTION -> new TransactionWorkload(keyspace, shape);
         };
