@@ -181,9 +181,17 @@ BEGIN TRANSACTION SELECT * FROM ids WHERE k = uuid(); COMMIT TRANSACTION;
 # What the option cannot be combined with
 CREATE TABLE counts (k int PRIMARY KEY, n counter) WITH transactional_mode = 'full';
 @ ! 2200 Cannot enable transactions on counter table conform_transactions.counts
-CREATE MATERIALIZED VIEW av AS SELECT * FROM a WHERE note IS NOT NULL AND id IS NOT NULL PRIMARY KEY (note, id);
-@ ! 2200 Materialized views are not supported on tables with transactional_mode = 'full'
-CREATE MATERIALIZED VIEW pv AS SELECT * FROM plain WHERE v IS NOT NULL AND k IS NOT NULL PRIMARY KEY (v, k);
+# Views show the writes of committed transactions only.
+CREATE TABLE viewed (k int PRIMARY KEY, v int) WITH transactional_mode = 'mixed_reads';
 @ CREATED TABLE
-ALTER TABLE plain WITH transactional_mode = 'full';
-@ ! 2200 Cannot enable transactions on table conform_transactions.plain, which has materialized views
+CREATE MATERIALIZED VIEW by_v AS SELECT * FROM viewed WHERE v IS NOT NULL AND k IS NOT NULL PRIMARY KEY (v, k);
+@ CREATED TABLE
+BEGIN TRANSACTION UPDATE viewed SET v = 7 WHERE k = 1; UPDATE viewed SET v = 7 WHERE k = 2; COMMIT TRANSACTION;
+@ done
+ALTER TABLE viewed WITH transactional_mode = 'full';
+@ UPDATED TABLE
+BEGIN TRANSACTION UPDATE viewed SET v += 1 WHERE k = 1; COMMIT TRANSACTION;
+@ done
+SELECT k FROM by_v WHERE v = 7;
+@ k int
+@ : 2

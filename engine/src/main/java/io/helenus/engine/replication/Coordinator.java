@@ -19,6 +19,7 @@ import io.helenus.engine.replication.paxos.PaxosStatistics;
 import io.helenus.engine.replication.ratelimit.PartitionRateLimiter;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.ReadExecutor;
+import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.replica.PartitionLocks;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.request.ReplicaClient;
@@ -372,14 +373,15 @@ public final class Coordinator {
         new PaxosRequest(parts.paxos, rows.table(), partition, serial, change, loop).begin();
     }
 
-    /// Has a read at a serial level, which comes next, see all that was decided before.
+    /// Lets a read at a serial level see all that was decided before.
     ///
-    /// @param mayWait for other nodes; else this may throw
-    ///     [io.helenus.sstable.model.BlockNotCachedException]
-    public void finishDecided(ReadCommand command, ConsistencyLevel level, boolean mayWait) {
-        if (level.isSerial() && !command.table().replicas().areHereOnly()) {
-            parts.paxos.finish(command, level, mayWait);
-        }
+    /// @param mayWait for other nodes; else this may throw [io.helenus.sstable.model.BlockNotCachedException]
+    /// @return see [PaxosRequests#finish]
+    public @Nullable ReplicaReadMerger finishDecided(
+            ReadCommand command, ConsistencyLevel level, boolean mayWait) {
+        return level.isSerial() && !command.table().replicas().areHereOnly()
+                ? parts.paxos.finish(command, level, mayWait)
+                : null;
     }
 
     /// Sends the requests to replicas, and holds their timeouts.

@@ -159,6 +159,7 @@ final class CoordinatorComponents {
                 environment.newLocks(environment.timeouts().conditional()),
                 environment.readers(),
                 environment.clock(),
+                environment.timer(),
                 new RegisterWatchList(environment.nanoTime()));
     }
 

@@ -152,7 +152,8 @@ final class TableOption<T> {
     static final TableOption<TransactionalMode> TRANSACTIONAL_MODE =
             of(TransactionalMode.OPTION, TransactionalMode.OFF, TableOptions::transactionalMode)
                     .syntax(text(TransactionalMode::of), TransactionalMode::text)
-                    .summary("`'full'` lets the table take part in transactions.")
+                    .summary(
+                            "`'full'` or `'mixed_reads'` lets the table take part in transactions.")
                     .since(5)
                     .storedAs(text(TransactionalMode::valueOf), TransactionalMode::name);
     static final TableOption<ConflictResolution> CONFLICT_RESOLUTION =

@@ -151,7 +151,10 @@ public record TableOptions(
 
     /// The lowest cluster feature level at which every node can read these options.
     public int requiredFeatureLevel() {
-        int level = compression.requiredFeatureLevel();
+        int level =
+                Math.max(
+                        compression.requiredFeatureLevel(),
+                        transactionalMode.requiredFeatureLevel());
         for (TableOption<?> option : TableOption.ALL) {
             if (option.featureLevel() > level && option.isSetIn(this)) {
                 level = option.featureLevel();

@@ -1,7 +1,5 @@
 package io.helenus.engine.schema;
 
-import io.helenus.engine.schema.options.TransactionalMode;
-
 /// The properties by which a [Schema] indexes its tables, so that a feature finds its tables without visiting all others.
 public enum TableTrait {
     VIEW,
@@ -16,8 +14,7 @@ public enum TableTrait {
             case VIEW -> table.isView();
             case CHANGE_FEED -> table.changeLog() != null;
             case TRANSACTIONAL -> table.options().isTransactional();
-            case ENABLING_TRANSACTIONS ->
-                    table.options().transactionalMode() == TransactionalMode.ENABLING;
+            case ENABLING_TRANSACTIONS -> table.options().transactionalMode().isEnabling();
             case RESTORE -> table.restore() != null;
         };
     }

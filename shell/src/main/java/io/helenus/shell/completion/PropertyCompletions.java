@@ -59,7 +59,7 @@ final class PropertyCompletions {
                     Map.entry("memtable", List.of("'default'")),
                     Map.entry("cdc", List.of("{'enabled':", "true", "false")),
                     Map.entry("conflict_resolution", List.of("'siblings'", "'timestamp'")),
-                    Map.entry("transactional_mode", List.of("'full'", "'off'")),
+                    Map.entry("transactional_mode", List.of("'full'", "'mixed_reads'", "'off'")),
                     Map.entry("allow_auto_snapshot", List.of("true", "false")),
                     Map.entry("incremental_backups", List.of("true", "false")),
                     Map.entry("cold_storage", List.of("{'after':")),

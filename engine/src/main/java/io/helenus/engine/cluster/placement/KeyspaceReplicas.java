@@ -270,4 +270,9 @@ public final class KeyspaceReplicas {
     public String toString() {
         return layout.counts.toString();
     }
+
+    /// Whether `NetworkTopologyStrategy` names several data centres.
+    public boolean spansDatacenters() {
+        return byDatacenter().size() > 1;
+    }
 }

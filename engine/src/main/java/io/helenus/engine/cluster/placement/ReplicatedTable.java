@@ -90,6 +90,10 @@ public final class ReplicatedTable {
         return options.isTransactional();
     }
 
+    public boolean hasMixedReads() {
+        return options.transactionalMode().hasMixedReads();
+    }
+
     public PartitionRateLimit rateLimit() {
         return options.rateLimit();
     }

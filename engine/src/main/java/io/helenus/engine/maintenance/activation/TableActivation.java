@@ -14,7 +14,6 @@ import io.helenus.engine.replication.sync.ReplicaSyncException;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.util.throttle.Throttle;
 import java.io.IOException;
@@ -94,7 +93,9 @@ record TableActivation(
                 new SchemaTransformation.AlterOptions(
                         table.keyspace(),
                         table.name(),
-                        table.options().withTransactionalMode(TransactionalMode.FULL)));
+                        table.options()
+                                .withTransactionalMode(
+                                        table.options().transactionalMode().enabled())));
     }
 
     private KeyspaceSchema keyspace(ClusterState state) {

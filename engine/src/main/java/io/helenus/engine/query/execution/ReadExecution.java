@@ -17,6 +17,7 @@ import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.ratelimit.PartitionAdmission;
 import io.helenus.engine.replication.read.AsyncRead;
 import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.transaction.PartitionRead;
@@ -128,7 +129,7 @@ public final class ReadExecution {
             partitions.admitRead(command, begun);
             request.isPartitionAdmitted = true;
         }
-        if (PartitionRead.isNeededFor(command)) {
+        if (PartitionRead.isNeededFor(command, request.consistency)) {
             request.begunMicros = begun;
             return ioAllowed
                     ? readInTransaction(worker, bound, read, request, command, body)
@@ -139,8 +140,9 @@ public final class ReadExecution {
             request.begunMicros = begun;
             return isShared ? Outcome.ASKED : Outcome.NEEDS_IO;
         }
+        ReplicaReadMerger serial;
         try {
-            coordinator.finishDecided(command, request.consistency, ioAllowed);
+            serial = coordinator.finishDecided(command, request.consistency, ioAllowed);
         } catch (BlockNotCachedException e) { // others have to be asked
             request.begunMicros = begun;
             return Outcome.NEEDS_IO;
@@ -156,9 +158,12 @@ public final class ReadExecution {
         try (RowAccess rows =
                 asked != null
                         ? worker.reads.open(command, asked)
-                        : hasFailedHere
-                                ? worker.reads.openOnReplicas(command, request.consistency)
-                                : worker.reads.open(command, request.consistency, ioAllowed)) {
+                        : serial != null
+                                ? worker.reads.adopt(serial, command, request.consistency)
+                                : hasFailedHere
+                                        ? worker.reads.openOnReplicas(command, request.consistency)
+                                        : worker.reads.open(
+                                                command, request.consistency, ioAllowed)) {
             if (worker.select.execute(rows, body)) {
                 meter.read(worker, bound, read, request, worker.reads.looks() - looks, begun);
                 if (ioAllowed) {

@@ -71,7 +71,7 @@ public final class ReadExplainer {
                         : describePartitions(command, indexed);
         List<RowFilter> filters = describeConditions(indexed);
         describeResult();
-        if (PartitionRead.isNeededFor(command)) {
+        if (PartitionRead.isNeededFor(command, level)) {
             coverage.describeTransaction(out);
         } else {
             describeConsistency(keyspace, level, isLocal);

@@ -137,7 +137,7 @@ public final class TransactionAnalyzer {
     private TableSchema table(QualifiedName name) {
         TableSchema table = scope.tables.apply(name);
         TransactionalMode mode = table.options().transactionalMode();
-        if (mode != TransactionalMode.FULL) {
+        if (!mode.acceptsTransactions()) {
             throw CqlException.invalid(
                     (mode == TransactionalMode.OFF
                                     ? "Transactions are disabled on table %s; they need WITH transactional_mode = 'full'"

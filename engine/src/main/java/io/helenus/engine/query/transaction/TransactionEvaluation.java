@@ -1,5 +1,6 @@
 package io.helenus.engine.query.transaction;
 
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.Request;
@@ -22,6 +23,7 @@ import io.helenus.engine.replication.transaction.RequestToken;
 import io.helenus.engine.replication.transaction.Snapshot;
 import io.helenus.engine.replication.transaction.Transaction;
 import io.helenus.engine.replication.transaction.Transactions;
+import io.helenus.engine.replication.view.update.ViewWriteLimit;
 import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.mutation.MutationWriter;
@@ -121,6 +123,11 @@ final class TransactionEvaluation implements Transaction {
     @Override
     public List<Participant> participants() {
         return participants;
+    }
+
+    @Override
+    public ConsistencyLevel consistency() {
+        return request.consistency;
     }
 
     @Override
@@ -249,7 +256,9 @@ final class TransactionEvaluation implements Transaction {
                                 .formatted(Transactions.BYTES_MAX));
             }
         }
-        return collector.finish();
+        MutationBatch mutations = collector.finish();
+        ViewWriteLimit.check(mutations);
+        return mutations;
     }
 
     private StoredValues stored(Step step, Snapshot snapshot) {

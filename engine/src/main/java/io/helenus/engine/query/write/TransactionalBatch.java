@@ -1,6 +1,7 @@
 package io.helenus.engine.query.write;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.execution.Worker;
 import io.helenus.engine.query.modification.ModificationPlan;
@@ -86,8 +87,10 @@ final class TransactionalBatch implements Transaction {
                 || part.bound().statement() instanceof Statement.Batch whole
                         && whole.timestamp() != null) {
             throw CqlException.invalid(
-                    "USING TIMESTAMP is not allowed on %s, whose transactional_mode is 'full': the server chooses the timestamps"
-                            .formatted(plan.table()));
+                    "USING TIMESTAMP is not allowed on %s, whose transactional_mode is '%s': the server chooses the timestamps"
+                            .formatted(
+                                    plan.table(),
+                                    plan.table().options().transactionalMode().text()));
         }
     }
 
@@ -111,6 +114,11 @@ final class TransactionalBatch implements Transaction {
     @Override
     public List<Participant> participants() {
         return participants;
+    }
+
+    @Override
+    public ConsistencyLevel consistency() {
+        return batch.request().consistency;
     }
 
     @Override

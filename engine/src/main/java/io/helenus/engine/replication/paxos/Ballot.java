@@ -3,6 +3,7 @@ package io.helenus.engine.replication.paxos;
 import io.helenus.engine.types.value.TimeUuid;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// A Paxos ballot: a time in microseconds since 1970, which also serves as the write timestamp, and an owner. Two
 /// ballots with the same time are unordered, and an acceptor promises only one of them. Serialised as a version 1 UUID,
@@ -21,6 +22,12 @@ public record Ballot(long micros, long owner) {
 
     public boolean isNone() {
         return micros == 0;
+    }
+
+    /// The ballot that the owner of a prepared ballot may use next without a prepare; null if this is such a ballot itself.
+    /// Prepared ballots have even times, so no other lies between the two or has the successor's time.
+    @Nullable Ballot successor() {
+        return micros % 2 == 0 ? new Ballot(micros + 1, owner) : null;
     }
 
     static Ballot latest(Ballot a, Ballot b) {

@@ -29,7 +29,8 @@ public final class Ballots {
     /// Outside the increasing sequence a time may repeat, so such a ballot gets a new owner.
     synchronized Ballot after(Ballot seen) {
         long now = wallMicros.getAsLong();
-        long least = Math.max(now, seen.micros() + 1);
+        long least = (Math.max(now, seen.micros() + 1) + 1) & -2; // even; see Ballot.successor
+
         if (least - now > LEAD_MICROS_MAX) {
             return new Ballot(least, withVariant(++owners));
         }
@@ -37,7 +38,7 @@ public final class Ballots {
             last = 0;
             owner = withVariant(++owners);
         }
-        last = Math.max(last + 1, least);
+        last = Math.max(last + 2, least);
         return new Ballot(last, owner);
     }
 }

@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.paxos;
 
 import io.helenus.engine.cluster.clock.ClockGuard;
+import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.replication.replica.PartitionLocks;
 import io.helenus.engine.replication.replica.PartitionLocks.Turn;
 import io.helenus.engine.replication.replica.ReplicaReader;
@@ -15,6 +16,7 @@ import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
 import io.helenus.engine.storage.incarnation.EndedIncarnationException;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.util.background.Backoff;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
@@ -30,6 +32,11 @@ import org.jspecify.annotations.Nullable;
 /// covers its promises with a [PromiseLimit]. Requests for one partition are handled one at a time. Any thread.
 public final class PaxosAcceptor {
     private static final PaxosRules RULES = PaxosRules.STANDARD;
+
+    /// A read waits this often for a commit, 127 ms in all: the time that one needs from a distant data centre.
+    private static final int COMMIT_WAITS_MAX = 7;
+
+    private static final Backoff COMMIT_WAIT = Backoff.ofMillis(1, 64);
     private static final int MICROS = 1_000_000;
     private static final int BUFFER_BYTES_KEPT = 1 << 20;
 
@@ -47,6 +54,7 @@ public final class PaxosAcceptor {
     private final ReplicaReader ranges;
     private final Executor readers;
     private final ClockGuard clock;
+    private final Timer timer;
     private final PartitionLocks turns;
     private final PromiseLimit limit;
     private final RegisterWatchList watchList;
@@ -61,12 +69,14 @@ public final class PaxosAcceptor {
             PartitionLocks locks,
             Executor readers,
             ClockGuard clock,
+            Timer timer,
             RegisterWatchList watchList) {
         this.watchList = watchList;
         this.storage = storage;
         this.ranges = ranges;
         this.readers = readers;
         this.clock = clock;
+        this.timer = timer;
         limit = new PromiseLimit(clock);
         turns = locks;
     }
@@ -102,6 +112,8 @@ public final class PaxosAcceptor {
         private final ReplicaReader.Requester asker;
         private final byte[] partition;
         private Turn turn; // set before it is used
+        private Ballot awaited = Ballot.NONE;
+        private int commitWaits;
         private Promise answer = new Promise(false, PaxosState.BLANK);
         private PromiseLimit.@Nullable Stored nextLimit; // forced with the promise
 
@@ -165,6 +177,11 @@ public final class PaxosAcceptor {
         private void answer(Buffers buffers, ReadMode mode) {
             PaxosState state = state(buffers, mode);
             Ballot ballot = question.ballot();
+            if (ballot.isNone() && question.hasRows() && awaitsCommit(state)) {
+                turn.end();
+                timer.after(COMMIT_WAIT.nanos(commitWaits++), this::begin);
+                return;
+            }
             Proposal proposal = question.proposal();
             if (proposal != null) {
                 requireCurrentIncarnation();
@@ -188,6 +205,16 @@ public final class PaxosAcceptor {
                 answer = new Promise(RULES.mayAccept(ballot, state), ballots);
                 answer(buffers.rows);
             }
+        }
+
+        /// The commit of an accepted proposal is usually on its way, and waiting for it is quicker than a second round. A read
+        /// does not wait for proposals that arrive after it.
+        private boolean awaitsCommit(PaxosState state) {
+            Proposal accepted = state.accepted();
+            if (commitWaits == 0 && accepted != null && !accepted.isNothing()) {
+                awaited = accepted.ballot();
+            }
+            return commitWaits < COMMIT_WAITS_MAX && awaited.isAfter(state.committed());
         }
 
         /// Storage would discard the mutation of a coordinator that has missed a `TRUNCATE`, although its client is told
@@ -278,32 +305,37 @@ public final class PaxosAcceptor {
             if (covered != null) {
                 limit.synced(covered);
             }
-            turn.end();
             byte[] wanted = question.rows();
             if (wanted == null || !answer.isGranted()) {
-                asker.answered(PaxosMessage.answer(answer, null));
+                respond(null);
                 return;
             }
             ReadRequest rows;
             try {
                 rows = ReadRequest.decode(ByteBuffer.wrap(wanted));
             } catch (ReplicaFormatException e) {
-                asker.failed(e);
+                failed(e);
                 return;
             }
             ranges.ask(rows, new WithRows());
+        }
+
+        /// The partition lock is held until the rows are read, so this node accepts nothing between its state and its rows.
+        private void respond(@Nullable ByteWriter rows) {
+            turn.end();
+            asker.answered(PaxosMessage.answer(answer, rows));
         }
 
         /// A promise holds without them: who asked reads them then as usual.
         private final class WithRows implements ReplicaReader.Requester {
             @Override
             public void answered(ByteWriter rows) {
-                asker.answered(PaxosMessage.answer(answer, rows));
+                respond(rows);
             }
 
             @Override
             public void failed(RuntimeException failure) {
-                asker.answered(PaxosMessage.answer(answer, null));
+                respond(null);
             }
         }
 

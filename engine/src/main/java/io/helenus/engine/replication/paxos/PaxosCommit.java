@@ -35,15 +35,27 @@ final class PaxosCommit {
         byte[] mutation = register == null ? proposal.change() : register.mutation();
         ByteWriter payload = WritePayload.begin(register == null || register.isSynced());
         if (table != null && mutation.length > 0) {
-            WritePayload.add(payload, key.table(), mutation, 0, mutation.length);
-            if (to != null) {
-                table.placeChange(
-                        payload.array(), payload.length() - mutation.length, mutation.length, to);
-            }
+            add(payload, table, mutation, to);
         }
         ByteWriter marker =
                 new PaxosStateRow().commit(key, keptSeconds(table), proposal.ballot(), register);
         WritePayload.add(payload, PaxosStateRow.table(), marker.array(), 0, marker.length());
         return payload.toArray();
+    }
+
+    /// A synced write of a decided mutation, without a commit marker.
+    static byte[] mutationOnly(ReplicatedTable table, byte[] mutation, @Nullable ReplicaSet to) {
+        ByteWriter payload = WritePayload.begin(true);
+        add(payload, table, mutation, to);
+        return payload.toArray();
+    }
+
+    private static void add(
+            ByteWriter payload, ReplicatedTable table, byte[] mutation, @Nullable ReplicaSet to) {
+        WritePayload.add(payload, table.id(), mutation, 0, mutation.length);
+        if (to != null) {
+            table.placeChange(
+                    payload.array(), payload.length() - mutation.length, mutation.length, to);
+        }
     }
 }

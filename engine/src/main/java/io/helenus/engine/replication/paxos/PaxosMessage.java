@@ -202,6 +202,10 @@ public final class PaxosMessage {
                         Arrays.copyOfRange(bytes, at + Ballot.BYTES, bytes.length));
     }
 
+    boolean hasRows() {
+        return kind == KIND_ROWS;
+    }
+
     /// The question about rows that is to be answered with a promise; null if there is none.
     public byte @Nullable [] rows() {
         return kind != KIND_ROWS ? null : Arrays.copyOfRange(bytes, bodyAt, bytes.length);

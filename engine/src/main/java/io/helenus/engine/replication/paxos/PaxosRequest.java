@@ -63,6 +63,8 @@ public final class PaxosRequest {
     private final long endNanos;
     private int granted; // in the last round
     private int contentions;
+    private @Nullable ReadCommand wanted; // with the promises
+
     private volatile @Nullable LwtHolds holds; // if the table has a change feed
     private @Nullable ReplicaReadMerger rows; // that came with the promises
 
@@ -83,6 +85,7 @@ public final class PaxosRequest {
         this.partition = partition;
         this.level = level;
         this.change = change;
+        wanted = change == null ? null : change.rows();
         steps = new PaxosDriver(loop, this::end);
         keyspace = table.replicas();
         replicas = keyspace.of(RowKeys.token(partition, 0));
@@ -97,6 +100,15 @@ public final class PaxosRequest {
     /// @throws CqlException of a read, if others were in the way for too long, or too few replicas answered
     public void begin() {
         steps.begin(() -> take(proposer.begin()));
+    }
+
+    /// As [#begin] for a read of this partition alone.
+    ///
+    /// @return its rows, if they came with the acceptors' state and include all that was decided; otherwise null
+    @Nullable ReplicaReadMerger read(ReadCommand command) {
+        wanted = command;
+        begin();
+        return rows;
     }
 
     /// The rows to decide by, if they came with the promises, and nothing was decided since that they might lack. Once.
@@ -192,10 +204,11 @@ public final class PaxosRequest {
     private void prepare() {
         requireTime();
         ReplicaReadMerger reading =
-                change == null
-                        ? null
-                        : new ReplicaReadMerger(parts.calls(), change.rows(), level, steps);
+                wanted == null ? null : new ReplicaReadMerger(parts.calls(), wanted, level, steps);
         ReadRound reader = reading == null ? null : reading.unasked();
+        if (change == null) {
+            wanted = null; // acceptors wait for a missing commit only in the first round
+        }
         byte[] question =
                 PaxosMessage.encode(
                         table.id(),
@@ -218,7 +231,7 @@ public final class PaxosRequest {
         rows = null;
         if (reading != null
                 && reader != null
-                && next == Step.DECIDE
+                && (next == Step.DECIDE || next == Step.LEFT)
                 && proposer.areRowsCurrent()
                 && round.giveRows(promises.size(), reader)) {
             reading.begin(reader);

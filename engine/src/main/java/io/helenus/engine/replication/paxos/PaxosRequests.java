@@ -4,11 +4,13 @@ import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// The dependencies that all Paxos requests of this node share. Any thread.
 ///
@@ -29,17 +31,25 @@ public record PaxosRequests(
     /// scan sees what a quorum has, as in Cassandra.
     ///
     /// @param mayWait for other nodes; else this throws [BlockNotCachedException]
-    public void finish(ReadCommand command, ConsistencyLevel level, boolean mayWait) {
+    /// @return the rows of a single partition, if no further round is needed to read them; otherwise null
+    public @Nullable ReplicaReadMerger finish(
+            ReadCommand command, ConsistencyLevel level, boolean mayWait) {
         if (!mayWait) {
             throw BlockNotCachedException.INSTANCE;
         }
         // A vector search is not a transaction, and must not propose anything next to a register.
         if (command.kind() == ReadCommand.Kind.SCAN || command.table().isTransactional()) {
-            return;
+            return null;
+        }
+        if (command.partitions() == 1 && command.isByKey()) {
+            return new PaxosRequest(
+                            this, command.table(), command.partitionOf(0), level, null, null)
+                    .read(command.copy());
         }
         for (int i = 0; i < command.partitions(); i++) {
             new PaxosRequest(this, command.table(), command.partitionOf(i), level, null, null)
                     .begin();
         }
+        return null;
     }
 }

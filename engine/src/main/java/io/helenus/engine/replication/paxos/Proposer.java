@@ -38,7 +38,7 @@ public final class Proposer {
     }
 
     /// How often a read looks whether others finish, before it has a ballot of its own, which ends theirs.
-    private static final int LOOKS_MAX = 3;
+    private static final int LOOKS_MAX = 2;
 
     private final PaxosRules rules;
     private final Ballots ballots;
@@ -103,6 +103,14 @@ public final class Proposer {
         ballot = ballots.after(seen);
         origin = origin.isNone() ? ballot : origin;
         return Step.PREPARE;
+    }
+
+    /// Begins with a ballot that needs no prepare; see [OpenBallot].
+    Step resume(Ballot open) {
+        ballot = open;
+        origin = open;
+        seen = Ballot.latest(seen, open);
+        return Step.DECIDE;
     }
 
     /// Takes what replicas have answered: enough to go on, or all that there is.

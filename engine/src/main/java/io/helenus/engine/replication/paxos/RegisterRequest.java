@@ -12,15 +12,12 @@ import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.ReadRound;
 import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.read.RowAccess;
-import io.helenus.engine.replication.replica.WriteOrigin;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
-import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.WriteType;
-import io.helenus.engine.replication.write.WriteRound;
-import io.helenus.engine.storage.mutation.WriteCallback;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +59,8 @@ public final class RegisterRequest {
     private @Nullable ReadCommand wanted;
     private @Nullable Update update;
     private boolean isPeek;
+    private boolean isResumed;
+    private boolean isLocalCommitEnough;
     private @Nullable ReplicaSet replicas; // null if this node is alone
     private int required;
     private long endNanos;
@@ -73,6 +72,9 @@ public final class RegisterRequest {
     private Register register = Register.BLANK;
     private boolean hasUnfinished;
     private boolean isCommitMissing;
+    private @Nullable RegisterChange change;
+    private @Nullable OpenBallot open;
+    private @Nullable CommitRound syncedCommit;
     private @Nullable RowAccess rows;
     private @Nullable CqlException failure;
 
@@ -96,19 +98,43 @@ public final class RegisterRequest {
     ///
     /// @param priority the lower, the older
     public void peek(long priority) {
-        begin(priority, null, null, true);
+        begin(priority, null, null, true, null);
     }
 
     /// Reads the register without a ballot, so writers are not preempted.
     ///
     /// @param rows of the partition to read along with it; null for none
     public void read(@Nullable ReadCommand rows) {
-        begin(NO_PRIORITY, rows, null, false);
+        begin(NO_PRIORITY, rows, null, false, null);
     }
 
     /// Finishes any proposal in progress, then applies the function to the register.
-    public void update(long priority, @Nullable ReadCommand rows, Update function) {
-        begin(priority, rows, function, false);
+    ///
+    /// @param ballot saves the prepare, unless the replicas have changed; the function may then get an outdated value first.
+    ///     Any mutation that was decided before it must have been committed to a quorum
+    public void update(
+            long priority,
+            @Nullable ReadCommand rows,
+            @Nullable OpenBallot ballot,
+            Update function) {
+        begin(priority, rows, function, false, ballot);
+    }
+
+    /// From now on, an update ends when a quorum of this data centre has its [#syncedCommit].
+    public void awaitOnlyLocalCommits() {
+        isLocalCommitEnough = true;
+    }
+
+    /// The commit of the last update, which may still be on its way; null if it needs no fsync.
+    public @Nullable CommitRound syncedCommit() {
+        return syncedCommit;
+    }
+
+    /// The ballot in which the next value can follow the last update, or null. Returns it only once.
+    public @Nullable OpenBallot takeOpenBallot() {
+        OpenBallot taken = open;
+        open = null;
+        return taken;
     }
 
     public Outcome outcome() {
@@ -150,11 +176,16 @@ public final class RegisterRequest {
     }
 
     /// Each operation chooses its replicas anew and takes no longer than an LWT, which a topology change waits for.
+    @SuppressWarnings("ReferenceEquality") // each ring has its own replica sets
     private void begin(
             long ownPriority,
             @Nullable ReadCommand read,
             @Nullable Update function,
-            boolean peeks) {
+            boolean peeks,
+            @Nullable OpenBallot ballot) {
+        open = null;
+        syncedCommit = null;
+        isResumed = false;
         priority = ownPriority;
         wanted = read;
         update = function;
@@ -172,7 +203,14 @@ public final class RegisterRequest {
             return;
         }
         proposer = proposer.next(required);
-        take(function == null ? Step.PREPARE : proposer.begin());
+        if (ballot != null && ballot.replicas() == replicas) {
+            isResumed = true;
+            register = ballot.register();
+            rows = ballot.rows();
+            take(proposer.resume(ballot.ballot()));
+        } else {
+            take(function == null ? Step.PREPARE : proposer.begin());
+        }
     }
 
     boolean isReady() {
@@ -343,11 +381,20 @@ public final class RegisterRequest {
     }
 
     private void decide() {
-        RegisterChange change = update == null ? null : update.apply(register);
-        if (change == null) {
-            outcome = Outcome.READ;
-        } else {
+        change = update == null ? null : update.apply(register);
+        if (change != null) {
             take(proposer.change(change.encode()));
+        } else if (isResumed) { // only an accepted proposal would show that the value is still
+            // current
+            isResumed = false;
+            rows = null;
+            take(proposer.begin());
+        } else {
+            outcome = Outcome.READ;
+            open =
+                    update == null
+                            ? null
+                            : new OpenBallot(proposer.ballot(), register, replicas, rows);
         }
     }
 
@@ -371,11 +418,11 @@ public final class RegisterRequest {
 
     /// Commits the proposal of an earlier request to a quorum.
     private void finishEarlier() {
-        Commit commit = new Commit();
+        CommitRound commit = sendCommit();
         when(
                 commit::isOver,
                 () -> {
-                    CqlException why = commit.failure;
+                    CqlException why = commit.failure();
                     if (why == null) {
                         take(proposer.committed());
                     } else if (why.code() == ErrorCode.WRITE_TIMEOUT) {
@@ -389,67 +436,36 @@ public final class RegisterRequest {
     /// The update is decided even if the commit fails: the next request or recovery finishes it.
     private void commit() {
         outcome = Outcome.WRITTEN;
-        Commit commit = new Commit();
-        if (commit.isSynced) {
-            when(commit::isOver, () -> isCommitMissing = commit.failure != null);
+        RegisterChange decided = Objects.requireNonNull(change);
+        Ballot successor = proposer.ballot().successor();
+        if (successor != null) {
+            open =
+                    new OpenBallot(
+                            successor,
+                            new Register(
+                                    proposer.ballot().micros(), decided.value(), decided.isHeld()),
+                            replicas,
+                            null);
+        }
+        CommitRound round = sendCommit();
+        if (decided.isSynced()) {
+            syncedCommit = round;
+            when(
+                    isLocalCommitEnough ? round::isOverLocally : round::isOver,
+                    () -> isCommitMissing = round.failure() != null);
         }
     }
 
     /// Sends the decided proposal to all replicas.
-    private final class Commit implements WriteRound.Listener, WriteCallback {
-        final boolean isSynced;
-        private volatile boolean isOver;
-        volatile @Nullable CqlException failure;
-
-        Commit() {
-            byte[] payload = PaxosCommit.payload(key, table, proposer.proposal(), replicas);
-            isSynced = WritePayload.isForced(payload);
-            ReplicaSet targets = replicas;
-            if (targets == null) {
-                calls.writeHere(payload, WriteOrigin.CLIENT, this);
-                return;
-            }
-            try {
-                new WriteRound(
-                                calls,
-                                keyspace,
-                                targets,
-                                ConsistencyLevel.QUORUM,
-                                WriteType.CAS,
-                                payload,
-                                table == null ? 0 : table.graceSeconds(),
-                                calls.timeouts().write().toNanos() + Math.min(0, nanosLeft()),
-                                this)
-                        .begin();
-            } catch (CqlException.Unavailable e) {
-                failed(e);
-            }
-        }
-
-        boolean isOver() {
-            return isOver;
-        }
-
-        @Override
-        public void written() {
-            isOver = true;
-            session.waiter().wake();
-        }
-
-        @Override
-        public void applied() {
-            written();
-        }
-
-        @Override
-        public void failed(CqlException why) {
-            failure = why;
-            written();
-        }
-
-        @Override
-        public void failed(Throwable why) {
-            failed(calls.failures().ofWrite(why, LEVEL, WriteType.SIMPLE));
-        }
+    private CommitRound sendCommit() {
+        CommitRound round = new CommitRound(session);
+        round.begin(
+                PaxosCommit.payload(key, table, proposer.proposal(), replicas),
+                keyspace,
+                replicas,
+                ConsistencyLevel.QUORUM,
+                table == null ? 0 : table.graceSeconds(),
+                Math.max(0, -nanosLeft()));
+        return round;
     }
 }

@@ -24,6 +24,7 @@
 /// | `PaxosCommit` | the write that commits a decided proposal |
 /// | `PaxosKey`, `Register`, `RegisterChange` | an instance, its register, and a proposal that changes the register |
 /// | `RegisterRequest`, `RegisterSession` | read or update one register; run several such requests on one thread |
+/// | `OpenBallot`, `CommitRound` | a ballot that needs no prepare; the commit of a register or a mutation |
 /// | `RegisterSessions` | opens those sessions, and ends their waits when the node closes |
 /// | `RegisterWatchList`, `LocalRegisters` | the registers that an acceptor has to check, and its copies of them |
 ///
@@ -48,7 +49,8 @@
 /// The rows in the promises are used only if all those replicas report the same last commit and no later accepted
 /// proposal. Otherwise a replica may have responded before an earlier commit reached it, so the coordinator reads the
 /// partition at quorum after the promises. A `SERIAL` read first queries the acceptors without a ballot, so it does not
-/// preempt writers.
+/// preempt writers, and uses their rows on the same condition. An acceptor delays such a response for up to 127 ms while the
+/// commit of its accepted proposal is missing.
 ///
 /// # Invariants
 ///
@@ -73,6 +75,8 @@
 ///   the current one.
 /// - A request that changes nothing does not cancel a proposal that only a minority has accepted.
 /// - A commit that only changes the register may be sent without an fsync or a wait, as the accepted proposal is durable.
+/// - Prepared ballots have even times. Once a quorum has accepted one, its owner may propose the next value in its
+///   *successor*, a microsecond later. No ballot lies between them, so a prepare could find only the value just decided.
 /// - A node that is alone runs the phases against its own acceptor, and a register outlives its table.
 /// - An undecodable copy is ignored if another promise has one that is as late; otherwise the request fails.
 /// - An acceptor refuses the prepare of a request while an older one waits for the register.

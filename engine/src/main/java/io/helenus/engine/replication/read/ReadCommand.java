@@ -307,4 +307,9 @@ public final class ReadCommand {
         searches = List.of();
         nearest = null;
     }
+
+    /// False for scans and vector searches.
+    public boolean isByKey() {
+        return kind != Kind.SCAN && !seeksNearest();
+    }
 }

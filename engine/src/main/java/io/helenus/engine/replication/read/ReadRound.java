@@ -75,6 +75,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     private final Map<ReplicaNode, RuntimeException> failures = new LinkedHashMap<>();
     private int open;
     private boolean hasOmissions;
+    private boolean awaitsAll;
     private @Nullable ReadProfile profile;
     private SpeculativeRetryTimer.@Nullable Watch watch;
 
@@ -110,11 +111,17 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         return this;
     }
 
+    /// Reads a quorum of each data centre as far as it is up, until a speculative retry is due. Before [#begin].
+    ReadRound preferringEachQuorum(boolean prefers) {
+        awaitsAll = prefers;
+        return this;
+    }
+
     /// @throws CqlException.Unavailable if too few replicas are up
     void begin() {
         keyspace.requireAlive(replicas, level);
         int wanted = required;
-        if (level == ConsistencyLevel.EACH_QUORUM) {
+        if (level == ConsistencyLevel.EACH_QUORUM || awaitsAll) {
             wanted -= askQuorums();
         }
         for (int i = 0; i < wanted; i++) {
@@ -125,7 +132,11 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                 throw KeyspaceReplicas.unavailable(level, required, required - wanted + i);
             }
         }
-        if (retryNanos == 0) {
+        if (awaitsAll) {
+            watch =
+                    calls.lateAnswers()
+                            .watch(this, begunNanos, SpeculativeRetryDelay.stalled(timeoutNanos));
+        } else if (retryNanos == 0) {
             retrySpeculatively();
         } else if (retryNanos != SpeculativeRetryDelay.NEVER && required < replicas.size()) {
             watch = calls.lateAnswers().watch(this, begunNanos, retryNanos);
@@ -157,7 +168,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                 synchronized (this) {
                     open++;
                 }
-                take(i, answer, 0, answer.length);
+                new SentRequest(i, begunNanos, question).receive(answer, answer.length);
                 return;
             }
         }
@@ -170,11 +181,20 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     /// Asks one more, unless enough have answered.
     @Override
     public void isLate() {
+        if (stopAwaitingAll()) {
+            waiting.wake();
+        }
         if (serviceLevel == null) {
             retrySpeculatively();
         } else {
             serviceLevel.run(this::retrySpeculatively);
         }
+    }
+
+    private synchronized boolean stopAwaitingAll() {
+        boolean was = awaitsAll;
+        awaitsAll = false;
+        return was;
     }
 
     private void retrySpeculatively() {
@@ -447,7 +467,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     }
 
     synchronized boolean isOver() {
-        return answers.size() >= required || open == 0;
+        return (answers.size() >= required && !awaitsAll) || open == 0;
     }
 
     /// What came, once it is over.

@@ -107,7 +107,7 @@ public final class ReplicaReadMerger implements RowAccess {
     private void addSegments(byte[] from, byte[] to) {
         keyspace.segments((replicas, lastToken) -> {
             byte[] start = ranges.isEmpty() ? from : ranges.getLast().end;
-            byte[] end = lastToken == Long.MAX_VALUE ? to : tokenAfter(lastToken);
+            byte[] end = lastToken == Long.MAX_VALUE ? to : RowKeys.afterToken(lastToken);
             KeyRange segment =
                     new KeyRange(start, Arrays.compareUnsigned(end, to) < 0 ? end : to, false);
             if (!segment.isEmpty()) {
@@ -115,11 +115,6 @@ public final class ReplicaReadMerger implements RowAccess {
                 sets.add(replicas);
             }
         });
-    }
-
-    /// Where the keys begin whose tokens are greater.
-    public static byte[] tokenAfter(long token) {
-        return new ByteWriter(Long.BYTES).writeLong((token ^ Long.MIN_VALUE) + 1).toArray();
     }
 
     /// What all have answered to a range, or to the begin of it.
@@ -169,6 +164,11 @@ public final class ReplicaReadMerger implements RowAccess {
             all.add(i);
         }
         early = new Requests(List.of(answered), List.of(all));
+    }
+
+    /// Whether all that has been read came from one round, whose responses were compared and found equal.
+    public boolean isUnanimous() {
+        return reads.isUnanimous();
     }
 
     /// After [#askForAll].

@@ -38,6 +38,8 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
     private final long retryNanos;
     private boolean isCharged;
     private long chargedBytes;
+    private int rounds;
+    private boolean haveAgreed;
     private int rowsMax;
     private int bytesMax = RESPONSE_BYTES_MIN;
     private @Nullable ReadProfile profile;
@@ -132,7 +134,22 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
 
     private ReadRound round(ReplicaSet replicas, ReadRequest request) {
         return new ReadRound(calls, keyspace, replicas, request, level, retryNanos, waiting)
+                .preferringEachQuorum(mayMissTransactions())
                 .profiledBy(profile);
+    }
+
+    /// A transaction is acknowledged once a quorum of its coordinator's data centre has its rows. Reads by key find its
+    /// locks instead.
+    private boolean mayMissTransactions() {
+        return command.table().isTransactional()
+                && !command.isByKey()
+                && (level == ConsistencyLevel.QUORUM || level == ConsistencyLevel.SERIAL)
+                && keyspace.spansDatacenters();
+    }
+
+    /// See [ReplicaReadMerger#isUnanimous].
+    boolean isUnanimous() {
+        return rounds == 1 && haveAgreed;
     }
 
     ReadRound.Result await(ReadRound round) {
@@ -141,6 +158,8 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
             profile.countResponses();
         }
         ReadRound.Result result = round.result();
+        rounds++;
+        haveAgreed = result.answers().size() == 1;
         if (isCharged) {
             charge(2 * round.responseBytes()); // with the copy of the current row
         }
@@ -154,6 +173,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         List<ReplicaDiff.Missing> missing =
                 new ReplicaDiff(command.table().incarnation()).compare(result);
         if (missing.isEmpty()) {
+            haveAgreed = true;
             return result;
         }
         requireTime();

@@ -2,11 +2,11 @@ package io.helenus.engine.replication.sync;
 
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.ReadRound;
-import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.replication.replica.protocol.ReadResponse;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,8 +39,8 @@ public final class SyncRanges {
         byte[] end =
                 range.right() == Long.MAX_VALUE
                         ? ReadCommand.RING_END
-                        : ReplicaReadMerger.tokenAfter(range.right());
-        return new KeyRange(ReplicaReadMerger.tokenAfter(range.left()), end, false);
+                        : RowKeys.afterToken(range.right());
+        return new KeyRange(RowKeys.afterToken(range.left()), end, false);
     }
 
     boolean isEmpty() {

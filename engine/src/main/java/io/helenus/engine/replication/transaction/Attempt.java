@@ -1,8 +1,10 @@
 package io.helenus.engine.replication.transaction;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.paxos.OpenBallot;
 import io.helenus.engine.replication.paxos.Register;
 import io.helenus.engine.replication.paxos.RegisterChange;
+import io.helenus.engine.replication.paxos.RegisterRequest;
 import io.helenus.engine.replication.paxos.RegisterRequest.Outcome;
 import io.helenus.engine.replication.paxos.RegisterSession;
 import io.helenus.engine.replication.transaction.Holder.CommitRecord;
@@ -10,6 +12,7 @@ import io.helenus.engine.replication.transaction.Holder.Lease;
 import io.helenus.engine.replication.transaction.Holder.Lock;
 import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import io.helenus.engine.replication.write.MutationBatch;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +23,10 @@ final class Attempt {
     sealed interface End {}
 
     /// @param record null if there are no locks, or nothing is written
-    record Committed(TransactionResult result, @Nullable CommitRecord record) implements End {}
+    /// @param writes one for each partition
+    record Committed(
+            TransactionResult result, @Nullable CommitRecord record, List<Holder.Write> writes)
+            implements End {}
 
     /// An earlier request with the same token has committed.
     record Repeated(Receipt receipt) implements End {}
@@ -42,6 +48,7 @@ final class Attempt {
     private final Member home;
     private final List<Member> others;
     private final AttemptChanges changes;
+    private final Decisions decisions;
     private @Nullable Pending pending;
     private @Nullable End end;
 
@@ -63,6 +70,11 @@ final class Attempt {
         others = members.subList(0, members.size() - 1);
         members.forEach(member -> member.mayBeLocked = false);
         changes = new AttemptChanges(services, session, newLock(home));
+        decisions = new Decisions(services.hasShortcuts());
+    }
+
+    Decisions decisions() {
+        return decisions;
     }
 
     AttemptChanges changes() {
@@ -99,14 +111,19 @@ final class Attempt {
     }
 
     End run() {
-        lockOthers();
+        if (plan.respondsEarly()) {
+            home.request.awaitOnlyLocalCommits();
+        }
+        OpenBallot prepared = lockOthers();
         while (end == null) {
             conflicts.requireTime();
-            home.request.update(conflicts.priority(), home.command, this::decide);
+            home.request.update(conflicts.priority(), home.command, prepared, this::decide);
+            prepared = null;
             session.await(List.of(home.request));
             requireNoFailure(home);
             if (home.request.outcome() == Outcome.WRITTEN && pending != null) {
                 end = pending.outcome();
+                decisions.add(home.address, home.request);
             } else if (end == null) {
                 conflicts.await(home, id, pending != null);
             }
@@ -116,7 +133,14 @@ final class Attempt {
 
     /// Tries all partitions at once. To wait for one, it gives up those after it, which excludes deadlock. It then goes on
     /// in order, with twice as many at a time after each success.
-    private void lockOthers() {
+    ///
+    /// @return the ballot that the home has promised meanwhile; null after a wait, in which others may have preempted it
+    private @Nullable OpenBallot lockOthers() {
+        if (others.isEmpty()) {
+            return null;
+        }
+        home.request.update(conflicts.priority(), home.command, null, _ -> null);
+        boolean hasWaited = false;
         int next = 0;
         int window = Member.AT_ONCE_MAX;
         while (next < others.size() && end == null) {
@@ -129,24 +153,29 @@ final class Attempt {
             window = next == limit ? Math.min(2 * window, Member.AT_ONCE_MAX) : 1;
             if (next < limit && end == null) {
                 List<Member> later = others.subList(next + 1, limit);
-                new Completion(services, session).unlock(locked(later), id);
+                hasWaited = true;
+                new Completion(services, session, decisions).unlock(locked(later), id);
                 later.forEach(member -> member.mayBeLocked = false);
                 conflicts.await(others.get(next), id, others.get(next).mayBeLocked);
             }
         }
+        return hasWaited ? null : home.request.takeOpenBallot();
     }
 
     private void tryLocks(List<Member> members) {
         for (Member member : members) {
             member.request.update(
-                    conflicts.priority(), member.command, register -> lock(member, register));
+                    conflicts.priority(), member.command, null, register -> lock(member, register));
         }
-        session.await(Member.requests(members));
+        List<RegisterRequest> requests = new ArrayList<>(Member.requests(members));
+        requests.add(home.request);
+        session.await(requests);
         for (Member member : members) {
             requireNoFailure(member);
             member.rows = member.request.rows();
             if (member.request.outcome() == Outcome.WRITTEN) {
                 services.statistics().add(Event.LOCKED);
+                decisions.add(member.address, member.request);
             }
         }
     }
@@ -257,6 +286,6 @@ final class Attempt {
         return new Pending(
                 base,
                 change,
-                new Committed(new TransactionResult(evaluation.result(), false), record));
+                new Committed(new TransactionResult(evaluation.result(), false), record, writes));
     }
 }

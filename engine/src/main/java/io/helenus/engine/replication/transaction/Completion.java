@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The steps that end an attempt. They are idempotent, so its coordinator and any number of other nodes may take them at
 /// the same time. Each method returns when its step is decided, or throws a [CqlException]. One thread.
-record Completion(TransactionServices services, RegisterSession session) {
+record Completion(TransactionServices services, RegisterSession session, Decisions decisions) {
     private static final Backoff BACKOFF = Backoff.ofMillis(2, 128);
     private static final long BACKOFF_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
     private static final int TRIES_PER_BACKOFF_MAX = 16;
@@ -31,9 +31,15 @@ record Completion(TransactionServices services, RegisterSession session) {
     /// @param transition returns null if there is nothing to do
     /// @param event counted if the register is changed
     private record Step(
+            PartitionAddress address,
             @Nullable RegisterRequest request,
             Function<PartitionState, @Nullable RegisterChange> transition,
             @Nullable Event event) {}
+
+    /// For recovery, which has made no decision for the attempt yet.
+    Completion(TransactionServices services, RegisterSession session) {
+        this(services, session, new Decisions(false));
+    }
 
     /// Ends the attempt that holds a partition: finishes it if it has committed, and aborts it otherwise.
     void recover(PartitionAddress held, Holder holder) {
@@ -94,7 +100,7 @@ record Completion(TransactionServices services, RegisterSession session) {
     ///
     /// @return its record, if it has committed there and is not finished
     private @Nullable CommitRecord fence(PartitionAddress home, AttemptId attempt) {
-        return recordOf(attempt, update(home, state -> fencing(state, attempt), null));
+        return recordOf(attempt, update(home, state -> fencing(state, attempt)));
     }
 
     /// Looks for a committed record in an ended incarnation, and does not insist. It finishes no proposal: the Paxos state
@@ -128,7 +134,7 @@ record Completion(TransactionServices services, RegisterSession session) {
     }
 
     private void finish(PartitionAddress home, CommitRecord found) {
-        CommitRecord record = confirm(found);
+        CommitRecord record = confirm(found, false);
         if (record != null) {
             apply(record, true);
         }
@@ -137,16 +143,26 @@ record Completion(TransactionServices services, RegisterSession session) {
 
     /// Makes a commit final: writes the table homes one after another, each with a copy of the record.
     ///
+    /// @param isLocalCommitEnough whether [#awaitCommits] follows
     /// @return the record with the writes that are left; null if recovery has ended the attempt, either way
-    @Nullable CommitRecord confirm(CommitRecord record) {
+    @Nullable CommitRecord confirm(CommitRecord record, boolean isLocalCommitEnough) {
         AttemptId attempt = record.attempt();
         CommitRecord rest = record.without(address -> hasEnded(address, record));
         for (Write next = rest.nextHome(); next != null; next = rest.nextHome()) {
             Write write = next;
             CommitRecord copy = rest.copyFor(write.address());
-            PartitionState before =
-                    update(write.address(), state -> confirming(state, write, copy), Event.APPLIED);
-            if (before != null && before.mayHaveAborted(attempt)) {
+            RegisterRequest request = request(write.address(), table(write.address()));
+            if (request != null && isLocalCommitEnough) {
+                request.awaitOnlyLocalCommits();
+            }
+            run(
+                    List.of(
+                            new Step(
+                                    write.address(),
+                                    request,
+                                    state -> confirming(state, write, copy),
+                                    Event.APPLIED)));
+            if (request != null && PartitionState.of(request.register()).mayHaveAborted(attempt)) {
                 List<PartitionAddress> homes = homesOf(record);
                 decide(record, homes.subList(homes.indexOf(write.address()) + 1, homes.size()));
                 return null;
@@ -182,6 +198,7 @@ record Completion(TransactionServices services, RegisterSession session) {
             AttemptId attempt = record.attempt();
             steps.add(
                     new Step(
+                            write.address(),
                             request(write.address(), table),
                             state ->
                                     state.isHeldBy(attempt)
@@ -194,6 +211,13 @@ record Completion(TransactionServices services, RegisterSession session) {
                             Event.APPLIED));
         }
         run(steps);
+    }
+
+    /// Returns when quorums have all mutations that the coordinator has decided so far.
+    void awaitCommits() {
+        for (PartitionAddress missing : decisions.awaitCommits(session)) {
+            var _ = read(missing);
+        }
     }
 
     /// Removes a record and its copies. Only after [#apply] has returned, or [#confirm] has returned null.
@@ -218,6 +242,7 @@ record Completion(TransactionServices services, RegisterSession session) {
 
     private Step release(PartitionAddress address, AttemptId attempt, @Nullable Event event) {
         return new Step(
+                address,
                 request(address, table(address)),
                 state -> state.isHeldBy(attempt) ? state.heldBy(null).toChange() : null,
                 event);
@@ -225,23 +250,22 @@ record Completion(TransactionServices services, RegisterSession session) {
 
     /// Commits a register's current value again, which replaces a replica's undecodable copy.
     void rewrite(PartitionAddress address) {
-        var _ = update(address, PartitionState::toChange, null);
+        var _ = update(address, PartitionState::toChange);
     }
 
     /// Finishes any proposal in progress.
     ///
     /// @return null if the keyspace has been dropped
     @Nullable PartitionState read(PartitionAddress address) {
-        return update(address, _ -> null, null);
+        return update(address, _ -> null);
     }
 
     /// @return the state before the transition; null if the keyspace has been dropped
     private @Nullable PartitionState update(
             PartitionAddress address,
-            Function<PartitionState, @Nullable RegisterChange> transition,
-            @Nullable Event event) {
+            Function<PartitionState, @Nullable RegisterChange> transition) {
         RegisterRequest request = request(address, table(address));
-        run(List.of(new Step(request, transition, event)));
+        run(List.of(new Step(address, request, transition, null)));
         return request == null ? null : PartitionState.of(request.register());
     }
 
@@ -309,10 +333,17 @@ record Completion(TransactionServices services, RegisterSession session) {
                 request.update(
                         RegisterRequest.NO_PRIORITY,
                         null,
+                        decisions.takeBallot(step.address()),
                         register -> step.transition().apply(PartitionState.of(register)));
                 requests.add(request);
             }
         }
         session.await(requests);
+        for (Step step : steps) {
+            RegisterRequest request = step.request();
+            if (request != null && request.outcome() == Outcome.WRITTEN) {
+                decisions.add(step.address(), request);
+            }
+        }
     }
 }

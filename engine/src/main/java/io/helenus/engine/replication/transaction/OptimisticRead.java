@@ -4,6 +4,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.paxos.RegisterRequest.Outcome;
 import io.helenus.engine.replication.paxos.RegisterSession;
+import io.helenus.engine.replication.read.ReplicaReadMerger;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -45,12 +46,24 @@ final class OptimisticRead {
             byte[] result;
             try (TransactionSnapshot snapshot = new TransactionSnapshot(services, session, byKey)) {
                 result = transaction.evaluate(snapshot).result();
+                if (isAtomic(snapshot)) {
+                    return result;
+                }
             }
             if (before.equals(readCommitCounts(false))) {
                 return result;
             }
         }
         return null;
+    }
+
+    /// The package explains why equal responses for one partition need no second round.
+    private boolean isAtomic(TransactionSnapshot snapshot) {
+        return members.size() == 1
+                && services.hasShortcuts()
+                && !snapshot.hasReadSeparately()
+                && members.getFirst().rows instanceof ReplicaReadMerger rows
+                && rows.isUnanimous();
     }
 
     /// @return null if a partition is locked or being written

@@ -1,5 +1,7 @@
 package io.helenus.engine.replication.transaction;
 
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.read.ReadCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +12,12 @@ import java.util.function.Consumer;
 /// @param command must not be changed or reused
 /// @param reader builds the response, anew each time it is called
 public record PartitionRead(ReadCommand command, Consumer<Snapshot> reader) implements Transaction {
-    /// Scans and vector searches are not isolated.
-    public static boolean isNeededFor(ReadCommand command) {
-        return command.table().isTransactional()
-                && command.kind() != ReadCommand.Kind.SCAN
-                && !command.seeksNearest();
+    /// Scans and vector searches are not isolated, and with `mixed_reads` only serial reads are.
+    public static boolean isNeededFor(ReadCommand command, ConsistencyLevel level) {
+        ReplicatedTable table = command.table();
+        return table.isTransactional()
+                && (level.isSerial() || !table.hasMixedReads())
+                && command.isByKey();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.transaction;
 
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.write.MutationBatch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,11 @@ public interface Transaction {
 
     /// Whether no evaluation writes. Such a transaction takes no locks unless it meets a writer.
     boolean isReadOnly();
+
+    /// The level at which it writes to tables with `mixed_reads`.
+    default ConsistencyLevel consistency() {
+        return ConsistencyLevel.QUORUM;
+    }
 
     default @Nullable RequestToken token() {
         return null;

@@ -28,6 +28,7 @@ final class TransactionPlan {
     private final Transaction transaction;
     private final SortedMap<PaxosKey, Member> members;
     private final List<TableHome> homes;
+    private final boolean respondsEarly;
     private final @Nullable TokenCheck token;
 
     /// @throws CqlException if it has too many partitions, or too few replicas of one are up
@@ -61,6 +62,15 @@ final class TransactionPlan {
             int _ = member.request.requireQuorum();
         }
         homes = hasHomes ? homesOf(tables) : List.of();
+        respondsEarly =
+                services.hasShortcuts()
+                        && tables.values().stream()
+                                .anyMatch(table -> table.replicas().spansDatacenters());
+    }
+
+    /// Whether the client gets its response before the apply. Within one data centre that would cost more than it saves.
+    boolean respondsEarly() {
+        return respondsEarly;
     }
 
     /// A table home is written before the commit is final, so it must not be one that gets the receipt.

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.transaction;
 
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
@@ -32,6 +33,11 @@ record TransactionServices(
 
     ReplicaClient calls() {
         return paxos.calls();
+    }
+
+    /// Whether all nodes know successor ballots, reads in one round, and responses before the apply.
+    boolean hasShortcuts() {
+        return environment.epochs().featureLevel() >= FeatureLevel.SIX;
     }
 
     long nanoTime() {

@@ -27,6 +27,7 @@ final class TransactionSnapshot implements Snapshot, AutoCloseable {
     private final RegisterSession session;
     private final SortedMap<PaxosKey, Member> members;
     private @Nullable ReadExecutor reader;
+    private boolean hasReadAtQuorum;
     private long timestamp;
 
     TransactionSnapshot(
@@ -53,7 +54,13 @@ final class TransactionSnapshot implements Snapshot, AutoCloseable {
         return rows;
     }
 
+    /// Whether rows were read apart from their registers.
+    boolean hasReadSeparately() {
+        return hasReadAtQuorum || reader != null;
+    }
+
     private RowAccess atQuorum(ReadCommand command) {
+        hasReadAtQuorum = true;
         return new ReplicaReadMerger(
                 services.calls(), command, ConsistencyLevel.SERIAL, session.waiter());
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +55,7 @@ public final class Transactions implements AutoCloseable {
     /// Blocks until the transaction has an outcome, so it belongs on a virtual thread.
     ///
     /// @throws CqlException with the code `CAS_WRITE_UNKNOWN` if the transaction may have committed; with any other, it
-    ///     has not and never will
+    ///     has not and never will, unless its write type is `SIMPLE`
     public TransactionResult execute(Transaction transaction) {
         RequestDeadline deadline = RequestDeadline.current();
         RegisterSession session =
@@ -132,14 +133,18 @@ public final class Transactions implements AutoCloseable {
                 AttemptId id = new AttemptId(number, services.environment().random().nextLong());
                 Attempt attempt = new Attempt(services, session, plan, conflicts, id, leaseMillis);
                 switch (runOne(attempt)) {
-                    case Attempt.Committed(var result, var record) -> {
+                    case Attempt.Committed(var result, var record, var writes) -> {
                         services.statistics().add(Event.COMMITTED);
-                        if (record == null) {
+                        if (record != null) {
+                            apply(attempt, record);
+                        } else if (plan.respondsEarly() && attempt.locked().isEmpty()) {
+                            cleanUp(attempt, completion -> settle(attempt, completion, null));
+                        } else {
                             attempt.changes().end(!attempt.isCommitMissing());
                             unlockLater(attempt);
-                        } else {
-                            apply(attempt, record);
                         }
+                        new Publication(services, session)
+                                .toMixedTables(writes, plan.transaction().consistency());
                         return result;
                     }
                     case Attempt.Repeated(Receipt receipt) -> {
@@ -150,7 +155,8 @@ public final class Transactions implements AutoCloseable {
                     }
                     case Attempt.Fenced(long fence) -> {
                         services.statistics().add(Event.RESTARTED);
-                        new Completion(services, session).unlock(attempt.locked(), id);
+                        new Completion(services, session, attempt.decisions())
+                                .unlock(attempt.locked(), id);
                         number = Math.max(services.wallMicros(), fence + 1);
                         leaseMillis = Math.min(2 * leaseMillis, LEASE_MILLIS_MAX);
                     }
@@ -181,16 +187,28 @@ public final class Transactions implements AutoCloseable {
             PartitionAddress home = attempt.home();
             boolean isFinal = record.nextHome() == null;
             try {
-                Completion completion = new Completion(services, services.newSession());
+                Completion completion =
+                        new Completion(services, services.newSession(), attempt.decisions());
                 if (attempt.isCommitMissing()) {
                     var _ = completion.read(home);
                 }
-                CommitRecord rest = completion.confirm(record);
+                CommitRecord rest = completion.confirm(record, plan.respondsEarly());
                 if (rest == null) {
                     throw new CancellationException("Another node has finished or aborted it");
                 }
                 isFinal = true;
-                completion.apply(rest, false);
+                if (plan.respondsEarly()
+                        && new Publication(services, completion.session())
+                                .toLocalQuorums(rest.writes())) {
+                    cleanUp(
+                            attempt,
+                            later -> {
+                                settle(attempt, later, rest);
+                                later.removeRecords(home, record, Event.RECORD_REMOVED);
+                            });
+                    return;
+                }
+                settle(attempt, completion, rest);
             } catch (RuntimeException e) {
                 LOG.debug("Applying transaction {} is left to recovery", record.attempt(), e);
                 attempt.changes().end(false);
@@ -199,25 +217,45 @@ public final class Transactions implements AutoCloseable {
                 }
                 throw services.unknown(e);
             }
-            attempt.changes().end(true);
-            cleanUp(completion -> completion.removeRecords(home, record, Event.RECORD_REMOVED));
+            cleanUp(
+                    attempt,
+                    completion -> completion.removeRecords(home, record, Event.RECORD_REMOVED));
+        }
+
+        /// Brings all writes to quorums, and then releases their change feeds.
+        ///
+        /// @param rest has the partitions that are still locked; null for none
+        private static void settle(
+                Attempt attempt, Completion completion, @Nullable CommitRecord rest) {
+            boolean isSettled = false;
+            try {
+                if (rest != null) {
+                    completion.apply(rest, false);
+                }
+                completion.awaitCommits();
+                isSettled = true;
+            } finally {
+                attempt.changes().end(isSettled);
+            }
         }
 
         private void unlockLater(Attempt attempt) {
             List<PartitionAddress> locked = attempt.locked();
             AttemptId id = attempt.id();
             if (!locked.isEmpty()) {
-                cleanUp(completion -> completion.unlock(locked, id));
+                cleanUp(attempt, completion -> completion.unlock(locked, id));
             }
         }
 
         /// The client does not wait for this, but the next transaction in the queue does.
-        private void cleanUp(Consumer<Completion> work) {
+        private void cleanUp(Attempt attempt, Consumer<Completion> work) {
             services.environment()
                     .queued()
                     .execute(() -> {
                         try {
-                            work.accept(new Completion(services, services.newSession()));
+                            work.accept(
+                                    new Completion(
+                                            services, services.newSession(), attempt.decisions()));
                         } catch (RuntimeException e) { // also when the node shuts down
                             LOG.debug("Cleaning up after a transaction is left to recovery", e);
                         } finally {

@@ -15,6 +15,8 @@
 /// | `Attempt` | locks and commits |
 /// | `AttemptChanges` | gives the writes one time in their change feeds, and holds the horizons below it ([io.helenus.engine.replication.changefeed.horizon]) |
 /// | `Completion` | confirms, applies, unlocks, removes the commit record, and aborts |
+/// | `Decisions` | the open ballots and unfinished commits of an attempt |
+/// | `Publication` | writes committed mutations ahead of the apply, or at the client's level for `mixed_reads` |
 /// | `ConflictWait`, `LocalQueue` | waiting for other coordinators, and for this one's earlier transactions |
 /// | `OptimisticRead` | a read-only transaction without locks |
 /// | `TransactionSnapshot` | the reads and the write timestamp of an evaluation |
@@ -32,14 +34,41 @@
 ///    number. The coordinator evaluates the statement, and proposes the home's mutation together with a *commit record*
 ///    that holds all other mutations. Acceptance by a quorum is the commit point.
 /// 3. **Apply**, concurrently: one decision writes a partition's mutation and removes its lock. Then the client gets its
-///    response.
+///    response, unless it has had it early.
 /// 4. **Remove** the commit record, in the background.
 ///
-/// That makes 2n decisions for n partitions, in three sequential steps before the response. A single partition needs only
+/// That makes 2n decisions for n partitions. A single partition needs only
 /// step 2. An attempt that writes nothing leaves no record and just unlocks.
 ///
 /// A read-only transaction first tries without locks. It reads all registers with the rows, and then the registers again.
 /// If none was locked and no commit count has changed, it has a snapshot after two round trips and no write.
+///
+/// # Round trips
+///
+/// | round | home | other partitions |
+/// |---|---|---|
+/// | 1 | prepare and read | prepare and read |
+/// | 2 | | propose the lock |
+/// | 3 | propose the mutation and the record: the commit point | |
+/// | 4 | commit | |
+/// | 5, 6 | | propose the apply; commit it |
+/// | 7 | propose the record's removal | |
+///
+/// Four shortcuts give this schedule. None changes what a register stores, so recovery ignores them. The last three need
+/// feature level 6.
+///
+/// - **The home is prepared with the locks.** Its proposal is accepted only if no later ballot was promised, so its rows
+///   from round 1 are still current at the commit point. After a conflict the coordinator prepares it again.
+/// - **A second decision needs no prepare.** Apply, confirm, unlock and removal use the *successor* of the ballot of the
+///   lock or record ([io.helenus.engine.replication.paxos]). If that is refused, they start with a prepare.
+/// - **Across data centres, the response follows round 3**, and one more round for each table that confirms. Reads by key
+///   meet the locks and accepted proposals. For scans and backups, the coordinator first waits until a quorum of its own
+///   data centre has the home's commit, and then *publishes* the other mutations to such quorums. A scan at `QUORUM` reads
+///   a quorum of each data centre that responds. Without a local quorum, or with pending replicas, the coordinator waits
+///   for quorums of all replicas.
+/// - **A read of one partition takes one round** if all its rows came with the registers and the replicas' responses are
+///   equal. An acceptor holds the partition lock until it has read the rows. Any later decision needs one of these
+///   acceptors, so the one that read first has no later write. One of them has each earlier write.
 ///
 /// # Conflicts
 ///

@@ -22,7 +22,6 @@ import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.Properties;
-import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.schema.resolution.TypeNames;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
@@ -333,13 +332,13 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
 
     /// An existing table accepts transactions only when [io.helenus.engine.maintenance.activation] has made its replicas agree.
     private TableOptions deferTransactions(TableSchema table, TableOptions options) {
-        if (options.transactionalMode() != TransactionalMode.FULL
-                || table.options().transactionalMode() == TransactionalMode.FULL) {
+        if (!options.transactionalMode().acceptsTransactions()
+                || table.options().transactionalMode().acceptsTransactions()) {
             return options;
         }
         warnings.accept(
                 "Table %s accepts transactions once it has been repaired in the background, which needs all nodes up"
                         .formatted(table));
-        return options.withTransactionalMode(TransactionalMode.ENABLING);
+        return options.withTransactionalMode(options.transactionalMode().enabling());
     }
 }

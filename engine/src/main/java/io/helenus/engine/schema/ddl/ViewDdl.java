@@ -100,10 +100,6 @@ record ViewDdl(Schema schema, DdlContext context, Consumer<String> warnings) {
             throw CqlException.invalid("Materialized views are not supported on counter tables");
         }
         SiblingTableRules.refuse(base, "materialized views");
-        if (base.options().isTransactional()) {
-            throw CqlException.invalid(
-                    "Materialized views are not supported on tables with transactional_mode = 'full'");
-        }
         if (base.isCompact()) {
             throw CqlException.invalid(
                     "Materialized views are not supported on COMPACT STORAGE tables");
@@ -180,11 +176,6 @@ record ViewDdl(Schema schema, DdlContext context, Consumer<String> warnings) {
     static void checkBaseOptions(KeyspaceSchema keyspace, TableSchema table, TableOptions options) {
         if (keyspace.viewsOf(table).isEmpty()) {
             return;
-        }
-        if (options.isTransactional()) {
-            throw CqlException.invalid(
-                    "Cannot enable transactions on table %s, which has materialized views"
-                            .formatted(table));
         }
         if (options.gcGraceSeconds() == 0) {
             throw CqlException.invalid(

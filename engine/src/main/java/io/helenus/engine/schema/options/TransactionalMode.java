@@ -8,7 +8,15 @@ public enum TransactionalMode {
     OFF,
     /// Between `ALTER TABLE` and [#FULL], while earlier writes are still on their way to the replicas.
     ENABLING,
-    FULL;
+    FULL,
+
+    /// As [#ENABLING], for [#MIXED_READS].
+    ENABLING_MIXED_READS,
+
+    /// Writes and serial reads are transactions. Other reads use their consistency level, and writes also meet theirs.
+    MIXED_READS;
+
+    private static final int MIXED_READS_FEATURE_LEVEL = 6;
 
     public static final String OPTION = "transactional_mode";
 
@@ -17,15 +25,43 @@ public enum TransactionalMode {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "off" -> OFF;
             case "full" -> FULL;
+            case "mixed_reads" -> MIXED_READS;
             default ->
                     throw CqlException.config(
-                            "Invalid value '%s' for option '%s', must be 'off' or 'full'"
+                            "Invalid value '%s' for option '%s', must be 'off', 'mixed_reads' or 'full'"
                                     .formatted(text, OPTION));
         };
     }
 
     /// The value of the statement that leads to this mode.
     public String text() {
-        return this == OFF ? "off" : "full";
+        return this == OFF ? "off" : hasMixedReads() ? "mixed_reads" : "full";
+    }
+
+    public boolean hasMixedReads() {
+        return this == MIXED_READS || this == ENABLING_MIXED_READS;
+    }
+
+    /// Beyond that of the option itself.
+    public int requiredFeatureLevel() {
+        return hasMixedReads() ? MIXED_READS_FEATURE_LEVEL : 1;
+    }
+
+    public boolean isEnabling() {
+        return this == ENABLING || this == ENABLING_MIXED_READS;
+    }
+
+    public boolean acceptsTransactions() {
+        return this == FULL || this == MIXED_READS;
+    }
+
+    /// The mode that leads to this one.
+    public TransactionalMode enabling() {
+        return hasMixedReads() ? ENABLING_MIXED_READS : ENABLING;
+    }
+
+    /// The mode that this one leads to.
+    public TransactionalMode enabled() {
+        return of(text());
     }
 }

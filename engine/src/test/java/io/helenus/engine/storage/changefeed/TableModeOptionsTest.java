@@ -77,7 +77,7 @@ final class TableModeOptionsTest {
                     cdc = {'enabled': true, 'ttl': 9999999999} | from 1 to 31536000
                     cdc = {'enabled': true, 'delta': 'keys'}   | must be 'full'
                     change_feed = {'enabled': true}            | Unknown property
-                    transactional_mode = 'enabling'            | must be 'off' or 'full'
+                    transactional_mode = 'enabling'            | must be 'off', 'mixed_reads' or 'full'
                     conflict_resolution = 'merge'              | must be 'timestamp' or 'siblings'
                     """)
     void invalidValuesAreRefused(String option, String message) {

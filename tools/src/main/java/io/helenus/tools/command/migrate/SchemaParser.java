@@ -297,7 +297,7 @@ final class SchemaParser {
                     if (name.equals(CONFLICT_RESOLUTION)) {
                         options.put(name, value);
                     } else if (name.equals(TRANSACTIONAL_MODE)) {
-                        options.put(name, "full"); // also while it is `enabling`
+                        options.put(name, value.endsWith("mixed_reads") ? "mixed_reads" : "full");
                     } else if (name.startsWith(FEED_PREFIX)) {
                         feed.put(name.substring(FEED_PREFIX.length()), value);
                     } else {

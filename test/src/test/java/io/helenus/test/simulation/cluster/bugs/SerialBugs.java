@@ -5,6 +5,7 @@ import java.util.List;
 /// Bugs in Paxos, lightweight transactions and transactions.
 final class SerialBugs {
     private static final String ACCEPTOR = "replication/paxos/PaxosAcceptor.java";
+    private static final String REQUEST = "replication/paxos/RegisterRequest.java";
     private static final String ATTEMPT = "replication/transaction/Attempt.java";
     private static final String COMPLETION = "replication/transaction/Completion.java";
     private static final String READ = "replication/transaction/OptimisticRead.java";
@@ -71,6 +72,20 @@ final class SerialBugs {
                             ATTEMPT,
                             "isRepeated(home, state) || state.holder() != null",
                             "isRepeated(home, state)"),
+                    KnownBug.of(
+                            "a commit does not use the ballot that its home has promised",
+                            1,
+                            "transactions" + ALONE,
+                            REQUEST,
+                            "proposer.resume(ballot.ballot())",
+                            "proposer.resume(ballot.ballot().successor() == null ? ballot.ballot() : paxos.ballots().after(ballot.ballot()))"),
+                    KnownBug.of(
+                            "a successor ballot is not adjacent",
+                            12,
+                            "transactions stop-proposer" + ALONE,
+                            REQUEST,
+                            "proposer.resume(ballot.ballot())",
+                            "proposer.resume(ballot.ballot().successor() != null ? ballot.ballot() : paxos.ballots().after(ballot.ballot()))"),
                     KnownBug.of(
                             "a transaction in doubt is evaluated again",
                             12,

@@ -2,6 +2,7 @@ package io.helenus.test.simulation.cluster.client;
 
 import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.Scenario;
+import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.machine.network.SocketStream;
 import java.io.EOFException;
@@ -79,5 +80,17 @@ public final class AdminClient {
         } catch (IOException e) {
             return new Reply(0, Json.object().put("error", e.getMessage()));
         }
+    }
+
+    /// Runs `viewcheck --repair` until it succeeds.
+    public void repairView(String view) {
+        Json.Members repair =
+                Json.object()
+                        .put("keyspace", SimulatedCluster.KEYSPACE)
+                        .put("view", view)
+                        .put("repair", true);
+        scenario.await(
+                "viewcheck fails",
+                () -> post(scenario.cluster.nodes().getFirst(), "/v1/views/check", repair).error());
     }
 }

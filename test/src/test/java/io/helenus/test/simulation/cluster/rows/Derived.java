@@ -1,9 +1,7 @@
 package io.helenus.test.simulation.cluster.rows;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.Scenario;
-import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.client.Query;
@@ -62,20 +60,7 @@ record Derived(Scenario scenario, Workload base, boolean hasIndex, boolean hasVi
             if (!scenario.losses.isEmpty()
                     || scenario.health.had(0, Long.MAX_VALUE, Disturbance.Kind.MOVEMENT)
                             && base.hasUnknownOutcomes()) {
-                Json.Members repair =
-                        Json.object()
-                                .put("keyspace", SimulatedCluster.KEYSPACE)
-                                .put("view", base.name + "_by_g")
-                                .put("repair", true);
-                scenario.await(
-                        "viewcheck fails",
-                        () ->
-                                scenario.admin
-                                        .post(
-                                                scenario.cluster.nodes().getFirst(),
-                                                "/v1/views/check",
-                                                repair)
-                                        .error());
+                scenario.admin.repairView(base.name + "_by_g");
             }
             scenario.await("view differs", () -> difference(view(), ConsistencyLevel.ALL, null));
         }

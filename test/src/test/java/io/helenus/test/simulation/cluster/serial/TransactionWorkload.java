@@ -23,13 +23,17 @@ import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Transactions and ordinary statements on up to three transactional tables, which must be strictly serializable.
 public final class TransactionWorkload extends ListWorkload {
@@ -45,6 +49,7 @@ public final class TransactionWorkload extends ListWorkload {
     /// Is truncated, and dropped with its keyspace.
     private final ListTable foreign;
 
+    private final boolean hasView = feature("transaction-view", 0.3);
     private final ReentrantLock foreignDefinition = new ReentrantLock();
     private final List<ListTable> tables = new ArrayList<>(List.of(main));
 
@@ -68,6 +73,51 @@ public final class TransactionWorkload extends ListWorkload {
         if (isPlain || scenario.plan.chance("second table").nextBoolean()) {
             createTable(second, isPlain ? "" : FULL);
         }
+    }
+
+    @Override
+    public void create(@Nullable UUID id) {
+        super.create(id);
+        if (hasView) {
+            scenario.cql.define(
+                    "CREATE MATERIALIZED VIEW IF NOT EXISTS %1$s_by_last AS SELECT last, p, c FROM %1$s WHERE last IS NOT NULL AND p IS NOT NULL AND c IS NOT NULL PRIMARY KEY (last, p, c)"
+                            .formatted(table));
+        }
+    }
+
+    @Override
+    public void drop() {
+        if (hasView) {
+            scenario.cql.define("DROP MATERIALIZED VIEW IF EXISTS " + table + "_by_last");
+        }
+        super.drop();
+    }
+
+    /// The base table has been checked against the history, so an equal view has no aborted write.
+    @Override
+    public void check() {
+        super.check();
+        if (!hasView) {
+            return;
+        }
+        if (!scenario.losses.isEmpty()) {
+            scenario.admin.repairView(name + "_by_last");
+        }
+        scenario.await(
+                "view differs",
+                () -> {
+                    var base = lastValues(table);
+                    var view = lastValues(table + "_by_last");
+                    return base.equals(view) ? null : view + " for " + base;
+                });
+    }
+
+    private Set<Object> lastValues(String of) {
+        return new LinkedHashSet<>(
+                scenario.cql
+                        .insist(() ->
+                                new Query(ConsistencyLevel.ALL, "SELECT last, p, c FROM " + of))
+                        .rows());
     }
 
     private void createTable(ListTable created, String with) {

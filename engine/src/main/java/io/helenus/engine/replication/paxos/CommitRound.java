@@ -1,0 +1,134 @@
+package io.helenus.engine.replication.paxos;
+
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.replica.WriteOrigin;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.ResponseWaiter;
+import io.helenus.engine.replication.request.WriteType;
+import io.helenus.engine.replication.write.WriteRound;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/// Sends a decided value to all replicas of its partition. One thread at a time waits for it; responses arrive on any.
+public final class CommitRound implements WriteRound.Listener, WriteCallback {
+    private final ReplicaClient calls;
+    private final AtomicInteger missingLocally = new AtomicInteger(Integer.MAX_VALUE);
+    private volatile ResponseWaiter waiter;
+    private volatile boolean isOver;
+    private volatile @Nullable CqlException failure;
+
+    CommitRound(RegisterSession session) {
+        calls = session.paxos().calls();
+        waiter = session.waiter();
+    }
+
+    /// Writes a decided mutation without the register's next value, so that reads which ignore registers find it.
+    public static CommitRound ofMutation(
+            RegisterSession session,
+            PaxosKey key,
+            ReplicatedTable table,
+            byte[] mutation,
+            ConsistencyLevel level) {
+        KeyspaceReplicas keyspace = table.replicas();
+        ReplicaSet replicas = keyspace.areHereOnly() ? null : keyspace.of(key.token());
+        CommitRound round = new CommitRound(session);
+        round.begin(
+                PaxosCommit.mutationOnly(table, mutation, replicas),
+                keyspace,
+                replicas,
+                level,
+                table.graceSeconds(),
+                0);
+        return round;
+    }
+
+    /// @param replicas null if this node is alone
+    /// @param lateNanos taken from the write timeout
+    void begin(
+            byte[] payload,
+            KeyspaceReplicas keyspace,
+            @Nullable ReplicaSet replicas,
+            ConsistencyLevel level,
+            int graceSeconds,
+            long lateNanos) {
+        if (replicas == null) {
+            calls.writeHere(payload, WriteOrigin.CLIENT, this);
+            return;
+        }
+        if (keyspace.spansDatacenters() && replicas.writes() == replicas.size()) {
+            missingLocally.set(keyspace.required(ConsistencyLevel.LOCAL_QUORUM));
+        }
+        try {
+            new WriteRound(
+                            calls,
+                            keyspace,
+                            replicas,
+                            level,
+                            WriteType.CAS,
+                            payload,
+                            graceSeconds,
+                            calls.timeouts().write().toNanos() - lateNanos,
+                            this)
+                    .begin();
+        } catch (CqlException.Unavailable e) {
+            failed(e);
+        }
+    }
+
+    boolean isOver() {
+        return isOver;
+    }
+
+    /// Whether it has ended, or a quorum of this data centre has it while others are still awaited.
+    boolean isOverLocally() {
+        return isOver || missingLocally.get() <= 0;
+    }
+
+    /// Null unless it has ended below its consistency level.
+    @Nullable CqlException failure() {
+        return failure;
+    }
+
+    /// @param isLocalEnough whether to return as soon as a quorum of this data centre has it
+    /// @return the cause if too few replicas have it, otherwise null
+    public @Nullable CqlException await(RegisterSession session, boolean isLocalEnough) {
+        waiter = session.waiter();
+        waiter.await(isLocalEnough ? this::isOverLocally : this::isOver);
+        return failure;
+    }
+
+    @Override
+    public void acknowledgedBy(ReplicaNode replica) {
+        if (replica.isInLocalDatacenter() && missingLocally.decrementAndGet() == 0) {
+            waiter.wake();
+        }
+    }
+
+    @Override
+    public void written() {
+        isOver = true;
+        waiter.wake();
+    }
+
+    @Override
+    public void applied() {
+        written();
+    }
+
+    @Override
+    public void failed(CqlException why) {
+        failure = why;
+        written();
+    }
+
+    @Override
+    public void failed(Throwable why) {
+        failed(calls.failures().ofWrite(why, ConsistencyLevel.SERIAL, WriteType.SIMPLE));
+    }
+}

@@ -1,0 +1,68 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.paxos.CommitRound;
+import io.helenus.engine.replication.paxos.PaxosKey;
+import io.helenus.engine.replication.paxos.RegisterSession;
+import io.helenus.engine.replication.request.WriteType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Writes the mutations of a final commit directly, for reads that ignore locks. Their timestamps are fixed, so writing
+/// them again with the apply changes nothing. One thread.
+record Publication(TransactionServices services, RegisterSession session) {
+    /// @return whether a quorum of this data centre, or of all replicas, has each mutation
+    boolean toLocalQuorums(List<Holder.Write> writes) {
+        return write(writes, _ -> true, ConsistencyLevel.QUORUM, true) == null;
+    }
+
+    /// Meets a client's consistency level in the tables with `mixed_reads`.
+    ///
+    /// @throws CqlException of write type `SIMPLE`, which tells the client that the transaction has committed
+    void toMixedTables(List<Holder.Write> writes, ConsistencyLevel level) {
+        ConsistencyLevel plain =
+                !level.isSerial()
+                        ? level
+                        : level.isLocal() ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM;
+        switch (write(writes, ReplicatedTable::hasMixedReads, plain, false)) {
+            case null -> {}
+            case CqlException.Request e -> throw e.ofWriteType(WriteType.SIMPLE.name());
+            case CqlException.Unavailable e ->
+                    throw services.calls()
+                            .failures()
+                            .writeTimeout(plain, WriteType.SIMPLE, e.alive(), e.required());
+            case CqlException e -> throw services.unknown(e);
+        }
+    }
+
+    private @Nullable CqlException write(
+            List<Holder.Write> writes,
+            Predicate<ReplicatedTable> isWanted,
+            ConsistencyLevel level,
+            boolean isLocalEnough) {
+        try {
+            List<CommitRound> rounds = new ArrayList<>();
+            for (Holder.Write write : writes) {
+                PaxosKey key = write.address().key();
+                ReplicatedTable table = services.environment().tables().apply(key.table());
+                if (table != null && write.mutation().length > 0 && isWanted.test(table)) {
+                    rounds.add(
+                            CommitRound.ofMutation(session, key, table, write.mutation(), level));
+                }
+            }
+            for (CommitRound round : rounds) {
+                CqlException failure = round.await(session, isLocalEnough);
+                if (failure != null) {
+                    return failure;
+                }
+            }
+            return null;
+        } catch (CqlException e) { // the node is shutting down
+            return e;
+        }
+    }
+}
