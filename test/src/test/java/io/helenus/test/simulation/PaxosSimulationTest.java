@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Conditional writes over replicas under all faults; and that bugs injected in them are found.
 final class PaxosSimulationTest {
     private static final long SEEDS = Effort.tries(5_000, 1_000_000);
-    private static final long BUG_SEEDS = 4 * SEEDS;
+    private static final long BUG_SEEDS = 20 * SEEDS;
     private static final long FIRST_SEED = Long.getLong("helenus.simulation.first-seed", 1);
 
     static Stream<PaxosBug> bugs() {

@@ -3,6 +3,7 @@ package io.helenus.test.simulation.cluster.model;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedNode;
@@ -10,6 +11,7 @@ import io.helenus.test.simulation.cluster.model.Disturbance.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +94,16 @@ public final class Health {
                 }
                 disturbed.add(node);
             }
+        }
+        // Two wrong clocks may be the majority of those that respond, and the right one is refused.
+        if (clockError > TimeUnit.MICROSECONDS.toNanos(ClockGuard.SKEW_MICROS_MAX)
+                && during(request.begin(), request.end())
+                                .filter(each -> each.kind == Kind.WRONG_CLOCK)
+                                .map(each -> each.subject)
+                                .distinct()
+                                .count()
+                        > 1) {
+            return false;
         }
         if (isMoving
                 && (!disturbed.isEmpty()

@@ -58,15 +58,15 @@ final class LargeClusterTest {
         assertConsumersShareRounds(script);
     }
 
-    /// The new nodes join as a group, without streaming.
+    /// The new nodes join as a group.
     private static void growTo(Script script, int size) {
-        script.define("DROP TABLE kv");
+
         while (script.nodes().size() < size) {
             script.topology.beginBootstrap();
             script.sleep(SECOND / 20);
         }
         script.await("the nodes join", 300, () -> script.cluster.serving().size() == size);
-        script.define("CREATE TABLE kv (k int PRIMARY KEY, v int)");
+        script.topology.awaitMovement();
     }
 
     @Test
