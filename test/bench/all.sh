@@ -26,6 +26,7 @@ cores                4  cores.sh
 tls                  8  tls.sh --warmup 10 --seconds 15 --peer PEER --results RESULTS
 replicated          15  replicated.sh --warmup 10 --max-warmup 60 --seconds 10 --peer PEER --results RESULTS
 transactions         8  transactions.sh --peer PEER --results RESULTS
+round-trips          5  round_trips.py --cassandra
 first-minute         3  first-minute.sh --results RESULTS
 projection           2  projection.py --rounds 15
 growth-rows         20  growth/rows.sh --results RESULTS
@@ -47,6 +48,8 @@ bulk-replicas        6  bulk-replicas.py
 repair-bootstrap    14  repair-bootstrap.sh PEER
 repair               8  repair.py
 repair-paced         5  repair.py --rows 1000000 --seconds 72 --throughput 4MiB/s
+pacing               4  pacing.py --rows 8000000 --seconds 30
+tables              15  tables.py
 floor                1  floor.sh
 start                1  ../../.ci/measure-start 2
 parser               2  jmh.sh Pars

@@ -50,7 +50,7 @@ public final class BalancePlanner {
                 best =
                         quantity == Quantity.BYTES
                                 ? domain.improvedByJumps(BYTES_GOOD_ENOUGH)
-                                : domain;
+                                : domain.improvedBySplits(BalancePolicy.REQUESTS_TRIGGER);
             }
             if (best.highestRatio() <= highest * (1 - GAIN_MIN)) {
                 after = best.loads();

@@ -18,7 +18,7 @@ public final class BalancePolicy {
     public static final int SUSTAINED_CHECKS = 6;
 
     static final double BYTES_TRIGGER = 1.10;
-    private static final double REQUESTS_TRIGGER = 1.5;
+    static final double REQUESTS_TRIGGER = 1.5;
 
     /// A smaller excess, as a share of the node's disk, harms nobody.
     private static final double EXCESS_MIN = 0.01;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,6 +41,11 @@ final class ShiftSearch {
     private static final int JUMPING_TOKENS_MAX = 200;
 
     private static final int JUMPS_TRIED_MAX = 32;
+
+    /// Each split moves about one token's share of a node's data.
+    private static final int SPLITS_MAX = 8;
+
+    private static final int SPLITS_TRIED_MAX = 128;
 
     /// Its multiples spread evenly over the ring.
     private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
@@ -186,6 +192,65 @@ final class ShiftSearch {
             }
         }
         return best;
+    }
+
+    /// Shifts spread a narrow hot range only over its neighbours. This lets tokens from elsewhere jump into the busiest
+    /// ranges and halve them, and then searches again.
+    ///
+    /// @return the better search, which may be this one
+    ShiftSearch improvedBySplits(double ratio) {
+        if (highestRatio() <= ratio || !full.isEmpty()) {
+            return this;
+        }
+        ShiftSearch start = new ShiftSearch(ring, layers, disks, balanced.quantity);
+        ShiftSearch split = start;
+        for (int i = 0; i < SPLITS_TRIED_MAX && split.origins.size() < SPLITS_MAX; i++) {
+            ShiftSearch other =
+                    split.afterJump(
+                            split.ring.indexOf(i * GOLDEN_RATIO), split.middleOfBusiestRange());
+            if (other.unevenness() < split.unevenness() && !other.overfillsSince(start)) {
+                split = other;
+            }
+        }
+        split.run(goal);
+        return split.highestRatio() * goal < highestRatio() ? split : this;
+    }
+
+    private long middleOfBusiestRange() {
+        int busiest =
+                IntStream.range(0, positions.length)
+                        .boxed()
+                        .max(Comparator.comparingDouble(range -> amountBefore(range, width(range))))
+                        .orElseThrow();
+        double half = amountBefore(busiest, width(busiest)) / 2;
+        double distance = 0;
+        for (double step = width(busiest) / 2; step > width(busiest) * WIDTH_MIN; step /= 2) {
+            distance += amountBefore(busiest, distance + step) <= half ? step : 0;
+        }
+        return TokenDensity.token(positions[busiest] - distance);
+    }
+
+    private double amountBefore(int token, double distance) {
+        return layers.stream()
+                .mapToDouble(layer ->
+                        layer.of(balanced.quantity)
+                                .between(positions[token] - distance, positions[token]))
+                .sum();
+    }
+
+    private double unevenness() {
+        return IntStream.range(0, members.size())
+                .mapToDouble(balanced::ratio)
+                .map(ratio -> ratio * ratio)
+                .sum();
+    }
+
+    /// Byte counts are rounded, because the sums of two searches differ in their last digits.
+    private boolean overfillsSince(ShiftSearch start) {
+        return IntStream.range(0, members.size())
+                .anyMatch(node ->
+                        bytes.ratio(node) > BYTES_RATIO_MAX
+                                && Math.round(bytes.amounts[node] - start.bytes.amounts[node]) > 0);
     }
 
     private ShiftSearch afterJump(int index, long wanted) {

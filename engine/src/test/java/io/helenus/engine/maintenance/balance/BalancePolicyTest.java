@@ -145,6 +145,22 @@ final class BalancePolicyTest {
     }
 
     @Test
+    void aHotRangeBetweenTwoTokensIsSplit() {
+        create(12, 1, 0);
+        ring = BalancePlanner.plan(measure(random::nextLong)).ringAfter();
+        LongSupplier requests = hotRange(ring.token(5) + 1, ring.token(6) - ring.token(5), 1);
+        assertThat(run(BalancePolicy.SUSTAINED_CHECKS, requests))
+                .singleElement()
+                .satisfies(plan -> {
+                    assertThat(plan.shares())
+                            .anyMatch(share -> share.before() > 3.9)
+                            .allMatch(share -> share.after() < 2);
+                    assertThat((double) plan.bytes()).isLessThan(0.1 * totalBytes());
+                });
+        assertThat(fullestDisk()).isLessThan(BalancePolicy.BYTES_TRIGGER);
+    }
+
+    @Test
     void aFullDiskGainsNothing() {
         create(6, 1, 2);
         UUID full = new UUID(0, 0);

@@ -74,14 +74,14 @@ final class SerialBugs {
                             "isRepeated(home, state)"),
                     KnownBug.of(
                             "a commit does not use the ballot that its home has promised",
-                            1,
+                            70,
                             "transactions" + ALONE,
                             REQUEST,
                             "proposer.resume(ballot.ballot())",
                             "proposer.resume(ballot.ballot().successor() == null ? ballot.ballot() : paxos.ballots().after(ballot.ballot()))"),
                     KnownBug.of(
                             "a successor ballot is not adjacent",
-                            12,
+                            1735,
                             "transactions stop-proposer" + ALONE,
                             REQUEST,
                             "proposer.resume(ballot.ballot())",

@@ -126,7 +126,9 @@ final class LargeClusterTest {
         System.out.printf(
                 "%d nodes: the busiest had %.2f of the requests and has %.2f; %.2f times a node's data moved%n",
                 NODES, busiest(before, hot), busiest(after, hot), moved);
-        assertThat(busiest(after, hot)).as("near an even share of four replicas").isLessThan(0.8);
+        assertThat(busiest(after, hot) * REQUESTS_PER_SECOND)
+                .as("below the rate that counts as overload")
+                .isLessThan(1_000);
         assertThat(moved).as("in units of a node's data").isLessThan(4);
         assertThat(script.value(script.node(0), QUORUM, "SELECT count(*) FROM wide"))
                 .isEqualTo((long) ROWS_PER_NODE * NODES);
