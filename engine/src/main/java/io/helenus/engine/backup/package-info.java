@@ -45,7 +45,7 @@
 /// | cut | marks its position in the recording |
 /// | upload | ends the recording and uploads it with the SSTables |
 ///
-/// Every write in an SSTable was committed before any node's cut. A commit record reaches a quorum before any other write
+/// Every write in an SSTable was committed before any node's cut. A commit record reaches a local quorum before any other write
 /// of its transaction, and a write before the next one to its partition. So all that a write before a cut depends on is
 /// in an SSTable or a recording. A restore adds the commits before the cuts, and selects from the later ones as it does in
 /// an archive ([io.helenus.engine.backup.archive.read.TransactionPart]).

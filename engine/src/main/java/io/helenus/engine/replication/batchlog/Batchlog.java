@@ -4,6 +4,7 @@ import io.helenus.engine.replication.replica.ReplicaWriter;
 import io.helenus.engine.replication.replica.protocol.UnknownTableException;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.replication.write.ReplayWriter;
+import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.StorageEngine;
@@ -315,7 +316,11 @@ public final class Batchlog {
 
     /// Has every replica have a batch, or a hint of it, before that is forgotten.
     private void write(UUID id, List<BatchlogEntry.Part> parts) {
-        ByteWriter payload = WritePayload.begin(isLeaving);
+        // A Paxos commit with large view updates passes through here, and is always synced.
+        UUID paxos = SystemSchema.paxos().id();
+        ByteWriter payload =
+                WritePayload.begin(
+                        isLeaving || parts.stream().anyMatch(part -> part.table().equals(paxos)));
         for (BatchlogEntry.Part part : parts) {
             ByteWriter mutation = part.mutation();
             WritePayload.add(payload, part.table(), mutation.array(), 0, mutation.length());

@@ -129,6 +129,6 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
 
     @Override
     public void failed(Throwable why) {
-        failed(calls.failures().ofWrite(why, ConsistencyLevel.SERIAL, WriteType.SIMPLE));
+        failed(calls.failures().ofWrite(why, ConsistencyLevel.SERIAL, WriteType.CAS));
     }
 }

@@ -26,6 +26,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /// This node's Paxos acceptor for lightweight transactions. It fsyncs an accepted proposal before it responds, and
@@ -33,8 +34,11 @@ import org.jspecify.annotations.Nullable;
 public final class PaxosAcceptor {
     private static final PaxosRules RULES = PaxosRules.STANDARD;
 
-    /// A read waits this often for a commit, 127 ms in all: the time that one needs from a distant data centre.
+    /// These waits add up to 127 ms, in which a commit arrives from a distant data centre.
     private static final int COMMIT_WAITS_MAX = 7;
+
+    /// A read without a ballot responds without its rows after this. They then get a round and a timeout of their own.
+    private static final long ROWS_NANOS_MAX = 100_000_000;
 
     private static final Backoff COMMIT_WAIT = Backoff.ofMillis(1, 64);
     private static final int MICROS = 1_000_000;
@@ -305,6 +309,10 @@ public final class PaxosAcceptor {
             if (covered != null) {
                 limit.synced(covered);
             }
+            // A register's reader relies on this node accepting nothing between state and rows.
+            if (!question.isOfRegister() || !question.ballot().isNone()) {
+                turn.end();
+            }
             byte[] wanted = question.rows();
             if (wanted == null || !answer.isGranted()) {
                 respond(null);
@@ -317,25 +325,41 @@ public final class PaxosAcceptor {
                 failed(e);
                 return;
             }
-            ranges.ask(rows, new WithRows());
+            WithRows reading = new WithRows();
+            ranges.ask(rows, reading);
+            if (question.ballot().isNone() && !reading.hasResponded.get()) {
+                timer.after(ROWS_NANOS_MAX, () -> reading.respondOnce(null));
+            }
         }
 
-        /// The partition lock is held until the rows are read, so this node accepts nothing between its state and its rows.
         private void respond(@Nullable ByteWriter rows) {
             turn.end();
             asker.answered(PaxosMessage.answer(answer, rows));
         }
 
-        /// A promise holds without them: who asked reads them then as usual.
+        /// A promise is valid without its rows; the coordinator then reads them at quorum.
         private final class WithRows implements ReplicaReader.Requester {
+            private final AtomicBoolean hasResponded = new AtomicBoolean();
+
+            void respondOnce(@Nullable ByteWriter rows) {
+                if (!hasResponded.getAndSet(true)) {
+                    respond(rows);
+                }
+            }
+
             @Override
             public void answered(ByteWriter rows) {
-                respond(rows);
+                respondOnce(rows);
             }
 
             @Override
             public void failed(RuntimeException failure) {
-                respond(null);
+                respondOnce(null);
+            }
+
+            @Override
+            public boolean isExpired() {
+                return hasResponded.get() || asker.isExpired();
             }
         }
 

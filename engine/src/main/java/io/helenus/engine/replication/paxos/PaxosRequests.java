@@ -27,7 +27,7 @@ public record PaxosRequests(
         Executor threads,
         ChangeOrder changeOrder,
         PaxosStatistics statistics) {
-    /// Has a quorum have all that was decided on the partitions of a command, so that a read of a quorum sees it. A
+    /// Commits every decided mutation of a command's partitions to a quorum, so that a quorum read sees it. A
     /// scan sees what a quorum has, as in Cassandra.
     ///
     /// @param mayWait for other nodes; else this throws [BlockNotCachedException]

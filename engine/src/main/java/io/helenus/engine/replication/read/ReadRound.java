@@ -75,7 +75,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     private final Map<ReplicaNode, RuntimeException> failures = new LinkedHashMap<>();
     private int open;
     private boolean hasOmissions;
-    private boolean awaitsAll;
+    private boolean awaitsEachQuorum;
     private @Nullable ReadProfile profile;
     private SpeculativeRetryTimer.@Nullable Watch watch;
 
@@ -111,17 +111,21 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         return this;
     }
 
-    /// Reads a quorum of each data centre as far as it is up, until a speculative retry is due. Before [#begin].
+    /// Reads from all live replicas, and waits for a limited time for a quorum of each data centre. Before [#begin].
     ReadRound preferringEachQuorum(boolean prefers) {
-        awaitsAll = prefers;
+        awaitsEachQuorum = prefers;
         return this;
     }
 
     /// @throws CqlException.Unavailable if too few replicas are up
     void begin() {
         keyspace.requireAlive(replicas, level);
+        if (awaitsEachQuorum) {
+            askAll();
+            return;
+        }
         int wanted = required;
-        if (level == ConsistencyLevel.EACH_QUORUM || awaitsAll) {
+        if (level == ConsistencyLevel.EACH_QUORUM) {
             wanted -= askQuorums();
         }
         for (int i = 0; i < wanted; i++) {
@@ -132,15 +136,32 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                 throw KeyspaceReplicas.unavailable(level, required, required - wanted + i);
             }
         }
-        if (awaitsAll) {
-            watch =
-                    calls.lateAnswers()
-                            .watch(this, begunNanos, SpeculativeRetryDelay.stalled(timeoutNanos));
-        } else if (retryNanos == 0) {
+        if (retryNanos == 0) {
             retrySpeculatively();
         } else if (retryNanos != SpeculativeRetryDelay.NEVER && required < replicas.size()) {
             watch = calls.lateAnswers().watch(this, begunNanos, retryNanos);
         }
+    }
+
+    private void askAll() {
+        for (int i = 0; i < replicas.size(); i++) {
+            boolean _ = askNext(null, begunNanos);
+        }
+        long nanos =
+                Math.min(
+                        SpeculativeRetryDelay.stalled(calls.timeoutNanos(question)),
+                        timeoutNanos / 2);
+        watch = calls.lateAnswers().watch(this, begunNanos, nanos);
+    }
+
+    /// Whether a response is outstanding from a data centre that lacks its quorum. With the lock.
+    private boolean isQuorumOutstanding() {
+        for (int i = 0; awaitsEachQuorum && i < silent.length; i++) {
+            if (silent[i] && lacksQuorum(replicas.get(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private synchronized boolean hasFailures() {
@@ -181,7 +202,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     /// Asks one more, unless enough have answered.
     @Override
     public void isLate() {
-        if (stopAwaitingAll()) {
+        if (stopAwaitingEachQuorum()) {
             waiting.wake();
         }
         if (serviceLevel == null) {
@@ -191,9 +212,9 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         }
     }
 
-    private synchronized boolean stopAwaitingAll() {
-        boolean was = awaitsAll;
-        awaitsAll = false;
+    private synchronized boolean stopAwaitingEachQuorum() {
+        boolean was = awaitsEachQuorum;
+        awaitsEachQuorum = false;
         return was;
     }
 
@@ -283,10 +304,11 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
 
     /// At `EACH_QUORUM`, a surplus response of one data centre must not count for another. With the lock.
     private boolean isNeeded(ReplicaNode node) {
-        Integer factor =
-                level == ConsistencyLevel.EACH_QUORUM
-                        ? keyspace.byDatacenter().get(node.datacenter())
-                        : null;
+        return level != ConsistencyLevel.EACH_QUORUM || lacksQuorum(node);
+    }
+
+    private boolean lacksQuorum(ReplicaNode node) {
+        Integer factor = keyspace.byDatacenter().get(node.datacenter());
         return factor == null
                 || answered.stream()
                                 .filter(each -> each.datacenter().equals(node.datacenter()))
@@ -467,7 +489,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     }
 
     synchronized boolean isOver() {
-        return (answers.size() >= required && !awaitsAll) || open == 0;
+        return (answers.size() >= required && !isQuorumOutstanding()) || open == 0;
     }
 
     /// What came, once it is over.

@@ -120,7 +120,9 @@ final class Attempt {
             home.request.update(conflicts.priority(), home.command, prepared, this::decide);
             prepared = null;
             session.await(List.of(home.request));
-            requireNoFailure(home);
+            if (end == null) {
+                requireNoFailure(home);
+            }
             if (home.request.outcome() == Outcome.WRITTEN && pending != null) {
                 end = pending.outcome();
                 decisions.add(home.address, home.request);
@@ -227,6 +229,9 @@ final class Attempt {
 
     /// The update of the home's register that commits the transaction.
     private @Nullable RegisterChange decide(Register register) {
+        if (end != null) { // found in the value that came with the early promise
+            return null;
+        }
         PartitionState state = PartitionState.of(register);
         Pending earlier = pending;
         if (earlier != null) {

@@ -17,6 +17,7 @@ final class Member {
     final PartitionAddress address;
     final @Nullable ReadCommand command;
     final RegisterRequest request;
+    final boolean hasMixedReads;
 
     /// The rows of the command as of the last operation; null if they have not been read.
     @Nullable RowAccess rows;
@@ -28,6 +29,7 @@ final class Member {
         ReplicatedTable table = participant.table();
         address = new PartitionAddress(table.keyspace(), keyOf(participant));
         command = participant.rows();
+        hasMixedReads = table.hasMixedReads();
         request = new RegisterRequest(session, address.key(), table.replicas(), table);
     }
 

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.transaction;
 
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
@@ -22,19 +23,20 @@ record Publication(TransactionServices services, RegisterSession session) {
 
     /// Meets a client's consistency level in the tables with `mixed_reads`.
     ///
+    /// @param areOnQuorums whether the commits have reached quorums, which meets most levels in one data centre
     /// @throws CqlException of write type `SIMPLE`, which tells the client that the transaction has committed
-    void toMixedTables(List<Holder.Write> writes, ConsistencyLevel level) {
-        ConsistencyLevel plain =
-                !level.isSerial()
-                        ? level
-                        : level.isLocal() ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM;
-        switch (write(writes, ReplicatedTable::hasMixedReads, plain, false)) {
+    void toMixedTables(List<Holder.Write> writes, ConsistencyLevel level, boolean areOnQuorums) {
+        Predicate<ReplicatedTable> isWanted =
+                table ->
+                        table.hasMixedReads()
+                                && !(areOnQuorums && isMetByQuorum(table.replicas(), level));
+        switch (write(writes, isWanted, level, false)) {
             case null -> {}
             case CqlException.Request e -> throw e.ofWriteType(WriteType.SIMPLE.name());
             case CqlException.Unavailable e ->
                     throw services.calls()
                             .failures()
-                            .writeTimeout(plain, WriteType.SIMPLE, e.alive(), e.required());
+                            .writeTimeout(level, WriteType.SIMPLE, e.alive(), e.required());
             case CqlException e -> throw services.unknown(e);
         }
     }
@@ -64,5 +66,10 @@ record Publication(TransactionServices services, RegisterSession session) {
         } catch (CqlException e) { // the node is shutting down
             return e;
         }
+    }
+
+    private static boolean isMetByQuorum(KeyspaceReplicas keyspace, ConsistencyLevel level) {
+        return !keyspace.spansDatacenters()
+                && keyspace.required(level) <= keyspace.required(ConsistencyLevel.QUORUM);
     }
 }

@@ -1,7 +1,9 @@
 package io.helenus.engine.replication.transaction;
 
 import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.paxos.RegisterSession;
@@ -129,6 +131,15 @@ final class TransactionPlan {
         return members;
     }
 
+    /// The level of writes to tables with `mixed_reads`.
+    ConsistencyLevel writeLevel() {
+        return switch (transaction.consistency()) {
+            case SERIAL -> ConsistencyLevel.QUORUM;
+            case LOCAL_SERIAL -> ConsistencyLevel.LOCAL_QUORUM;
+            default -> transaction.consistency();
+        };
+    }
+
     boolean needsLocks() {
         return !members.isEmpty() && (token != null || !transaction.isReadOnly());
     }
@@ -171,6 +182,10 @@ final class TransactionPlan {
             if (!members.containsKey(key)) {
                 throw CqlException.invalid(
                         "A partition key in a transaction must have the same value each time it is evaluated");
+            }
+            KeyspaceReplicas keyspace = batch.table(i).replicas();
+            if (batch.table(i).hasMixedReads() && !keyspace.areHereOnly()) {
+                int _ = keyspace.requireAliveForWrite(keyspace.of(key.token()), writeLevel());
             }
             if (mutations.put(key, mutation) != null) {
                 throw new IllegalArgumentException("There are two mutations for " + key);

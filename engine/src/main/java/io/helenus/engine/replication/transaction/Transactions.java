@@ -103,6 +103,7 @@ public final class Transactions implements AutoCloseable {
         private final TransactionPlan plan;
         private final ConflictWait conflicts;
         private final LocalQueue.Ticket ticket;
+        private boolean areWritesOnQuorums;
         private boolean isCleaningUp; // another thread leaves the queue
 
         Execution(RegisterSession session, TransactionPlan plan) {
@@ -140,16 +141,18 @@ public final class Transactions implements AutoCloseable {
                         } else if (plan.respondsEarly() && attempt.locked().isEmpty()) {
                             cleanUp(attempt, completion -> settle(attempt, completion, null));
                         } else {
-                            attempt.changes().end(!attempt.isCommitMissing());
+                            areWritesOnQuorums = !attempt.isCommitMissing();
+                            attempt.changes().end(areWritesOnQuorums);
                             unlockLater(attempt);
                         }
                         new Publication(services, session)
-                                .toMixedTables(writes, plan.transaction().consistency());
+                                .toMixedTables(writes, plan.writeLevel(), areWritesOnQuorums);
                         return result;
                     }
                     case Attempt.Repeated(Receipt receipt) -> {
                         unlockLater(attempt);
                         TransactionResult result = plan.replay(receipt);
+                        awaitMixedPartitions(id);
                         services.statistics().add(Event.REPLAYED);
                         return result;
                     }
@@ -160,6 +163,15 @@ public final class Transactions implements AutoCloseable {
                         number = Math.max(services.wallMicros(), fence + 1);
                         leaseMillis = Math.min(2 * leaseMillis, LEASE_MILLIS_MAX);
                     }
+                }
+            }
+        }
+
+        /// The original request may not have been applied everywhere yet, and plain reads ignore its locks.
+        private void awaitMixedPartitions(AttemptId id) {
+            for (Member member : plan.members().values()) {
+                if (member.hasMixedReads && !plan.isToken(member)) {
+                    conflicts.await(member, id, false);
                 }
             }
         }
@@ -209,6 +221,7 @@ public final class Transactions implements AutoCloseable {
                     return;
                 }
                 settle(attempt, completion, rest);
+                areWritesOnQuorums = true;
             } catch (RuntimeException e) {
                 LOG.debug("Applying transaction {} is left to recovery", record.attempt(), e);
                 attempt.changes().end(false);

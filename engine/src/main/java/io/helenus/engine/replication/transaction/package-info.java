@@ -1,10 +1,10 @@
-/// Strictly serializable transactions over the partitions of tables with `transactional_mode = 'full'`. The protocol is
+/// Strictly serializable transactions over the partitions of tables with a `transactional_mode`. The protocol is
 /// two-phase locking with a two-phase commit, in which every step is a Paxos decision on one partition's register
 /// ([io.helenus.engine.replication.paxos]). Safety does not depend on clocks, and no node has a special role.
 ///
 /// The query layer calls [io.helenus.engine.replication.transaction.Transactions#execute] for `BEGIN TRANSACTION`, and for every
-/// ordinary write and read by partition key of such a table. Consistency levels do not apply: each step uses a quorum of
-/// all replicas of its partition.
+/// ordinary write and read by partition key of such a table. Each step uses a quorum of all replicas of its partition,
+/// whatever the consistency level. With `mixed_reads`, only serial reads come here.
 ///
 /// | class | job |
 /// |---|---|
@@ -34,7 +34,7 @@
 ///    number. The coordinator evaluates the statement, and proposes the home's mutation together with a *commit record*
 ///    that holds all other mutations. Acceptance by a quorum is the commit point.
 /// 3. **Apply**, concurrently: one decision writes a partition's mutation and removes its lock. Then the client gets its
-///    response, unless it has had it early.
+///    response, in one data centre; see "Round trips" for several.
 /// 4. **Remove** the commit record, in the background.
 ///
 /// That makes 2n decisions for n partitions. A single partition needs only
@@ -68,7 +68,7 @@
 ///   for quorums of all replicas.
 /// - **A read of one partition takes one round** if all its rows came with the registers and the replicas' responses are
 ///   equal. An acceptor holds the partition lock until it has read the rows. Any later decision needs one of these
-///   acceptors, so the one that read first has no later write. One of them has each earlier write.
+///   acceptors, so the one that read first has no later write. Each earlier write is on one of these acceptors.
 ///
 /// # Conflicts
 ///

@@ -173,6 +173,12 @@ final class RoundTripsTest {
                     .isEqualTo("SIMPLE");
         }
         assertThat(script.value(script.node(1), SERIAL, read)).isEqualTo(2);
+
+        script.stop(script.node(2));
+        assertThat(script.failure(script.node(0), ALL, append("mixed", 1, 3)).code())
+                .isEqualTo(ErrorCode.UNAVAILABLE);
+        script.execute(script.node(1), QUORUM, transaction(1, 2, "mixed")); // a repeated token
+        assertThat(ListTables.scan(script, "mixed")).containsExactlyInAnyOrder(1, 1, 2);
     }
 
     @ParameterizedTest
