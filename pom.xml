@@ -52,22 +52,25 @@
 
     <antlr.version>4.13.2</antlr.version>
     <ecj.version>3.46.100</ecj.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <chronicle-bytes.version>2026.4</chronicle-bytes.version>
-    <lz4.version>1.13.0</lz4.version>
+    <lz4.version>1.14.1</lz4.version>
     <zstd.version>1.5.7-28</zstd.version>
     <caffeine.version>3.3.1</caffeine.version>
     <jvector.version>4.0.2</jvector.version>
     <jline.version>4.5.0</jline.version>
-    <java-driver.version>4.19.3</java-driver.version>
+    <java-driver.version>4.19.4</java-driver.version>
     <native-protocol.version>1.5.3</native-protocol.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <slf4j.version>2.0.18</slf4j.version>
-    <logback.version>1.5.38</logback.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.8</logback.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jctools.version>4.0.7</jctools.version>
+    <jackson.version>2.23.0</jackson.version>
+    <jna.version>5.19.1</jna.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <aws-client.version>0.1.24</aws-client.version>
     <hardwood.version>1.1.0.Beta3</hardwood.version>
@@ -95,6 +98,14 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <!-- Newer than the Java driver requires. -->
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -252,6 +263,37 @@
         <groupId>org.jctools</groupId>
         <artifactId>jctools-core</artifactId>
         <version>${jctools.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Newer than Chronicle requires. -->
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna-platform</artifactId>
+        <version>${jna.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sts</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <!-- Requests go through the JDK's HTTP client. -->
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.github.davidmoten</groupId>
@@ -441,6 +483,10 @@
           <trimStackTrace>false</trimStackTrace>
           <runOrder>alphabetical</runOrder>
           <excludedGroups>${test.excluded}</excludedGroups>
+          <environmentVariables>
+            <!-- No test may request the credentials of the machine that it runs on. -->
+            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+          </environmentVariables>
           <systemPropertyVariables>
             <helenus.root>${root.dir}</helenus.root>
             <helenus.ci>${helenus.ci}</helenus.ci>

@@ -94,6 +94,17 @@
       <artifactId>aws-lightweight-client-java</artifactId>
     </dependency>
     <dependency>
+      <!-- Temporary credentials for object stores. An application that embeds a node adds it if needed. -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sts</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <!-- Reads private keys that are encrypted or not in PKCS#8 format. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <groupId>at.favre.lib</groupId>
       <artifactId>bcrypt</artifactId>
     </dependency>

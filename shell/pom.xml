@@ -25,6 +25,11 @@
       <artifactId>java-driver-core</artifactId>
     </dependency>
     <dependency>
+      <!-- Reads private keys that are encrypted or not in PKCS#8 format. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -32,7 +32,7 @@ rm -rf "$tools/target/package" "$tools/target/dist"
 mkdir -p "$home/bin" "$home/lib" "$etc" "$tools/target/dist"
 cp "$tools"/bin/{helenus,cqlsh,nodetool,sstableloader} "$home/bin"
 cp "$tools/target/helenus-tools-$version.jar" "$tools"/target/lib/*.jar "$tools/src/build/train.sh" "$home/lib"
-cp -R "$root/conf" "$root/LICENSE" "$tools/PACKAGES.md" "$home"
+cp -R "$root/conf" "$root/LICENSE" "$tools/PACKAGES.md" "$tools/target/helenus.cdx.json" "$home"
 cp "$tools/src/dist/Dockerfile" "$tools/target/dist"
 cat "$home"/lib/*.jar | sha256sum >"$home/lib/build" # tells caches of another version
 
@@ -43,7 +43,7 @@ grep -q '^data_file_directories' "$etc/helenus.yaml" || fail 'conf/helenus.yaml 
 
 # What Helenus and its libraries use, and what helps to see into a running node (jcmd, jfr).
 modules=java.base,java.logging,java.management,java.naming,java.net.http,java.security.sasl,java.sql,java.xml
-modules=$modules,jdk.charsets,jdk.jcmd,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs
+modules=$modules,jdk.charsets,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs
 "$jlink" --add-modules "$modules" --strip-java-debug-attributes --no-header-files --no-man-pages \
   --output "$home/runtime" || fail "$jlink failed; some distributions have its jmods in a package of their own"
 
