@@ -1,9 +1,9 @@
 #!/usr/bin/python3
 """Tries the Java, Python, Node.js and Go drivers, the shell, the bulk tool and nodetool with right and wrong
 passwords and certificates, against a secure cluster of three and four single nodes. Needs openssl and the
-drivers' packages.
+drivers' packages. Three more nodes have certificates with only DNS names (dns_certificates.py).
 
-    test/cluster/secure_clients.py [--first-address IP]      (the first of seven; default: 127.0.0.1)
+    test/cluster/secure_clients.py [--first-address IP]      (the first of ten; default: 127.0.0.1)
 
 Every client makes every attempt. A driver's program reads one attempt per line (host, user, password,
 authority, certificate and key, separated by tabs; no authority means no TLS), selects a row, and prints
@@ -28,6 +28,7 @@ with warnings.catch_warnings(action="ignore"):
     from cassandra.auth import PlainTextAuthProvider
     from cassandra.cluster import Cluster
 
+from dns_certificates import check_dns_certificates
 from harness import HELENUS, ROOT, USER_HOME, Server, workspace
 
 parser = argparse.ArgumentParser()
@@ -256,13 +257,15 @@ def try_driver(driver: str, attempts: list[Attempt]) -> None:
 def write_cqlshrc(attempt: Attempt) -> Path:
     file = work / f"{attempt.name}.cqlshrc".replace(" ", "-")
     key = attempt.key
-    if key:  # OpenSSL's older format, which the JDK cannot read by itself
+    if key:  # OpenSSL's older format, encrypted, which the JDK cannot read by itself
         key = f"{file}.key"
-        must("openssl", "pkey", "-traditional", "-in", attempt.key, "-out", key)
+        must("openssl", "pkey", "-traditional", "-aes256", "-passout", "pass:key-secret",
+             "-in", attempt.key, "-out", key)
     file.write_text(
         f"[authentication]\nusername = {attempt.user}\npassword = {attempt.password}\n"
         f"[connection]\nssl = {bool(attempt.authority)}\ntimeout = 30\n"
         f"[ssl]\ncertfile = {attempt.authority}\nusercert = {attempt.certificate}\nuserkey = {key}\n"
+        "userkey_password = key-secret\n"
     )
     return file
 
@@ -352,8 +355,10 @@ def main() -> None:
     (work / "rows.csv").write_text("k,v\n" + "".join(f"{k},loaded\n" for k in range(2, ROWS + 2)))
     attempts = set_up()
     check_nothing_before_login()
-    with ThreadPoolExecutor(2) as pool:
-        tasks = [pool.submit(try_driver, driver, attempts) for driver in ("java", "python", "node", "go")]
+    with ThreadPoolExecutor(3) as pool:
+        named = [str(first_address + len(hosts) + i) for i in range(3)]
+        tasks = [pool.submit(check_dns_certificates, cleanup, work / "dns", named)]
+        tasks += [pool.submit(try_driver, driver, attempts) for driver in ("java", "python", "node", "go")]
         tasks += [pool.submit(try_tools, attempt) for attempt in attempts]
         for task in tasks:
             task.result()

@@ -226,12 +226,15 @@ final class Configuration {
                     "Warning: The server's certificate is not validated ($SSL_VALIDATE, or validate"
                             + " in [ssl] of the cqlshrc).");
         }
+        String password = variable("SSL_USERKEY_PASSWORD");
         return new TlsOptions(
                 path(certificates == null ? cqlshrc.get("ssl", CERTIFICATE_FILE) : certificates),
                 userCertificate,
                 userKey,
                 validate,
-                isCheckOn("SSL_CHECK_HOSTNAME", "check_hostname"));
+                isCheckOn("SSL_CHECK_HOSTNAME", "check_hostname"),
+                null,
+                password == null ? cqlshrc.get("ssl", "userkey_password") : password);
     }
 
     /// As in `cqlsh`, only the value `false` of the variable turns a check off.

@@ -34,7 +34,8 @@ final class ClientCertificate extends X509ExtendedKeyManager {
         this.key = key;
     }
 
-    static ClientCertificate read(Path certificateFile, Path keyFile) throws IOException {
+    static ClientCertificate read(Path certificateFile, Path keyFile, @Nullable String password)
+            throws IOException {
         List<X509Certificate> chain = PemFiles.certificates(certificateFile, USERCERT);
         X509Certificate own = chain.getFirst();
         try {
@@ -52,7 +53,7 @@ final class ClientCertificate extends X509ExtendedKeyManager {
                     "the client certificate is not valid before " + own.getNotBefore().toInstant(),
                     e);
         }
-        PrivateKey key = PemFiles.privateKey(keyFile, USERKEY, own.getPublicKey());
+        PrivateKey key = PemFiles.privateKey(keyFile, USERKEY, own.getPublicKey(), password);
         if (!isPair(key, own.getPublicKey())) {
             throw PemFiles.failure(
                     keyFile, USERKEY, "the key does not belong to " + certificateFile, null);

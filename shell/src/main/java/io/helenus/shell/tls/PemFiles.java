@@ -2,7 +2,6 @@ package io.helenus.shell.tls;
 
 import io.helenus.shell.text.TextFiles;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,9 +14,9 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,11 +29,8 @@ final class PemFiles {
             Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
     private static final Pattern KEY =
             Pattern.compile(
-                    "-----BEGIN (RSA |EC |ENCRYPTED |)PRIVATE KEY-----(.*?)-----END",
+                    "-----BEGIN (RSA |EC |ENCRYPTED |)PRIVATE KEY-----(.*?)-----END \\1PRIVATE KEY-----",
                     Pattern.DOTALL);
-    private static final int DER_SEQUENCE = 0x30;
-    private static final int DER_OCTET_STRING = 0x04;
-    private static final byte[] DER_ZERO = {0x02, 0x01, 0x00};
 
     private PemFiles() {}
 
@@ -68,22 +64,40 @@ final class PemFiles {
     }
 
     /// A key in PKCS#8, PKCS#1 or SEC 1 format, of the same algorithm as `publicKey`.
-    static PrivateKey privateKey(Path file, String setting, PublicKey publicKey)
+    static PrivateKey privateKey(
+            Path file, String setting, PublicKey publicKey, @Nullable String password)
             throws IOException {
         Matcher block = KEY.matcher(new String(read(file, setting), StandardCharsets.ISO_8859_1));
         if (!block.find()) {
             throw failure(file, setting, "it has no private key in PEM format", null);
         }
-        if (block.group().contains("ENCRYPTED")) {
-            throw failure(file, setting, "the key is encrypted; 'openssl pkey' decrypts it", null);
+        boolean isEncrypted = block.group().contains("ENCRYPTED");
+        if (isEncrypted && password == null) {
+            throw failure(
+                    file,
+                    setting,
+                    "the key is encrypted; set $SSL_USERKEY_PASSWORD, or userkey_password in [ssl]",
+                    null);
+        }
+        byte[] pkcs8;
+        try {
+            pkcs8 =
+                    block.group(1).isEmpty()
+                            ? Base64.getMimeDecoder().decode(block.group(2))
+                            : OpenSslKeys.toPkcs8(
+                                    block.group().replaceAll("(?m)^\\h+", ""),
+                                    Objects.requireNonNullElse(password, "").toCharArray());
+        } catch (IllegalArgumentException | GeneralSecurityException e) {
+            throw failure(
+                    file,
+                    setting,
+                    isEncrypted ? "the password does not decrypt the key" : "the key is damaged",
+                    e);
         }
         try {
-            byte[] der = Base64.getMimeDecoder().decode(block.group(2));
             return KeyFactory.getInstance(publicKey.getAlgorithm())
-                    .generatePrivate(
-                            new PKCS8EncodedKeySpec(
-                                    block.group(1).isEmpty() ? der : toPkcs8(der, publicKey)));
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
+                    .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+        } catch (GeneralSecurityException e) {
             throw failure(
                     file,
                     setting,
@@ -91,29 +105,6 @@ final class PemFiles {
                             .formatted(publicKey.getAlgorithm()),
                     e);
         }
-    }
-
-    /// The JDK reads only PKCS#8: a version, the algorithm identifier that begins the public key, and the bare key.
-    private static byte[] toPkcs8(byte[] bareKey, PublicKey publicKey) {
-        byte[] info = publicKey.getEncoded();
-        int start = 2 + (info[1] < 0 ? info[1] & 0x7f : 0);
-        byte[] algorithm = Arrays.copyOfRange(info, start, start + 2 + info[start + 1]);
-        return der(DER_SEQUENCE, DER_ZERO, algorithm, der(DER_OCTET_STRING, bareKey));
-    }
-
-    private static byte[] der(int tag, byte[]... parts) {
-        int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.write(tag);
-        if (length > 0xff) {
-            out.write(0x82);
-            out.write(length >> 8);
-        } else if (length > 0x7f) {
-            out.write(0x81);
-        }
-        out.write(length);
-        Arrays.stream(parts).forEach(out::writeBytes);
-        return out.toByteArray();
     }
 
     private static byte[] read(Path file, String setting) throws IOException {

@@ -1,6 +1,7 @@
 package io.helenus.shell.tls;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -11,6 +12,7 @@ import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
@@ -21,12 +23,13 @@ import org.jspecify.annotations.Nullable;
 /// Validates a server's certificate with the JDK's trust manager, and explains a rejection in a user's terms.
 final class ServerValidation extends X509ExtendedTrustManager {
     /// For `validate = false`.
-    static final ServerValidation NONE = new ServerValidation(null, "");
+    static final ServerValidation NONE = new ServerValidation(null, null);
 
+    private static final Integer DNS_NAME = 2;
     private static final String SETTING = "$SSL_CERTFILE, or certfile in [ssl] of the cqlshrc";
 
     private final @Nullable X509ExtendedTrustManager jdk;
-    private final String source;
+    private final @Nullable Path source; // null for Java's trust store
 
     /// A rejected server certificate. The message is one line for the user.
     static final class Rejection extends CertificateException {
@@ -39,7 +42,7 @@ final class ServerValidation extends X509ExtendedTrustManager {
         void run(X509ExtendedTrustManager manager) throws CertificateException;
     }
 
-    private ServerValidation(@Nullable X509ExtendedTrustManager jdk, String source) {
+    private ServerValidation(@Nullable X509ExtendedTrustManager jdk, @Nullable Path source) {
         this.jdk = jdk;
         this.source = source;
     }
@@ -65,9 +68,7 @@ final class ServerValidation extends X509ExtendedTrustManager {
         TrustManagerFactory factory =
                 TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(store);
-        return new ServerValidation(
-                (X509ExtendedTrustManager) factory.getTrustManagers()[0],
-                file == null ? "Java's trust store" : file.toString());
+        return new ServerValidation((X509ExtendedTrustManager) factory.getTrustManagers()[0], file);
     }
 
     @Override
@@ -109,8 +110,28 @@ final class ServerValidation extends X509ExtendedTrustManager {
             if (e.getCause() != null && !String.valueOf(e.getMessage()).contains(host)) {
                 throw new Rejection("was rejected: " + e.getMessage(), e);
             }
-            throw new Rejection("is for %s, not for %s".formatted(names(chain[0]), host), e);
+            // Anybody can get a public authority's certificate for a name, and point the name at
+            // any address.
+            if (source == null || !hasNameOf(chain[0], host)) {
+                throw new Rejection("is for %s, not for %s".formatted(names(chain[0]), host), e);
+            }
         }
+    }
+
+    /// Whether `host` is an address to which one of the certificate's DNS names resolves. A cluster reports its nodes by address.
+    private static boolean hasNameOf(X509Certificate certificate, String host)
+            throws CertificateException {
+        InetAddress address;
+        try {
+            address = InetAddress.ofLiteral(host);
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+        Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+        return names != null
+                && names.stream()
+                        .filter(name -> DNS_NAME.equals(name.getFirst()))
+                        .anyMatch(name -> DnsNames.resolves(String.valueOf(name.get(1)), address));
     }
 
     private void requireTrusted(
@@ -126,7 +147,7 @@ final class ServerValidation extends X509ExtendedTrustManager {
                     "is not trusted: its issuer '%s' is not an authority in %s (%s)"
                             .formatted(
                                     chain[chain.length - 1].getIssuerX500Principal(),
-                                    source,
+                                    Objects.toString(source, "Java's trust store"),
                                     SETTING),
                     e);
         }

@@ -8,8 +8,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/// Creates the client side of TLS connections. It verifies the name or address that the caller gave, never the result
-/// of a reverse lookup.
+/// Creates the client side of TLS connections. [ServerValidation] checks the name or address that the caller gave.
 public final class TlsClient {
     private final SSLContext context;
     private final boolean checkHostname;

@@ -16,13 +16,25 @@ import org.jspecify.annotations.Nullable;
 /// @param validate false accepts any server certificate
 /// @param checkHostname whether the server's certificate must name the host
 /// @param stores null if the files are PEM; otherwise `certificates` and `userCertificate` are key stores
+/// @param userKeyPassword null if the PEM key is not encrypted
 public record TlsOptions(
         @Nullable Path certificates,
         @Nullable Path userCertificate,
         @Nullable Path userKey,
         boolean validate,
         boolean checkHostname,
-        @Nullable KeyStorePasswords stores) {
+        @Nullable KeyStorePasswords stores,
+        @Nullable String userKeyPassword) {
+    /// Without an encrypted PEM key.
+    public TlsOptions(
+            @Nullable Path certificates,
+            @Nullable Path userCertificate,
+            @Nullable Path userKey,
+            boolean validate,
+            boolean checkHostname,
+            @Nullable KeyStorePasswords stores) {
+        this(certificates, userCertificate, userKey, validate, checkHostname, stores, null);
+    }
 
     /// With PEM files.
     public TlsOptions(
@@ -60,7 +72,7 @@ public record TlsOptions(
     private ClientCertificate clientCertificate(Path file)
             throws IOException, GeneralSecurityException {
         return stores == null
-                ? ClientCertificate.read(file, userKey == null ? file : userKey)
+                ? ClientCertificate.read(file, userKey == null ? file : userKey, userKeyPassword)
                 : ClientCertificate.fromKeyStore(file, stores.keyStore());
     }
 
@@ -69,5 +81,12 @@ public record TlsOptions(
                 ? ServerValidation.trusting(certificates)
                 : ServerValidation.trusting(
                         KeyStorePasswords.open(certificates, stores.trustStore()), certificates);
+    }
+
+    /// Omits the passwords.
+    @Override
+    public String toString() {
+        return "TlsOptions[certificates=%s, userCertificate=%s]"
+                .formatted(certificates, userCertificate);
     }
 }

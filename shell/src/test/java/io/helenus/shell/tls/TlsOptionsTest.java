@@ -9,9 +9,13 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.PublicKey;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TlsOptionsTest {
     /// Self-signed for CN=localhost; long expired or not, it can be trusted.
@@ -58,7 +62,7 @@ class TlsOptionsTest {
     @Test
     void keyStoresSupplyTheTrustedCertificatesAndTheClientKey() throws Exception {
         TestAuthority.Issued alice = TestAuthority.create(folder, "ca").client("alice");
-        ClientCertificate pem = ClientCertificate.read(alice.certificate(), alice.key());
+        ClientCertificate pem = ClientCertificate.read(alice.certificate(), alice.key(), null);
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         store.setKeyEntry(
@@ -95,5 +99,33 @@ class TlsOptionsTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("ca.pem")
                 .hasMessageContaining("$SSL_CERTFILE");
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @CsvSource({
+        "rsa-legacy-aes,geheim-ü",
+        "ec-legacy-des3,geheim-ü",
+        "ec-pbes2-aes,geheim-ü",
+        "ec-pbes2-des3,geheim-ü",
+        "ec-pbes1,secret",
+        "ec-scrypt,secret"
+    })
+    void theEncryptedKeysThatNodesAcceptAreRead(String name, String password) throws IOException {
+        Path key =
+                Path.of(
+                        System.getProperty("helenus.root"),
+                        "engine/src/test/resources/tls",
+                        name + ".key");
+        PublicKey expected =
+                PemFiles.certificates(key.resolveSibling(name.split("-")[0] + ".crt"), "usercert")
+                        .getFirst()
+                        .getPublicKey();
+        assertThat(PemFiles.privateKey(key, "userkey", expected, password).getAlgorithm())
+                .isEqualTo(expected.getAlgorithm());
+        assertThatThrownBy(() -> PemFiles.privateKey(key, "userkey", expected, "wrong"))
+                .hasMessageContaining("the password does not decrypt");
+        assertThatThrownBy(() -> PemFiles.privateKey(key, "userkey", expected, null))
+                .hasMessageContaining("$SSL_USERKEY_PASSWORD");
     }
 }

@@ -2,7 +2,6 @@ package io.helenus.engine.util.tls;
 
 import io.helenus.engine.util.metrics.LogText;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -56,21 +55,7 @@ public record CertificateNames(List<InetAddress> addresses, List<String> hostNam
 
     /// Whether one of the host names resolves to the address. Blocks on DNS.
     boolean resolvesTo(InetAddress address) {
-        return hostNames.stream().anyMatch(name -> resolves(name, address));
-    }
-
-    private static boolean resolves(String name, InetAddress address) {
-        try {
-            if (!name.startsWith("*.")) {
-                return List.of(InetAddress.getAllByName(name)).contains(address);
-            }
-            // The JDK confirms a reverse lookup with a forward one.
-            String host = InetAddress.getByAddress(address.getAddress()).getCanonicalHostName();
-            int dot = host.indexOf('.');
-            return dot > 0 && host.substring(dot).equalsIgnoreCase(name.substring(1));
-        } catch (UnknownHostException e) {
-            return false;
-        }
+        return hostNames.stream().anyMatch(name -> DnsNames.resolves(name, address));
     }
 
     @Override

@@ -82,8 +82,10 @@ public final class KeyStores {
         if (pem != null) {
             return certificatesOf(PemBlock.parseAll(pem));
         }
-        if (isDerCertificate(bytes)) {
+        try {
             return List.of(certificate(bytes));
+        } catch (TlsException _) {
+            // It is not a certificate in DER format, so it must be a store.
         }
         KeyStore store = open(bytes, source);
         List<X509Certificate> found = new ArrayList<>();
@@ -93,15 +95,6 @@ public final class KeyStores {
             }
         }
         return found;
-    }
-
-    /// A certificate begins with two nested sequences, a PKCS#12 store with a sequence and a version number.
-    private static boolean isDerCertificate(byte[] bytes) {
-        try {
-            return bytes[0] == Der.SEQUENCE && Der.parse(bytes).child(0).tag() == Der.SEQUENCE;
-        } catch (RuntimeException notDer) {
-            return false;
-        }
     }
 
     private static byte[] bytes(KeyStoreSource source) throws TlsException {

@@ -58,9 +58,19 @@ final class PemBlock {
         return label.endsWith("CERTIFICATE");
     }
 
-    /// The `DEK-Info` header, `cipher,iv`; null if there is none.
-    @Nullable String encryption() {
-        return encryption;
+    boolean isEncrypted() {
+        return encryption != null || label.startsWith("ENCRYPTED");
+    }
+
+    /// The block with the line breaks that a strict parser needs.
+    String text() {
+        String header =
+                encryption == null
+                        ? ""
+                        : "Proc-Type: 4,ENCRYPTED\nDEK-Info: " + encryption + "\n\n";
+        return "%s%s-----\n%s%s\n-----END %s-----\n"
+                .formatted(
+                        MARK, label, header, Base64.getMimeEncoder().encodeToString(bytes), label);
     }
 
     byte[] bytes() {

@@ -11,7 +11,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/// Makes JDK contexts for programs that connect to a node.
+/// Makes JDK contexts for the client side of a connection.
 public final class TlsClients {
     /// For stores in memory. PKCS#12 would spend CPU time on encrypting the key.
     static final String MEMORY_STORE = "JKS";

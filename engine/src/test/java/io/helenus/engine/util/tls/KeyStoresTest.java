@@ -54,6 +54,7 @@ class KeyStoresTest {
         "ec-pbes2-aes.key,geheim-ü,ec",
         "ec-pbes2-des3.key,geheim-ü,ec",
         "ec-pbes1.key,secret,ec",
+        "ec-scrypt.key,secret,ec",
         "ec.p12,secret,ec"
     })
     void keysOfOpenSslAreRead(String key, @Nullable String password, String name)
@@ -67,7 +68,6 @@ class KeyStoresTest {
         "ec-pbes2-aes.key,hunter2,ec.crt,the password does not decrypt",
         "rsa-legacy-aes.key,hunter2,rsa.crt,the password does not decrypt",
         "ec-pbes2-aes.key,,ec.crt,no password is set",
-        "ec-scrypt.key,secret,ec.crt,convert it with",
         "ec.p12,hunter2,ec.crt,the password is wrong",
         "ec.p12,,ec.crt,it needs a password",
         "ec-sec1.key,,intermediate.crt,does not match the certificate",

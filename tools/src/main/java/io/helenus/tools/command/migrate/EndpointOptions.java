@@ -152,6 +152,7 @@ final class EndpointOptions {
                         "HELENUS_PASSWORD",
                         "SSL_CERTFILE",
                         "SSL_VALIDATE",
+                        "SSL_USERKEY_PASSWORD",
                         "SSL_CHECK_HOSTNAME")) {
             String value = environment.get(variable(shell.replace("HELENUS_", "")));
             if (value != null) {
