@@ -100,6 +100,7 @@ try_deb() {
   earlier_package "$package"
   apt-get install -qq -y /tmp/earlier.deb >/tmp/out 2>&1 || fail "apt install: $(cat /tmp/out)"
   seen "apt install of an earlier version: $(du -sm /usr/lib/helenus | cut -f 1) MiB"
+  has 'pkg:maven/io.netty/netty-handler@' cat /usr/lib/helenus/helenus.cdx.json
   first_command helenus
   seen "  helenus quickstart, as any user"
   sed -i 's/^# native_transport_port: .*/native_transport_port: 9043/' /etc/helenus/helenus.yaml

@@ -5,6 +5,7 @@ With S3 (SeaweedFS, from test/s3/server.py), the backup also meets faults of the
 unchanged cluster must upload less than 1 % of its size. The two nodes get a backup taken with a node down.
 Before that, both clusters are restored from the archive, as of a moment in the midst of transactions and
 other writes, and compared with a model.
+With S3, the three and the two nodes use HTTPS, web identity and a locked bucket (locked_store.py).
 Needs python3-cassandra.
 
     test/cluster/backup.py s3|directory [ADDRESS_PREFIX]      (default: 127.0.29.)
@@ -27,11 +28,13 @@ from contextlib import ExitStack, contextmanager
 from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 from cassandra import ConsistencyLevel, Unauthorized
 from cassandra.concurrent import execute_concurrent_with_args
 
 from harness import HTTP, SecureCluster, helenus, say, start_s3, wait_until, workspace
+from locked_store import LOCATION, LockedStore
 
 PREFIX = sys.argv[2] if len(sys.argv) > 2 else "127.0.29."
 ROWS, GROUPS, COUNTERS = 2000, 10, 50
@@ -94,7 +97,31 @@ class Store:
         self.location = f"file://{work}/location"
         if kind == "s3":
             self.endpoint = start_s3(cleanup, work / "s3")
+            self.location = LOCATION
+            self.locked = LockedStore(cleanup, work, self.endpoint)
+            self.locked_environment = cleanup.enter_context(ExitStack())
+            self.locked_environment.enter_context(patch.dict(os.environ, self.locked.variables))
+
+    def unlock(self) -> None:
+        """Later processes bypass the gateway, with access keys."""
+        if self.endpoint:
+            assert set(self.locked.refusals) == {"ExpiredToken", "AccessDenied"}, self.locked.refusals
+            say(f"the locked store has refused {dict(self.locked.refusals)}")
+            self.locked_environment.close()
             self.location = f"s3://helenus/backups?endpoint={self.endpoint}"
+            output = helenus("backup", "list", "--from", self.location, code=1, AWS_SECRET_ACCESS_KEY="wrong")
+            assert "SignatureDoesNotMatch" in output, output
+            helenus("backup", "delete", "--from", self.location, "--name", "quiet")
+
+    @contextmanager
+    def expiring_credentials(self) -> Iterator[None]:
+        if self.location != LOCATION:
+            yield
+            return
+        before = self.locked.refusals["ExpiredToken"]
+        with patch.object(self.locked, "session_requests", 6):
+            yield
+        assert self.locked.refusals["ExpiredToken"] > before, "no session has expired"
 
     def control(self, method: str, path: str) -> str:
         with HTTP.open(urllib.request.Request(self.endpoint + path, method=method), timeout=60) as response:
@@ -126,6 +153,9 @@ class Store:
 
     def read(self, key: str) -> bytes:
         return self.request(key) if self.endpoint else (work / "location" / key).read_bytes()
+
+    def exists(self, key: str) -> bool:
+        return self.request(key, "--no-fail", "--head").split()[1] != b"404"
 
     def request(self, key: str, *options: str, content: bytes | None = None) -> bytes:
         command = ["curl", "-sf", "--noproxy", "*", "--aws-sigv4", "aws:amz:us-east-1:s3", "-u",
@@ -213,7 +243,7 @@ def back_up_under_load(nodes: Nodes, session: Any, store: Store) -> int:
     while len(acknowledged) < 100 and not failures:
         time.sleep(0.1)
     before = len(acknowledged)
-    with store.fault("throttle&every=3&count=30"):
+    with store.fault("throttle&every=3&count=30"), store.expiring_credentials():
         output = nodes.backup("create", "--name", "loaded")
     stop.set()
     writer.join()
@@ -232,7 +262,8 @@ def back_up_unchanged(nodes: Nodes, store: Store) -> dict[str, Any]:
     size = sum(node["bytes"] for node in summary["nodes"])
     assert summary["name"] == "loaded" and written < size / 100, (summary, written)
     say(f"a backup of the unchanged cluster wrote {written} bytes, {100 * written / size:.2f} % of {size}")
-    nodes.backup("delete", "--name", "quiet")
+    output = nodes.backup("delete", "--name", "quiet", code=1 if store.endpoint else 0)
+    assert not store.endpoint or "forbids the deletion" in output, output
     return summary
 
 
@@ -253,7 +284,10 @@ def verify(store: Store, summary: dict[str, Any]) -> None:
     for key, content in zip(keys, originals):
         store.replace(key, content)
     if store.endpoint:
-        assert "SignatureDoesNotMatch" in helenus(*command, code=1, AWS_SECRET_ACCESS_KEY="wrong")
+        assert "unless AWS_CA_BUNDLE is set" in helenus(*command, code=1, AWS_CA_BUNDLE="")
+        proxy = os.environ["https_proxy"].replace("user", "other")
+        output = helenus(*command, code=1, https_proxy=proxy)
+        assert "the proxy requires a valid user name" in output, output
     say("verify names a damaged and a missing object")
 
 
@@ -393,6 +427,41 @@ def check_secrets(nodes: Nodes, key: Path, restore: list[str]) -> None:
         session.execute("DROP ROLE operator")
 
 
+def check_refused_deletions(store: Store) -> None:
+    """Scheduled backups, the archive and cold storage go on, and delete their objects once they may."""
+    periods = ["backup_interval", "backup_retention", "archive_retention", "archive_base_interval",
+               "archive_upload_interval"]
+    location = f"s3://helenus/backups/expiry?endpoint={store.endpoint}"
+    settings = [f"backup_location={location}", "auto_snapshot=false", *(f"{name}=1s" for name in periods)]
+    kinds = ["expiry/backups/", "/references/archive/", "/log/", "/references/cold/"]
+    deletions: set[str] = set()
+    with store.fault("denied&method=DELETE"), cluster(1, 31, *settings) as nodes, nodes.session() as session:
+        def attempted() -> set[str]:
+            session.execute("INSERT INTO ks.hot (id) VALUES (1)")
+            nodes.admin(nodes.nodes[0], "cold-storage/move", {})
+            deletions.update(re.findall(r"DELETE \S*/(expiry/\S*)", store.control("GET", "/_requests")))
+            return {key for key in deletions if any(kind in key for kind in kinds)}
+
+        session.execute("CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy',"
+                        " 'replication_factor': 1}")
+        session.execute("CREATE TABLE ks.hot (id int PRIMARY KEY)")
+        session.execute("CREATE TABLE ks.cold (id int PRIMARY KEY) WITH cold_storage = {'after': '1d'}"
+                        " AND compaction = {'class': 'TimeWindowCompactionStrategy'}")
+        session.execute("INSERT INTO ks.cold (id) VALUES (1) USING TIMESTAMP 1000000")
+        nodes.admin(nodes.nodes[0], "flush", {"keyspace": "ks"})
+        nodes.admin(nodes.nodes[0], "cold-storage/move", {})
+        session.execute("DROP TABLE ks.cold")
+        for kind in kinds:
+            wait_until(f"a deletion below {kind}", lambda: any(kind in key for key in attempted()))
+        refused = attempted()
+        assert all(map(store.exists, refused))
+        store.control("POST", "/_faults?kind=none")
+        wait_until("the objects are deleted", lambda: attempted() and not any(map(store.exists, refused)))
+        log = next(nodes.directory.glob("*/logs/helenus.log")).read_text()
+        assert log.count("AccessDenied") == 1, log
+    say("refused deletions are logged once, and repeated later")
+
+
 def main(kind: str, cleanup: ExitStack) -> None:
     store = Store(kind, cleanup)
     key = work / "master.key"
@@ -427,7 +496,10 @@ def main(kind: str, cleanup: ExitStack) -> None:
         nodes.running.pop_all()  # no node is left to stop
     # The two nodes have no location and no key; the five are configured like the lost ones.
     for count, first, name in (2, 11, "degraded"), (5, 21, "loaded"):
-        settings = archiving if count == 5 else []
+        settings = []
+        if count == 5:
+            store.unlock()
+            settings = [f"backup_location={store.location}", *encrypted]
         restore = ["restore", "--from", store.location, *([] if settings else ["--key-file", str(key)])]
         with cluster(count, first, *settings) as nodes:
             nodes.backup(*restore, "--at", moment)
@@ -439,11 +511,13 @@ def main(kind: str, cleanup: ExitStack) -> None:
             say(f"{count} nodes have everything as of {moment}")
             with nodes.session() as session:
                 session.execute("DROP KEYSPACE shop")
-            with store.fault("truncate&method=GET&every=3&count=10"):
+            with store.fault("truncate&method=GET&every=3&count=10"), store.expiring_credentials():
                 output = nodes.backup(*restore, "--name", name)
             assert "through this machine" not in output, output
             check(nodes, expected, events)
             say(f"{count} nodes have everything of backup {name}")
+    if store.endpoint:
+        check_refused_deletions(store)
 
 
 if __name__ == "__main__":

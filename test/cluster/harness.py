@@ -106,7 +106,9 @@ def start_s3(cleanup: ExitStack, directory: Path) -> str:
     assert endpoint.startswith("http://127."), "SeaweedFS did not start"
     for name in [name for name in os.environ if name.startswith("AWS_")]:
         del os.environ[name]
-    os.environ.update(AWS_ACCESS_KEY_ID="helenus", AWS_SECRET_ACCESS_KEY="helenus-secret")
+    os.environ.update(AWS_ACCESS_KEY_ID="helenus", AWS_SECRET_ACCESS_KEY="helenus-secret",
+                      AWS_EC2_METADATA_DISABLED="true", AWS_CONFIG_FILE=os.devnull,
+                      AWS_SHARED_CREDENTIALS_FILE=os.devnull)
     return endpoint
 
 

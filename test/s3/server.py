@@ -11,8 +11,8 @@ and the secret key `helenus-secret`. A `weed` on the PATH is used if there is on
     GET /_requests     one line for each request since the last call: method, path, bytes sent and received
 
 A fault hits `count` matching requests (default: all), or only every Nth of them. Kinds: none, error (500),
-throttle (503), denied (403), down (closes the connection), hang (never responds), truncate (half of the
-response's body), lose (closes the connection after the server has executed the request).
+throttle (503), denied (403), expired (400), down (closes the connection), hang (never responds), truncate
+(half of the response's body), lose (closes the connection after the server has executed the request).
 """
 
 import collections
@@ -37,7 +37,8 @@ from pathlib import Path
 VERSION = "4.18"
 HOST = "127.0.0.1"
 BUCKET, ACCESS_KEY, SECRET_KEY = "helenus", "helenus", "helenus-secret"
-ERRORS = {"error": (500, "InternalError"), "throttle": (503, "SlowDown"), "denied": (403, "AccessDenied")}
+ERRORS = {"error": (500, "InternalError"), "throttle": (503, "SlowDown"), "denied": (403, "AccessDenied"),
+          "expired": (400, "ExpiredToken")}
 KINDS = {"none", "down", "hang", "truncate", "lose", *ERRORS}
 START_SECONDS = 180
 GRPC_OFFSET = 10000  # each part of SeaweedFS also listens on its port plus this

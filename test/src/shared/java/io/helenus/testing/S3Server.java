@@ -15,7 +15,13 @@ import java.util.concurrent.TimeUnit;
 /// seconds and may install the server, so only tests tagged `ci` use it.
 public final class S3Server implements AutoCloseable {
     public static final Map<String, String> CREDENTIALS =
-            Map.of("AWS_ACCESS_KEY_ID", "helenus", "AWS_SECRET_ACCESS_KEY", "helenus-secret");
+            Map.of(
+                    "AWS_ACCESS_KEY_ID",
+                    "helenus",
+                    "AWS_SECRET_ACCESS_KEY",
+                    "helenus-secret",
+                    "AWS_EC2_METADATA_DISABLED",
+                    "true");
     private static final String READY = "S3 is ready: ";
 
     private final Process process;

@@ -245,7 +245,7 @@ public final class BackupRepository {
                     "Backup '%s' is incomplete and may still be running; --force cancels and deletes it"
                             .formatted(name));
         }
-        deleteHeader(name);
+        store.delete(HEADERS + name);
         SSTableObjects.Collected collected;
         try {
             collected = cleanUp();
@@ -261,8 +261,9 @@ public final class BackupRepository {
                 .put("deleted_bytes", collected.bytes());
     }
 
-    void deleteHeader(String name) throws IOException {
-        store.delete(HEADERS + name);
+    /// @return false if the store protects the backup
+    boolean deleteHeader(String name) throws IOException {
+        return store.deleteIfAllowed(HEADERS + name);
     }
 
     /// Removes what deleted backups, superseded attempts and failed nodes have left.
@@ -272,12 +273,12 @@ public final class BackupRepository {
         Predicate<String> isNeeded = neededPaths(); // after the listings; see the package
         for (String reference : references) {
             if (!isNeeded.test(reference.substring(REFERENCES.length()))) {
-                objects.release(reference);
+                boolean _ = objects.release(reference);
             }
         }
         for (ObjectInfo document : documents) {
             if (!isNeeded.test(document.key().substring(MANIFESTS.length()))) {
-                store.delete(document.key());
+                boolean _ = store.deleteIfAllowed(document.key());
             }
         }
         return objects.collectGarbage();

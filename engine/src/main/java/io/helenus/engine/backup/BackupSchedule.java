@@ -160,11 +160,18 @@ public final class BackupSchedule {
                         .toList();
         own.stream().map(BackupSummary::manifest).filter(Objects::nonNull).forEach(metrics::seen);
         List<String> expired = expired(own, current, environment.now(), retention);
-        for (String name : expired) {
-            repository.deleteHeader(name);
+        boolean hasDeleted = false;
+        for (String name : expired.reversed()) {
+            if (!repository.deleteHeader(name)) {
+                LOG.info(
+                        "Keeping the expired backups from {} on: the store refuses their deletion",
+                        name);
+                break;
+            }
+            hasDeleted = true;
             LOG.info("Deleted backup {}, which is past backup_retention or incomplete", name);
         }
-        if (!expired.isEmpty()) {
+        if (hasDeleted) {
             var _ = repository.cleanUp();
         }
     }

@@ -55,7 +55,7 @@ final class Cleaner {
         cleanedAt = now;
         Set<String> kept =
                 needed.stream().map(timeline.id()::reference).collect(Collectors.toSet());
-        release(references.stream().filter(name -> !kept.contains(name)).toList());
+        boolean _ = release(references.stream().filter(name -> !kept.contains(name)).toList());
         deleteChunks(timeline.id(), needed);
         deleteEndedTimelines(timeline.id(), horizon);
         if (hasGarbage) {
@@ -64,11 +64,15 @@ final class Cleaner {
         }
     }
 
-    private void release(List<String> references) throws IOException {
+    /// @return false if the store protects one of them
+    private boolean release(List<String> references) throws IOException {
+        boolean areAllReleased = true;
         for (String name : references) {
-            objects.release(name);
-            hasGarbage = true;
+            boolean isReleased = objects.release(name);
+            hasGarbage |= isReleased;
+            areAllReleased &= isReleased;
         }
+        return areAllReleased;
     }
 
     /// The last chunk stays: the base of a table that is being created may lie in it.
@@ -81,7 +85,9 @@ final class Cleaner {
                         .orElse(Long.MAX_VALUE);
         List<StoredChunk> chunks = store.chunks(timeline);
         for (int i = 1; i < chunks.size() && chunks.get(i).name().from() <= oldest; i++) {
-            store.delete(timeline, chunks.get(i - 1).name());
+            if (!store.delete(timeline, chunks.get(i - 1).name())) {
+                return;
+            }
         }
     }
 
@@ -92,9 +98,11 @@ final class Cleaner {
                     other.host().equals(current.host())
                             ? !other.equals(current)
                             : !recorder.isMember(other.host());
-            if (hasEnded && endOf(other) < horizon) {
-                release(objects.references(other.prefix()));
-                store.delete(other);
+            if (hasEnded
+                    && endOf(other) < horizon
+                    && store.deleteHead(other)
+                    && release(objects.references(other.prefix()))) {
+                store.deleteRemainder(other);
             }
         }
     }

@@ -7,6 +7,7 @@ import io.helenus.engine.backup.objects.SSTableObjects;
 import io.helenus.engine.backup.objects.StoredObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -93,20 +94,26 @@ public final class ObjectReferences {
     }
 
     /// Releases those of the objects that have no stub, and deletes them unless a backup, the archive or another node
-    /// refers to them.
+    /// refers to them. A reference that the store protects stays recorded, for a later call.
     ///
     /// @return how many were released
     int release(Set<String> candidates) throws IOException {
         StubSearch search = files.search(dataDirectory, dataDirectory.resolve(DIRECTORY));
-        List<String> released = candidates.stream().filter(it -> !search.isNeeded(it)).toList();
-        if (released.isEmpty()) {
+        List<String> unneeded = candidates.stream().filter(it -> !search.isNeeded(it)).toList();
+        if (unneeded.isEmpty()) {
             return 0;
         }
         search.forceDirectories();
-        for (String hash : released) {
+        List<String> released = new ArrayList<>();
+        for (String hash : unneeded) {
             cache.removeObject(hash);
             inStore().remove(hash);
-            objects.release(prefix + hash);
+            if (objects.release(prefix + hash)) {
+                released.add(hash);
+            }
+        }
+        if (released.isEmpty()) {
+            return 0;
         }
         var _ = objects.collectGarbage();
         for (String hash : released) {

@@ -70,9 +70,10 @@ final class GarbageCollector {
             while (!garbage.isEmpty() && sweeps.nanoTime().getAsLong() - deadline < 0) {
                 Map.Entry<String, Long> next = garbage.pollFirstEntry();
                 inDoubt = List.of(next.getKey());
-                store.delete(StoredObject.PREFIX + next.getKey());
-                deleted++;
-                deletedBytes += next.getValue();
+                if (store.deleteIfAllowed(StoredObject.PREFIX + next.getKey())) {
+                    deleted++;
+                    deletedBytes += next.getValue();
+                }
             }
         } catch (IOException e) {
             // A deletion that timed out may still take effect, so its object stays announced.
@@ -83,6 +84,6 @@ final class GarbageCollector {
             }
             throw e;
         }
-        store.delete(key);
+        store.withdraw(key, HashLists.empty());
     }
 }

@@ -20,4 +20,9 @@ final class HashLists {
     static List<String> read(ObjectStore store, String key) throws IOException {
         return JsonDocuments.find(store, key).map(json -> json.texts(MEMBER)).orElse(List.of());
     }
+
+    /// The document that lists no hash.
+    static byte[] empty() {
+        return JsonDocuments.encode(Json.object().putTexts(MEMBER, List.of()));
+    }
 }

@@ -63,24 +63,22 @@ public final class SSTableObjects {
     }
 
     /// Deletes a reference, if it exists. Its objects stay until [#collectGarbage].
-    public void release(String name) throws IOException {
-        store.delete(REFERENCES + name);
+    ///
+    /// @return false if the store protects the reference
+    public boolean release(String name) throws IOException {
+        return store.deleteIfAllowed(REFERENCES + name);
     }
 
     /// The names of the references that begin with a prefix, in order.
     public List<String> references(String prefix) throws IOException {
-        return namesBelow(REFERENCES, prefix);
+        return store.list(REFERENCES + prefix).stream()
+                .map(object -> object.key().substring(REFERENCES.length()))
+                .toList();
     }
 
     /// The hashes that a reference lists; none if it does not exist.
     public List<String> referencedBy(String name) throws IOException {
         return HashLists.read(store, REFERENCES + name);
-    }
-
-    private List<String> namesBelow(String folder, String prefix) throws IOException {
-        return store.list(folder + prefix).stream()
-                .map(object -> object.key().substring(folder.length()))
-                .toList();
     }
 
     /// Deletes the objects that no reference lists. It lists all objects and reads all references, so call it once
@@ -165,10 +163,13 @@ public final class SSTableObjects {
 
     /// The hashes of the objects that [#verify] has marked.
     Set<String> markedDamaged() throws IOException {
-        return Set.copyOf(namesBelow(DAMAGED, ""));
+        return store.list(DAMAGED).stream()
+                .filter(marker -> marker.size() == 0)
+                .map(marker -> marker.key().substring(DAMAGED.length()))
+                .collect(Collectors.toSet());
     }
 
     void unmarkDamaged(StoredObject object) throws IOException {
-        store.delete(DAMAGED + object.sha256());
+        store.withdraw(DAMAGED + object.sha256(), new byte[1]);
     }
 }

@@ -24,10 +24,13 @@ record Sweeps(ObjectStore store, LongSupplier nanoTime, Sleeper sleeper) {
     private static final Logger LOG = LoggerFactory.getLogger(Sweeps.class);
     private static final Duration POLL = Duration.ofSeconds(1);
 
+    /// Finished sweeps accumulate in a store that refuses deletions. They are recognized without a read.
+    private static final int FINISHED_BYTES = HashLists.empty().length;
+
     /// Returns when no collector can delete one of the objects of a reference that has just been written.
     void awaitThoseOf(String referenceKey, Set<String> hashes) throws IOException {
         for (ObjectInfo sweep : store.list(PREFIX)) {
-            if (!lists(sweep, hashes)) {
+            if (sweep.size() == FINISHED_BYTES || !lists(sweep, hashes)) {
                 continue;
             }
             Duration left = EXPIRY.minus(Duration.between(sweep.modified(), timeOf(referenceKey)));
@@ -55,7 +58,7 @@ record Sweeps(ObjectStore store, LongSupplier nanoTime, Sleeper sleeper) {
         Instant oldest = timeOf(recentKey).minus(EXPIRY);
         for (ObjectInfo sweep : store.list(PREFIX)) {
             if (sweep.modified().isBefore(oldest)) {
-                store.delete(sweep.key());
+                boolean _ = store.deleteIfAllowed(sweep.key());
             }
         }
     }

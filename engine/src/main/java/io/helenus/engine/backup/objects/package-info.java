@@ -36,6 +36,9 @@
 /// At least one side sees the other, provided that listings are strongly consistent. A collector starts no deletion later
 /// than five minutes after it wrote its sweep. A sweep that is fifteen minutes old by the store's clock is therefore
 /// ignored, as that of a collector that has crashed. A reference that cannot be read stops the collection.
+///
+/// If the store refuses a deletion, the object or reference stays for a later collection. A sweep is then overwritten
+/// with an empty list, and a `damaged` marker with one byte, which cancels it.
 @NullMarked
 package io.helenus.engine.backup.objects;
 

@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,15 +25,13 @@ public record AwsEnvironment(Map<String, String> variables, Path home) {
     private static final String DEFAULT_REGION = "us-east-1";
 
     /// @param bucketUrl ends with a slash
-    record Access(String bucketUrl, String region, Credentials credentials) {}
+    record Access(String bucketUrl, String region, CredentialSource source, HttpRoute route) {}
 
     Access resolve(StoreLocation.Bucket bucket) throws ObjectStoreException {
         String chosen = bucket.options().get("profile");
         String name =
                 Objects.requireNonNullElse(first(chosen, variable("AWS_PROFILE")), DEFAULT_PROFILE);
-        Path credentialsFile = file("AWS_SHARED_CREDENTIALS_FILE", "credentials");
-        Map<String, String> profile = section(file("AWS_CONFIG_FILE", "config"), name);
-        profile.putAll(section(credentialsFile, name));
+        Map<String, String> profile = profile(name);
         String region =
                 Objects.requireNonNullElse(
                         first(
@@ -44,47 +44,172 @@ public record AwsEnvironment(Map<String, String> variables, Path home) {
             throw new ObjectStoreException(
                     "the region '%s' is not a name like eu-west-1".formatted(region));
         }
-        Credentials credentials = chosen == null ? credentials(variables, true) : null;
-        credentials = credentials == null ? credentials(profile, false) : credentials;
-        if (credentials == null) {
-            throw new ObjectStoreException(
-                    ("there are no credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or"
-                                    + " aws_access_key_id and aws_secret_access_key in the profile [%s] of %s")
-                            .formatted(name, credentialsFile));
-        }
         String endpoint =
                 first(
                         bucket.options().get("endpoint"),
                         variable("AWS_ENDPOINT_URL_S3"),
                         variable("AWS_ENDPOINT_URL"),
                         profile.get("endpoint_url"));
-        return new Access(bucketUrl(endpoint, bucket.name(), region), region, credentials);
+        String addressing =
+                first(bucket.options().get("addressing"), profile.get("addressing_style"));
+        String bundle = first(variable("AWS_CA_BUNDLE"), profile.get("ca_bundle"));
+        return new Access(
+                bucketUrl(endpoint, bucket.name(), region, addressing),
+                region,
+                source(name, chosen != null, region),
+                HttpRoute.of(variables, bundle == null ? null : Path.of(bundle)));
     }
 
-    private static String bucketUrl(@Nullable String endpoint, String bucket, String region)
+    /// The first source that is configured. If it fails, no later one is tried: that would be another identity.
+    private CredentialSource source(String profile, boolean isInLocation, String region)
             throws ObjectStoreException {
-        if (endpoint == null) {
-            String host =
-                    "s3." + region + ".amazonaws.com" + (region.startsWith("cn-") ? ".cn" : "");
-            // Amazon's certificate does not match a host name with further dots.
-            return bucket.matches("[a-z0-9-]+")
-                    ? "https://" + bucket + "." + host + "/"
-                    : "https://" + host + "/" + bucket + "/";
-        } else if (!StoreLocation.Bucket.isEndpoint(endpoint)) {
+        Credentials keys = credentials(variables, true);
+        if (keys != null && !isInLocation) {
+            return new CredentialSource.Keys(keys);
+        }
+        CredentialSource ofProfile = profileSource(profile, region, new HashSet<>());
+        if (ofProfile != null) {
+            return ofProfile;
+        }
+        if (isInLocation || !profile.equals(DEFAULT_PROFILE) && profile(profile).isEmpty()) {
+            throw noCredentials(profile);
+        }
+        String role = variable("AWS_ROLE_ARN");
+        String token = variable("AWS_WEB_IDENTITY_TOKEN_FILE");
+        if (token != null) {
+            if (role == null) {
+                throw new ObjectStoreException(
+                        "AWS_WEB_IDENTITY_TOKEN_FILE is set, but AWS_ROLE_ARN is not");
+            }
+            return new CredentialSource.WebIdentity(
+                    role(role, variable("AWS_ROLE_SESSION_NAME"), region), Path.of(token));
+        }
+        boolean hasContainerRole =
+                variable("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI") != null
+                        || variable("AWS_CONTAINER_CREDENTIALS_FULL_URI") != null;
+        return hasContainerRole ? new CredentialSource.Container() : instance(profile);
+    }
+
+    /// @param visited the profiles that have led here through `source_profile`
+    private @Nullable CredentialSource profileSource(
+            String name, String region, Set<String> visited) throws ObjectStoreException {
+        Map<String, String> profile = profile(name);
+        String arn = profile.get("role_arn");
+        Credentials keys = credentials(profile, false);
+        // A profile may be its own source. With a role but no source, it has keys that an agent has
+        // obtained for the role.
+        if (arn != null && visited.add(name)) {
+            CredentialSource.Role role = role(arn, profile.get("role_session_name"), region);
+            String token = profile.get("web_identity_token_file");
+            if (token != null) {
+                return new CredentialSource.WebIdentity(role, Path.of(token));
+            }
+            String parent = profile.get("source_profile");
+            CredentialSource caller =
+                    parent == null
+                            ? namedSource(profile, name)
+                            : profileSource(parent, region, visited);
+            if (caller != null) {
+                return new CredentialSource.AssumedRole(role, profile.get("external_id"), caller);
+            } else if (keys == null) {
+                throw new ObjectStoreException(
+                        "the profile [%s] has a role_arn, but no source_profile or credential_source with credentials"
+                                .formatted(name));
+            }
+        }
+        String command = profile.get("credential_process");
+        if (keys != null) {
+            return new CredentialSource.Keys(keys);
+        } else if (command != null) {
+            return new CredentialSource.Command(command);
+        } else if (profile.containsKey("sso_account_id")) {
             throw new ObjectStoreException(
-                    "the endpoint in AWS_ENDPOINT_URL or the profile is not http://host:port or https://host:port");
+                    "the profile [%s] uses SSO; set the variables that 'aws configure export-credentials --format env' prints"
+                            .formatted(name));
+        }
+        return null;
+    }
+
+    private @Nullable CredentialSource namedSource(Map<String, String> profile, String name)
+            throws ObjectStoreException {
+        Credentials keys = credentials(variables, true);
+        return switch (profile.getOrDefault("credential_source", "")) {
+            case "Environment" -> keys == null ? null : new CredentialSource.Keys(keys);
+            case "EcsContainer" -> new CredentialSource.Container();
+            case "Ec2InstanceMetadata" -> instance(name);
+            default -> null;
+        };
+    }
+
+    private CredentialSource instance(String profile) throws ObjectStoreException {
+        if (Boolean.parseBoolean(variable("AWS_EC2_METADATA_DISABLED"))) {
+            throw noCredentials(profile);
+        }
+        return new CredentialSource.Instance(variable("AWS_EC2_METADATA_SERVICE_ENDPOINT"));
+    }
+
+    private CredentialSource.Role role(String arn, @Nullable String sessionName, String region) {
+        return new CredentialSource.Role(
+                arn,
+                Objects.requireNonNullElse(sessionName, "helenus"),
+                Objects.requireNonNullElse(variable("AWS_REGION"), region),
+                first(variable("AWS_ENDPOINT_URL_STS"), variable("AWS_ENDPOINT_URL")));
+    }
+
+    private ObjectStoreException noCredentials(String profile) {
+        return new ObjectStoreException(
+                ("there are no credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or"
+                                + " aws_access_key_id and aws_secret_access_key in the profile [%s] of %s")
+                        .formatted(profile, credentialsFile()));
+    }
+
+    private Map<String, String> profile(String name) throws ObjectStoreException {
+        Map<String, String> profile = section(file("AWS_CONFIG_FILE", "config"), name);
+        profile.putAll(section(credentialsFile(), name));
+        return profile;
+    }
+
+    private Path credentialsFile() {
+        return file("AWS_SHARED_CREDENTIALS_FILE", "credentials");
+    }
+
+    private static String bucketUrl(
+            @Nullable String endpoint, String bucket, String region, @Nullable String addressing)
+            throws ObjectStoreException {
+        String base =
+                endpoint != null
+                        ? endpoint
+                        : "https://s3."
+                                + region
+                                + ".amazonaws.com"
+                                + (region.startsWith("cn-") ? ".cn" : "");
+        if (!StoreLocation.Bucket.isEndpoint(base)) {
+            throw new ObjectStoreException(
+                    endpoint == null
+                            ? "Amazon S3 has no region '%s'".formatted(region)
+                            : "the endpoint in AWS_ENDPOINT_URL or the profile is not http://host:port or https://host:port");
         }
         // The Host header is signed, and is sent without a default port.
-        URI url = URI.create(endpoint);
+        URI url = URI.create(base);
         boolean hasPort =
                 url.getPort() != -1 && url.getPort() != (url.getScheme().equals("http") ? 80 : 443);
-        return url.getScheme()
-                + "://"
-                + url.getHost()
-                + (hasPort ? ":" + url.getPort() : "")
-                + "/"
-                + bucket
-                + "/";
+        String host = url.getHost() + (hasPort ? ":" + url.getPort() : "");
+        // Amazon's certificate does not match a host name with further dots.
+        boolean isVirtual =
+                "virtual".equals(addressing)
+                        || !"path".equals(addressing)
+                                && endpoint == null
+                                && bucket.matches("[a-z0-9-]+");
+        if (!isVirtual) {
+            return "%s://%s/%s/".formatted(url.getScheme(), host, bucket);
+        }
+        String virtual = "%s://%s.%s/".formatted(url.getScheme(), bucket, host);
+        if (!StoreLocation.Bucket.isEndpoint(virtual)) {
+            throw new ObjectStoreException(
+                    "%s.%s is not a host name; add addressing=path to the location"
+                            .formatted(bucket, url.getHost()));
+        }
+        return virtual;
     }
 
     private static @Nullable Credentials credentials(

@@ -39,7 +39,8 @@ record ClaimedWrites(ObjectStore store, Pause pause, LongSupplier random) {
                     store.put(key, content);
                     return true;
                 } else if (rivals.getFirst().compareTo(claim) < 0) {
-                    store.delete(claim); // so that the writer with the lowest claim proceeds
+                    // The writer with the lowest claim proceeds.
+                    store.withdraw(claim, new byte[1]);
                 }
                 pause.sleep(POLL);
             }
@@ -67,11 +68,12 @@ record ClaimedWrites(ObjectStore store, Pause pause, LongSupplier random) {
                         .minus(EXPIRY);
         for (ObjectInfo each : claims) {
             if (each.modified().isBefore(oldest)) {
-                store.delete(each.key());
+                boolean _ = store.deleteIfAllowed(each.key());
             }
         }
         return claims.stream()
                 .filter(each -> !each.key().equals(claim) && !each.modified().isBefore(oldest))
+                .filter(each -> each.size() == 0)
                 .map(ObjectInfo::key)
                 .toList();
     }
@@ -85,7 +87,7 @@ record ClaimedWrites(ObjectStore store, Pause pause, LongSupplier random) {
 
     private void release(String claim) {
         try {
-            store.delete(claim);
+            store.withdraw(claim, new byte[1]);
         } catch (IOException _) {
             // It expires.
         }

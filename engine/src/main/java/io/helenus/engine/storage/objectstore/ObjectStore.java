@@ -59,7 +59,28 @@ public interface ObjectStore extends AutoCloseable {
     List<String> folders(String folder) throws IOException;
 
     /// Deletes an object, if it exists.
+    ///
+    /// @throws DeletionRefusedException if the store protects it
     void delete(String key) throws IOException;
+
+    /// Deletes an object that does no harm if it stays.
+    ///
+    /// @return false if the store protects it
+    default boolean deleteIfAllowed(String key) throws IOException {
+        try {
+            delete(key);
+            return true;
+        } catch (DeletionRefusedException _) {
+            return false;
+        }
+    }
+
+    /// Deletes a marker object. If the store protects it, replaces it with content that its readers ignore.
+    default void withdraw(String key, byte[] ignoredContent) throws IOException {
+        if (!deleteIfAllowed(key)) {
+            put(key, ignoredContent);
+        }
+    }
 
     /// Releases connections; requests in progress fail.
     @Override

@@ -1,24 +1,21 @@
 package io.helenus.engine.storage.objectstore;
 
 import com.github.davidmoten.aws.lw.client.Client;
+import com.github.davidmoten.aws.lw.client.Credentials;
 import com.github.davidmoten.aws.lw.client.Request;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
 import io.helenus.engine.util.background.Backoff;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /// Signs and sends the requests of an [S3Store], each within a deadline, and repeats those that fail for a
@@ -33,12 +30,12 @@ final class S3Client implements AutoCloseable {
     private final RetryPolicy retries;
     private final InstantSource clock;
     private final LongSupplier random;
+    private final HttpTransport transport;
+    private final CredentialCache credentialCache;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /// Dropped after each error, so that rotated credentials are found.
     private volatile AwsEnvironment.@Nullable Access access;
-
-    private @Nullable HttpClient http; // guarded by this; its threads start with the first request
 
     /// Interprets any response. An [IOException] is a failed attempt.
     @FunctionalInterface
@@ -57,6 +54,8 @@ final class S3Client implements AutoCloseable {
         this.retries = retries;
         this.clock = clock;
         this.random = random;
+        transport = new HttpTransport(retries.timeout());
+        credentialCache = new CredentialCache(clock);
     }
 
     /// @param verb and `key` name the operation in an error
@@ -66,7 +65,7 @@ final class S3Client implements AutoCloseable {
         try {
             for (int attempt = 1; ; attempt++) {
                 try {
-                    return reader.read(send(request));
+                    return attempt(request, reader);
                 } catch (ObjectNotFoundException e) {
                     throw e;
                 } catch (IOException e) {
@@ -112,77 +111,72 @@ final class S3Client implements AutoCloseable {
                 : !(e instanceof ObjectStoreException);
     }
 
-    private HttpResponse<byte[]> send(S3Request request) throws IOException, InterruptedException {
-        HttpRequest signed = sign(request);
+    private <T> T attempt(S3Request request, Reader<T> reader)
+            throws IOException, InterruptedException {
+        AwsEnvironment.Access known = access();
+        Credentials credentials =
+                credentialCache.get(known.source(), source -> issue(source, known.route()));
+        try {
+            return reader.read(send(request, known, credentials));
+        } catch (S3Failure e) {
+            if (known.source() instanceof CredentialSource.Keys || !e.rejectsToken()) {
+                throw e;
+            }
+            credentialCache.expire(credentials);
+            throw new IOException(e.getMessage(), e); // retried with new credentials
+        }
+    }
+
+    private AwsEnvironment.Access access() throws ObjectStoreException {
+        AwsEnvironment.Access known = access;
+        if (known == null) {
+            known = environment.resolve(bucket);
+            access = known;
+        }
+        return known;
+    }
+
+    private CredentialCache.Issued issue(CredentialSource source, HttpRoute route)
+            throws ObjectStoreException {
+        try {
+            return new SdkCredentials(transport, route).issue(source);
+        } catch (NoClassDefFoundError e) {
+            throw new ObjectStoreException(
+                    "credentials from %s need software.amazon.awssdk:sts on the class path"
+                            .formatted(source),
+                    e);
+        }
+    }
+
+    private HttpResponse<byte[]> send(
+            S3Request request, AwsEnvironment.Access known, Credentials credentials)
+            throws IOException, InterruptedException {
         long bytes = (long) request.body().length + request.responseBytes();
         Duration timeout = retries.timeout().plusSeconds(bytes / SLOWEST_BYTES_PER_SECOND);
         long limit =
                 request.responseBytes() == 0
                         ? RESPONSE_BYTES_MAX
                         : request.responseBytes() + (long) ERROR_BYTES_MAX;
-        CompletableFuture<HttpResponse<byte[]>> response =
-                http().sendAsync(
-                                signed,
-                                HttpResponse.BodyHandlers.limiting(
-                                        HttpResponse.BodyHandlers.ofByteArray(), limit));
-        // The client's own timeout ends with the headers; this one includes the body.
-        CountDownLatch done = new CountDownLatch(1);
-        var _ = response.whenComplete((_, _) -> done.countDown());
-        String host = signed.uri().getAuthority();
-        try {
-            if (!done.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new HttpTimeoutException(
-                        "no complete response from %s within %d ms"
-                                .formatted(host, timeout.toMillis()));
-            }
-        } finally {
-            response.cancel(true);
-        }
-        if (!response.isCompletedExceptionally()) {
-            return response.resultNow();
-        }
-        Throwable cause =
-                response.isCancelled() ? new IOException("cancelled") : response.exceptionNow();
-        String message =
-                "the connection to %s failed: %s"
-                        .formatted(
-                                host,
-                                cause.getMessage() == null
-                                        ? cause.getClass().getSimpleName()
-                                        : cause.getMessage());
-        boolean untrusted =
-                cause instanceof SSLHandshakeException
-                        && cause.getCause() != null
-                        && !(cause.getCause() instanceof IOException);
-        throw untrusted
-                ? new ObjectStoreException(message, cause)
-                : new IOException(message, cause);
+        return transport.send(sign(request, known, credentials), known.route(), timeout, limit);
     }
 
-    private HttpRequest sign(S3Request request) throws ObjectStoreException {
-        AwsEnvironment.Access known = access;
-        if (known == null) {
-            known = environment.resolve(bucket);
-            access = known;
-        }
+    private HttpRequest.Builder sign(
+            S3Request request, AwsEnvironment.Access known, Credentials credentials)
+            throws ObjectStoreException {
         HttpRequest.Builder signed =
                 HttpRequest.newBuilder()
                         .method(request.method().name(), new ArrayPublisher(request.body()));
         Request unsigned =
                 Client.s3()
                         .region(known.region())
-                        .credentials(known.credentials())
+                        .credentials(credentials)
                         .clock(clock::millis)
                         .retryMaxAttempts(1)
                         .retryException(_ -> false)
                         .httpClient((url, _, headers, _, _, _) -> {
                             signed.uri(URI.create(url.toString()));
-                            headers.forEach((name, value) -> {
-                                if (!name.equalsIgnoreCase("Host")
-                                        && !name.equalsIgnoreCase("Content-Length")) {
-                                    signed.header(name, value);
-                                }
-                            });
+                            headers.forEach(
+                                    (name, value) -> HttpTransport.addHeader(signed, name, value));
                             return new ResponseInputStream(
                                     () -> {}, 200, Map.of(), InputStream.nullInputStream());
                         })
@@ -192,6 +186,9 @@ final class S3Client implements AutoCloseable {
                         .requestBody(request.body());
         request.query().forEach(unsigned::query);
         request.headers().forEach(unsigned::header);
+        if (request.createsObject()) {
+            bucket.encryptionHeaders().forEach(unsigned::header);
+        }
         try {
             var _ = unsigned.responseInputStream();
         } catch (IllegalArgumentException _) {
@@ -199,27 +196,12 @@ final class S3Client implements AutoCloseable {
             throw new ObjectStoreException(
                     "the credentials contain a character that HTTP does not allow");
         }
-        return signed.build();
-    }
-
-    private synchronized HttpClient http() throws ObjectStoreException {
-        if (closed.getCount() == 0) {
-            throw new ObjectStoreException("the store is closed");
-        } else if (http == null) {
-            http =
-                    HttpClient.newBuilder()
-                            .version(HttpClient.Version.HTTP_1_1)
-                            .connectTimeout(retries.timeout())
-                            .build();
-        }
-        return http;
+        return signed;
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
         closed.countDown();
-        if (http != null) {
-            http.shutdownNow();
-        }
+        transport.close();
     }
 }

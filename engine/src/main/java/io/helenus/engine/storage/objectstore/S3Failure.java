@@ -14,6 +14,7 @@ final class S3Failure extends IOException {
     private static final Set<Integer> TRANSIENT_STATUSES = Set.of(408, 429, 500, 502, 503, 504);
     private static final Set<String> TRANSIENT_CODES =
             Set.of(
+                    "BadDigest",
                     "ConditionalRequestConflict",
                     "ExpiredToken", // the next attempt reads the credentials file again
                     "IncompleteBody",
@@ -22,6 +23,16 @@ final class S3Failure extends IOException {
                     "RequestTimeout",
                     "SlowDown",
                     "XAmzContentSHA256Mismatch");
+
+    private static final Set<String> TOKEN_CODES =
+            Set.of(
+                    "ExpiredToken",
+                    "InvalidAccessKeyId",
+                    "InvalidToken",
+                    "InvalidTokenId",
+                    "TokenRefreshRequired");
+    private static final Pattern RETENTION =
+            Pattern.compile("AccessDenied|MethodNotAllowed|ObjectLocked|Retention|Immutable|WORM");
 
     private final int status;
     private final String code;
@@ -88,5 +99,15 @@ final class S3Failure extends IOException {
 
     boolean isTransient() {
         return TRANSIENT_STATUSES.contains(status) || TRANSIENT_CODES.contains(code);
+    }
+
+    /// Whether temporary credentials have expired or been revoked.
+    boolean rejectsToken() {
+        return TOKEN_CODES.contains(code);
+    }
+
+    /// Whether a policy or a retention period forbids a deletion. Services have different codes for that.
+    boolean forbidsDeletion() {
+        return !isTransient() && RETENTION.matcher(String.valueOf(getMessage())).find();
     }
 }

@@ -1,6 +1,10 @@
 package io.helenus.engine.storage.objectstore;
 
 import com.github.davidmoten.aws.lw.client.HttpMethod;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 
 /// One request to a bucket.
@@ -25,16 +29,31 @@ record S3Request(
     }
 
     S3Request withHeader(String name, String value) {
-        return new S3Request(method, path, query, Map.of(name, value), body, responseBytes);
+        Map<String, String> all = new HashMap<>(headers);
+        all.put(name, value);
+        return new S3Request(method, path, query, all, body, responseBytes);
     }
 
+    /// Adds `Content-MD5`, which a bucket with Object Lock requires.
     S3Request withBody(byte[] bytes) {
-        return new S3Request(method, path, query, headers, bytes, responseBytes);
+        byte[] digest;
+        try {
+            digest = MessageDigest.getInstance("MD5").digest(bytes);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+        return new S3Request(method, path, query, headers, bytes, responseBytes)
+                .withHeader("Content-MD5", Base64.getEncoder().encodeToString(digest));
     }
 
     S3Request withRange(long offset, int length) {
         Map<String, String> range =
                 Map.of("Range", "bytes=" + offset + "-" + (offset + length - 1));
         return new S3Request(method, path, query, range, body, length);
+    }
+
+    /// Whether this is a `PutObject` or `CreateMultipartUpload`. S3 rejects encryption headers on other requests.
+    boolean createsObject() {
+        return method == HttpMethod.PUT && query.isEmpty() || query.containsKey("uploads");
     }
 }

@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,6 +34,7 @@ public final class S3Store implements ObjectStore {
     private final StoreLocation.Bucket bucket;
     private final S3Client client;
     private final LongSupplier random;
+    private final AtomicBoolean hasLoggedRefusal = new AtomicBoolean();
     private volatile @Nullable Boolean conditionalWrites; // null until it has been probed
 
     /// @param clock for signatures, which a store refuses if they are 15 minutes off
@@ -96,7 +98,7 @@ public final class S3Store implements ObjectStore {
                                         probe, new byte[] {2}, PRECONDITION_FAILED, NOT_IMPLEMENTED)
                                 == PRECONDITION_FAILED;
             } finally {
-                delete(probe);
+                boolean _ = deleteIfAllowed(probe);
             }
             if (!known) {
                 LOG.info(
@@ -162,33 +164,46 @@ public final class S3Store implements ObjectStore {
             if (!(e.getCause() instanceof S3Failure failure) || failure.isTransient()) {
                 throw e;
             }
-            // The response to HEAD has no body that tells a missing object from a missing bucket,
-            // or names a cause.
-            try {
-                var _ =
-                        client.call(
-                                "read",
-                                key,
-                                request(HttpMethod.GET, key).withRange(0, 1),
-                                response ->
-                                        response.statusCode() == 416
-                                                ? response
-                                                : existing(response, key));
-            } catch (ObjectNotFoundException _) {
-                return Optional.empty();
-            }
-            if (failure.status() == 404) {
-                return Optional.empty(); // it was stored between the two requests
-            }
-            throw e;
+            return findWithGet(key);
+        }
+    }
+
+    /// The response to HEAD has no body that tells a missing object from a missing bucket or an expired token.
+    private Optional<ObjectInfo> findWithGet(String key) throws IOException {
+        S3Request whole = request(HttpMethod.GET, key);
+        try {
+            Optional<ObjectInfo> found =
+                    client.call(
+                            "read",
+                            key,
+                            whole.withRange(0, 1),
+                            response ->
+                                    response.statusCode() == 416
+                                            ? Optional.empty()
+                                            : Optional.of(head(existing(response, key), key)));
+            // An empty object has no first byte.
+            return found.isPresent()
+                    ? found
+                    : Optional.of(
+                            client.call(
+                                    "read",
+                                    key,
+                                    whole,
+                                    response -> head(existing(response, key), key)));
+        } catch (ObjectNotFoundException _) {
+            return Optional.empty();
         }
     }
 
     private static ObjectInfo head(HttpResponse<byte[]> response, String key) throws IOException {
+        String size =
+                response.statusCode() == 206
+                        ? header(response, "Content-Range").replaceFirst(".*/", "")
+                        : header(response, "Content-Length");
         try {
             return new ObjectInfo(
                     key,
-                    Long.parseLong(header(response, "Content-Length")),
+                    Long.parseLong(size),
                     DateTimeFormatter.RFC_1123_DATE_TIME.parse(
                             header(response, "Last-Modified"), Instant::from));
         } catch (NumberFormatException | DateTimeException e) {
@@ -287,6 +302,19 @@ public final class S3Store implements ObjectStore {
                             response -> existing(response, key));
         } catch (ObjectNotFoundException _) {
             // Some services report what S3 ignores.
+        } catch (ObjectStoreException e) {
+            if (!(e.getCause() instanceof S3Failure failure) || !failure.forbidsDeletion()) {
+                throw e;
+            }
+            if (!hasLoggedRefusal.getAndSet(true)) {
+                LOG.warn(
+                        "{}. Unused objects stay until the bucket allows their deletion; further refusals are not logged",
+                        e.getMessage());
+            }
+            throw new DeletionRefusedException(
+                    e.getMessage()
+                            + "; a retention period or an access policy forbids the deletion",
+                    e);
         }
     }
 

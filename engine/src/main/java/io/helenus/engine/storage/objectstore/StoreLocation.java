@@ -13,10 +13,16 @@ import java.util.regex.Pattern;
 public sealed interface StoreLocation {
     /// What a valid text looks like, for error messages.
     String SYNTAX =
-            "file:///path, or s3://bucket/prefix with any of ?endpoint=URL&region=NAME&profile=NAME";
+            "file:///path, or s3://bucket/prefix with any of ?endpoint=URL&region=NAME&profile=NAME"
+                    + "&addressing=STYLE&sse=ALGORITHM&kms_key=ID";
 
     /// The address of an object, for messages.
     String describe(String key);
+
+    /// The text without the options that cannot lead to other objects. The archive continues while it stays the same.
+    default String identity() {
+        return toString();
+    }
 
     /// @throws IllegalArgumentException with the reason, which does not repeat the text
     static StoreLocation parse(String text) {
@@ -62,10 +68,12 @@ public sealed interface StoreLocation {
     /// A prefix in a bucket of an S3-compatible store.
     ///
     /// @param prefix empty, or ending with a slash
-    /// @param options `endpoint`, `region` and `profile`, which take precedence over the environment
+    /// @param options those of [#SYNTAX], which take precedence over the environment
     record Bucket(String name, String prefix, Map<String, String> options)
             implements StoreLocation {
-        private static final List<String> OPTIONS = List.of("endpoint", "region", "profile");
+        private static final List<String> OPTIONS =
+                List.of("endpoint", "region", "profile", "addressing", "sse", "kms_key");
+        private static final String KMS = "aws:kms";
         private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{2,254}");
 
         private static Bucket of(String text) {
@@ -102,7 +110,29 @@ public sealed interface StoreLocation {
             if (endpoint != null && !isEndpoint(endpoint)) {
                 throw invalid("an endpoint is http://host:port or https://host:port");
             }
+            String encryption = options.getOrDefault("sse", KMS);
+            String key = options.get("kms_key");
+            if (!options.getOrDefault("addressing", "path").matches("path|virtual")) {
+                throw invalid("addressing is path or virtual");
+            } else if (!encryption.matches("AES256|aws:kms|aws:kms:dsse")) {
+                throw invalid("sse is AES256, aws:kms or aws:kms:dsse");
+            } else if (key != null && !encryption.startsWith(KMS)) {
+                throw invalid("kms_key cannot be combined with sse=AES256");
+            } else if (key != null && !key.matches("[\\w:/.-]+")) {
+                throw invalid("kms_key is a key's id, ARN or alias/NAME");
+            }
             return Map.copyOf(options);
+        }
+
+        /// The headers that request server-side encryption of a new object.
+        Map<String, String> encryptionHeaders() {
+            String header = "x-amz-server-side-encryption";
+            String algorithm = options.getOrDefault("sse", KMS);
+            String key = options.get("kms_key");
+            if (key != null) {
+                return Map.of(header, algorithm, header + "-aws-kms-key-id", key);
+            }
+            return options.containsKey("sse") ? Map.of(header, algorithm) : Map.of();
         }
 
         /// Whether the text is an HTTP URL with nothing but scheme, host and port.
@@ -121,9 +151,18 @@ public sealed interface StoreLocation {
 
         @Override
         public String toString() {
+            return text(OPTIONS);
+        }
+
+        @Override
+        public String identity() {
+            return text(List.of("endpoint", "region", "profile"));
+        }
+
+        private String text(List<String> included) {
             StringBuilder text = new StringBuilder(describe("").replaceAll("/$", ""));
             char separator = '?';
-            for (String option : OPTIONS) {
+            for (String option : included) {
                 if (options.containsKey(option)) {
                     text.append(separator).append(option).append('=').append(options.get(option));
                     separator = '&';

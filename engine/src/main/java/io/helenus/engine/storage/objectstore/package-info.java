@@ -4,6 +4,14 @@
 /// **Callers and threads.** Every method blocks, so only background threads and tools call a store. A store is
 /// opened by the wiring, and only if `backup_location` is set.
 ///
+/// # Requests to a bucket
+///
+/// | class | job |
+/// |---|---|
+/// | `AwsEnvironment` | chooses the URL, region, `HttpRoute` and `CredentialSource`; contacts nothing |
+/// | `CredentialCache`, `SdkCredentials` | obtain and refresh temporary credentials, on the thread of a request |
+/// | `S3Client`, `HttpTransport` | sign and retry a request; send one attempt |
+///
 /// # The marker of a directory
 ///
 /// The file `.helenus-location` holds one word, the id of the location. `GuardedStore` fails every request while the
@@ -17,7 +25,7 @@
 /// 1. Write the empty object `claims/HASH OF THE KEY/RANDOM`, then list that folder.
 /// 2. If the key exists, stop. If the listing has no other claim, write the object.
 /// 3. Otherwise repeat; a writer that has seen a lower claim withdraws its own meanwhile.
-/// 4. Delete the claim.
+/// 4. Delete the claim. If the store refuses, overwrite it with one byte: only an empty object is a claim.
 ///
 /// Of two writers, at least one lists the other's claim, provided that listings are strongly consistent, as garbage
 /// collection also requires. A writer that does not find its own claim fails. A claim that is 15 minutes old by the

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.objectstore.DeletionRefusedException;
 import io.helenus.engine.storage.objectstore.DirectoryStore;
 import io.helenus.engine.storage.objectstore.ObjectStore;
 import io.helenus.engine.storage.objectstore.StoreLocation;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +66,11 @@ final class SSTableObjectsTest {
                         Proxy.newProxyInstance(
                                 getClass().getClassLoader(),
                                 new Class<?>[] {ObjectStore.class},
-                                (_, method, arguments) -> {
+                                (proxy, method, arguments) -> {
+                                    if (method.isDefault()) {
+                                        return InvocationHandler.invokeDefault(
+                                                proxy, method, arguments);
+                                    }
                                     if (arguments != null && arguments[0] instanceof String key) {
                                         hook.before(method.getName(), key);
                                     }
@@ -230,5 +236,27 @@ final class SSTableObjectsTest {
         assertThatThrownBy(() -> JsonDocuments.read(store(), "x"))
                 .isNotInstanceOf(DamagedObjectException.class)
                 .hasMessageContaining("newer version 3");
+    }
+
+    @Test
+    void refusedDeletionsDelayNoUploadAndAreMadeUpLater() throws IOException {
+        StoredObject object = garbage(1);
+        SSTableObjects locked =
+                objects((method, key) -> {
+                    if (method.equals("delete")) {
+                        throw new DeletionRefusedException(key, null);
+                    }
+                });
+        assertThat(locked.collectGarbage().objects()).isZero();
+        locked.reference("new", List.of(object));
+        assertThat(nanos).hasValue(0);
+        assertThat(locked.release("new")).isFalse();
+
+        store().put("damaged/" + object.sha256(), new byte[0]);
+        locked.unmarkDamaged(object);
+        assertThat(locked.markedDamaged()).isEmpty();
+
+        assertThat(objects().release("new")).isTrue();
+        assertThat(objects().collectGarbage().objects()).isOne();
     }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// [S3Store#putIfAbsent] on a mock service that ignores or rejects `If-None-Match`, which SeaweedFS does not.
 @Tag("ci")
@@ -45,6 +45,7 @@ final class ConditionalWritesTest {
     private final NavigableMap<String, Stored> objects = new ConcurrentSkipListMap<>();
     private volatile int conditionalStatus = 200;
     private volatile boolean listsObjects = true;
+    private volatile boolean refusesDeletions;
     private HttpServer server;
     private ObjectStore store;
 
@@ -88,6 +89,9 @@ final class ConditionalWritesTest {
             if (status == 200) {
                 objects.put(key, new Stored(ByteBuffer.wrap(body), NOW));
             }
+        } else if (method.equals("DELETE") && refusesDeletions) {
+            status = 403;
+            response = "<Error><Code>AccessDenied</Code></Error>".getBytes(UTF_8);
         } else if (method.equals("DELETE")) {
             objects.remove(key);
         } else if (stored == null) {
@@ -114,16 +118,20 @@ final class ConditionalWritesTest {
         for (Map.Entry<String, Stored> object : objects.entrySet()) {
             if (listsObjects && object.getKey().startsWith(prefix)) {
                 xml.append(
-                        "<Contents><Key>%s</Key><Size>0</Size><LastModified>%s</LastModified></Contents>"
-                                .formatted(object.getKey(), object.getValue().modified()));
+                        "<Contents><Key>%s</Key><Size>%d</Size><LastModified>%s</LastModified></Contents>"
+                                .formatted(
+                                        object.getKey(),
+                                        object.getValue().content().remaining(),
+                                        object.getValue().modified()));
             }
         }
         return xml.append("</ListBucketResult>").toString().getBytes(UTF_8);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {200, 501})
-    void onlyOneOfSeveralWritersStoresItsContent(int status) throws Exception {
+    @CsvSource({"200, false", "501, false", "200, true"})
+    void onlyOneOfSeveralWritersStoresItsContent(int status, boolean isLocked) throws Exception {
+        refusesDeletions = isLocked;
         conditionalStatus = status;
         List<Callable<Boolean>> writers =
                 IntStream.range(0, 4)
@@ -138,7 +146,11 @@ final class ConditionalWritesTest {
         assertThat(results).containsOnlyOnce(true);
         assertThat(store.putIfAbsent("backups/b", new byte[] {9})).isFalse();
         assertThat(store.get("backups/b")).containsExactly(results.indexOf(true));
-        assertThat(objects).containsOnlyKeys("backups/b");
+        if (isLocked) {
+            assertThat(store.list("claims/")).extracting(ObjectInfo::size).containsOnly(1L);
+        } else {
+            assertThat(objects).containsOnlyKeys("backups/b");
+        }
     }
 
     @Test

@@ -138,7 +138,11 @@ final class S3StoreTest extends ObjectStoreContract {
         try (ObjectStore rotated =
                 open(
                         server.location("rotated"),
-                        Map.of("AWS_SHARED_CREDENTIALS_FILE", file.toString()),
+                        Map.of(
+                                "AWS_SHARED_CREDENTIALS_FILE",
+                                file.toString(),
+                                "AWS_EC2_METADATA_DISABLED",
+                                "true"),
                         RETRIES)) {
             assertThatThrownBy(() -> rotated.find("a"))
                     .hasMessageContaining("SignatureDoesNotMatch")
@@ -148,5 +152,23 @@ final class S3StoreTest extends ObjectStoreContract {
 
             assertThat(rotated.find("a")).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5})
+    void anObjectIsFoundAlthoughTheTokenExpiresAtItsHeadRequest(int size) throws Exception {
+        store.put("a", bytes(size));
+        ObjectInfo expected = store.find("a").orElseThrow();
+        server.fault("kind=expired&count=2");
+        assertThat(store.find("a")).contains(expected);
+    }
+
+    @Test
+    void aRefusedDeletionDiffersFromAFailedOne() throws Exception {
+        server.fault("kind=denied&method=DELETE");
+        assertThat(store.putIfAbsent("a", bytes(5))).isTrue();
+        assertThat(store.deleteIfAllowed("a")).isFalse();
+        server.fault("kind=error&method=DELETE");
+        assertThatThrownBy(() -> store.deleteIfAllowed("a")).hasMessageContaining("InternalError");
     }
 }

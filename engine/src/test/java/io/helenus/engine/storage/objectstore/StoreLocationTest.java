@@ -3,7 +3,9 @@ package io.helenus.engine.storage.objectstore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.github.davidmoten.aws.lw.client.Credentials;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +42,9 @@ final class StoreLocationTest {
         "file://backups, must be absolute",
         "s3://id:secret@bucket, credentials belong in",
         "s3://b, 3 to 255",
+        "s3://bucket?addressing=host, path or virtual",
+        "s3://bucket?sse=kms, sse is AES256",
+        "s3://bucket?sse=AES256&kms_key=k, cannot be combined",
         "s3://bucket/../x, a prefix has",
         "s3://bucket?secret=x, no option 'secret'",
         "s3://bucket?region, exactly one value",
@@ -54,6 +59,8 @@ final class StoreLocationTest {
         "s3://bucket/p, https://bucket.s3.us-east-1.amazonaws.com/",
         "s3://a.bucket?region=eu-west-1, https://s3.eu-west-1.amazonaws.com/a.bucket/",
         "s3://bucket?endpoint=https://store:443/, https://store/bucket/",
+        "s3://bucket?endpoint=https://store:1&addressing=virtual, https://bucket.store:1/",
+        "s3://bucket?addressing=path, https://s3.us-east-1.amazonaws.com/bucket/",
         "s3://bucket?endpoint=http://[::1]:9000, http://[::1]:9000/bucket/"
     })
     void aBucketHasAUrl(String location, String url) throws IOException {
@@ -76,17 +83,57 @@ final class StoreLocationTest {
 
         assertThat(access.bucketUrl()).isEqualTo("http://h:1/bucket/");
         assertThat(access.region()).isEqualTo("r");
-        assertThat(access.credentials().accessKey()).isEqualTo("a");
-        assertThat(access.credentials().secretKey()).isEqualTo("b=");
-        assertThat(access.credentials().sessionToken()).contains("c");
-        assertThat(resolve("s3://bucket", KEYS).credentials().accessKey()).isEqualTo("id");
+        assertThat(access.source())
+                .isEqualTo(new CredentialSource.Keys(Credentials.of("a", "b=", "c")));
+        assertThat(resolve("s3://bucket", KEYS).source())
+                .isEqualTo(new CredentialSource.Keys(Credentials.of("id", "secret")));
     }
 
     @Test
     void missingCredentialsSayWhereTheyBelong() {
-        assertThatThrownBy(() -> resolve("s3://bucket", Map.of()))
+        assertThatThrownBy(
+                        () -> resolve("s3://bucket", Map.of("AWS_EC2_METADATA_DISABLED", "true")))
                 .hasMessageContainingAll(
                         "AWS_ACCESS_KEY_ID", home.resolve(".aws/credentials").toString());
+    }
+
+    @Test
+    void encryptionAndAddressingDoNotMakeAnotherLocation() {
+        assertThat(StoreLocation.parse("s3://bucket?kms_key=k&region=r&addressing=path").identity())
+                .isEqualTo("s3://bucket?region=r");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://s3.example.com, true",
+        "http://s3.example.com, false",
+        "https://a.corp, false",
+        "https://acorp, true",
+        "https://store:9000, false",
+        "https://store:9001, true",
+        "https://10.1.2.3, false",
+        "https://192.0.2.1, true",
+        "https://[fd00::1], false",
+        "https://127.0.0.1, false"
+    })
+    void theProxyIsUsedExceptForNoProxy(URI target, boolean isProxied) throws IOException {
+        HttpRoute route =
+                HttpRoute.of(
+                        Map.of(
+                                "HTTPS_PROXY",
+                                "proxy:3128",
+                                "no_proxy",
+                                ".corp, store:9000,10.0.0.0/8,fd00::/8,192.0.2.0/x"),
+                        null);
+        assertThat(route.proxyFor(target))
+                .isEqualTo(isProxied ? URI.create("http://proxy:3128") : null);
+    }
+
+    @Test
+    void anInvalidProxyIsRefusedWithoutItsPassword() {
+        assertThatThrownBy(() -> HttpRoute.of(Map.of("https_proxy", "socks5://u:secret@h"), null))
+                .hasMessageContaining("HTTPS_PROXY is not")
+                .hasMessageNotContaining("secret");
     }
 
     private AwsEnvironment.Access resolve(String location, Map<String, String> variables)

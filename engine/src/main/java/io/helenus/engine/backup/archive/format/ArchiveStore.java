@@ -83,7 +83,7 @@ public final class ArchiveStore {
     }
 
     public String location() {
-        return store.location().toString();
+        return store.location().identity();
     }
 
     /// The ids of the clusters that have archived here.
@@ -130,7 +130,7 @@ public final class ArchiveStore {
             return false;
         }
         store.put(timeline.prefix() + PROBE, new byte[0]);
-        store.delete(timeline.prefix() + PROBE);
+        boolean _ = store.deleteIfAllowed(timeline.prefix() + PROBE);
         return store.find(catalog).isEmpty();
     }
 
@@ -188,15 +188,24 @@ public final class ArchiveStore {
         return put(key(timeline, chunk.name()), chunk.finish(to));
     }
 
-    public void delete(TimelineId timeline, LogChunk.Name chunk) throws IOException {
-        store.delete(key(timeline, chunk));
+    /// @return false if the store protects the chunk
+    public boolean delete(TimelineId timeline, LogChunk.Name chunk) throws IOException {
+        return store.deleteIfAllowed(key(timeline, chunk));
     }
 
-    /// Deletes the head first, so that readers ignore what an interrupted call leaves.
-    public void delete(TimelineId timeline) throws IOException {
-        store.delete(timeline.prefix() + HEAD);
+    /// Begins the deletion of a timeline: readers ignore one without a head.
+    ///
+    /// @return false if the store protects the head
+    public boolean deleteHead(TimelineId timeline) throws IOException {
+        return store.deleteIfAllowed(timeline.prefix() + HEAD);
+    }
+
+    /// Deletes the objects of a timeline after [#deleteHead], up to the first that the store protects.
+    public void deleteRemainder(TimelineId timeline) throws IOException {
         for (ObjectInfo object : store.list(timeline.prefix())) {
-            store.delete(object.key());
+            if (!store.deleteIfAllowed(object.key())) {
+                return;
+            }
         }
     }
 
