@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Asks a Helenus, started for it, and an Apache Cassandra 5.0 that runs the same random statements: SELECT,
+# Asks a Helenus, started for it, and an Apache Cassandra 6 that runs the same random statements: SELECT,
 # UPDATE and DELETE with WHERE clauses of all kinds, on random tables. Prints those that the two, or a plain
 # model of the rows, answer differently. The package-info of io.helenus.test.where has more.
 #

@@ -360,6 +360,7 @@ SELECT k FROM c WHERE m['c'] = 4 ALLOW FILTERING;
 | k int
 SELECT k FROM c WHERE m['c'] > 1 ALLOW FILTERING;
 | ! 2200 Only EQ relations are supported on map entries
+@ ! 2200 > cannot be used with m['c'] relations
 SELECT k FROM c WHERE l CONTAINS 6 ALLOW FILTERING;
 | k int
 | : 1

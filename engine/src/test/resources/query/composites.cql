@@ -178,6 +178,7 @@ SELECT k FROM c WHERE m[3] = 'x' ALLOW FILTERING;
 | : 1
 SELECT k FROM c WHERE l[0] = 1 ALLOW FILTERING;
 | ! 2200 Indexes on list entries (l[index] = value) are not currently supported.
+@ k int
 SELECT k FROM c WHERE s = {1} ALLOW FILTERING;
 | ! 2200 Collection column 's' (set<int>) cannot be restricted by a '=' relation
 SELECT k FROM c WHERE fl = [3, 1] ALLOW FILTERING;

@@ -65,8 +65,10 @@ SELECT * FROM e WHERE k > 1;
 | ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT * FROM e WHERE k != 1;
 | ! 2200 Unsupported "!=" relation: k != 1
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT * FROM e WHERE k = 1 AND c != 1;
 | ! 2200 Unsupported "!=" relation: c != 1
+@ k int, c int, s int, v int
 SELECT * FROM e WHERE k LIKE 'x';
 | ! 2200 Invalid STRING constant (x) for "k" of type int
 SELECT * FROM e LIMIT 0;

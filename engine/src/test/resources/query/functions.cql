@@ -248,6 +248,7 @@ SELECT k FROM f WHERE de = 1.500 ALLOW FILTERING;
 | : 1
 SELECT k FROM f WHERE i != 5 ALLOW FILTERING;
 | ! 2200 Unsupported "!=" relation: i != 5
+@ k int
 SELECT k FROM f WHERE i IN (5, 6) ALLOW FILTERING;
 | k int
 | : 1
@@ -258,12 +259,18 @@ SELECT k FROM f WHERE i = null ALLOW FILTERING;
 | ! 2200 Unsupported null value for column i
 SELECT k FROM f WHERE t LIKE 'x%' ALLOW FILTERING;
 | ! 2200 LIKE restriction is only supported on properly indexed columns. t LIKE 'x%' is not valid.
+@ k int
+@ : 1
 SELECT k FROM f WHERE t IS NOT NULL ALLOW FILTERING;
 | ! 2200 Unsupported restriction: t IS NOT NULL
 SELECT k FROM f WHERE i BETWEEN 1 AND 9 ALLOW FILTERING;
 | ! 2000 line 1:24 no viable alternative at input 'BETWEEN' (SELECT k FROM f WHERE [i] BETWEEN...)
+@ k int
+@ : 1
 SELECT k FROM f WHERE i NOT IN (1) ALLOW FILTERING;
 | ! 2000 line 1:24 no viable alternative at input 'NOT' (SELECT k FROM f WHERE [i] NOT...)
+@ k int
+@ : 1
 INSERT INTO f (k, i, t) VALUES (2, 7, '');
 | done
 INSERT INTO f (k, d, de, vi) VALUES (3, -0.0, 100, -1);

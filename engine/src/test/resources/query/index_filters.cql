@@ -330,5 +330,7 @@ SELECT r1 FROM t WHERE k1=0 AND k2=0 AND c1=0 AND c2 IN (0, 1) AND r1=0;
 | : 0
 SELECT r1 FROM t WHERE r1 != 0;
 | ! 2200 Unsupported "!=" relation: r1 != 0
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT r1 FROM t WHERE r1 != 0 AND r2=0;
 | ! 2200 Unsupported "!=" relation: r1 != 0
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING

@@ -384,10 +384,13 @@ SELECT k FROM me WHERE v['all'] IN (1, 2) ALLOW FILTERING;
 | ! 2000 line 1:32 no viable alternative at input 'IN' (... me WHERE v['all'] [IN]...)
 SELECT k FROM me WHERE v['all'] != 1;
 | ! 2200 Unsupported "!=" relation: v['all'] != 1
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM me WHERE v['all'] != 1 ALLOW FILTERING;
 | ! 2200 Unsupported "!=" relation: v['all'] != 1
+@ k text
 SELECT k FROM me WHERE v['all'] >= 1 ALLOW FILTERING;
 | ! 2200 Only EQ relations are supported on map entries
+@ ! 2200 >= cannot be used with v['all'] relations
 SELECT k FROM me WHERE v[1] = 1;
 | ! 2200 Invalid INTEGER constant (1) for "key(v)" of type text
 SELECT k FROM me WHERE v['all'] = 'x';

@@ -273,6 +273,7 @@ SELECT p1, p2, c, m FROM t WHERE m['a'] = 2;
 | : 2, 2, 3, {'a': 2}
 SELECT p1, p2, c, m FROM t WHERE m['a'] > 0;
 | ! 2200 Only EQ relations are supported on map entries
+@ ! 2200 > cannot be used with m['a'] relations
 SELECT p1, p2, c, m FROM t WHERE m['a'] = 1 AND m['b'] = 2;
 | ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT p1, p2, c, m FROM t WHERE m CONTAINS 2 AND m CONTAINS KEY 'a';
@@ -309,6 +310,7 @@ SELECT p1, p2, c, fm FROM t WHERE fm CONTAINS KEY 'a';
 | ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT p1, p2, c, fm FROM t WHERE fm['a'] = 2;
 | ! 2200 Map-entry equality predicates on frozen map column fm are not supported
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT p1, p2, c, tp FROM t WHERE tp = (1, 'a');
 | p1 int, p2 int, c int, tp frozen<tuple<int, text>>
 | : 1, 1, 1, (1, 'a')

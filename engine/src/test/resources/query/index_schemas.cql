@@ -80,6 +80,7 @@ SELECT run FROM open_runs WHERE type = 'a' AND cron = true ALLOW FILTERING;
 | : 00000000-0000-0000-0000-000000000002
 SELECT run FROM open_runs WHERE type != 'a';
 | ! 2200 Unsupported "!=" relation: type != 'a'
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT run FROM open_runs WHERE type = null;
 | ! 2200 Unsupported null value for column type
 DELETE FROM open_runs WHERE domain = 11111111-1111-1111-1111-111111111111 AND part = 0 AND started = '2024-01-02 00:00:00+0000' AND run = 00000000-0000-0000-0000-000000000002;

@@ -246,12 +246,14 @@ SELECT p, c, d FROM t WHERE v = 100 AND v > 10;
 | ! 2200 v cannot be restricted by more than one relation if it includes an Equal
 SELECT p, c, d FROM t WHERE v != 100;
 | ! 2200 Unsupported "!=" relation: v != 100
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT p, c, d FROM t WHERE v CONTAINS 100;
 | ! 2200 Cannot use CONTAINS on non-collection column v
 SELECT p, c, d FROM t WHERE v LIKE 'a';
 | ! 2200 Invalid STRING constant (a) for "v" of type int
 SELECT p, c, d FROM t WHERE x LIKE 'a%';
 | ! 2200 LIKE restriction is only supported on properly indexed columns. x LIKE 'a%' is not valid.
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT p, c, d FROM t WHERE v = 100 AND token(p) > 0;
 | p int, c int, d int
 | : 6, 3, 3

@@ -166,6 +166,7 @@ SELECT c FROM t WHERE v > null ALLOW FILTERING;
 | ! 2200 Unsupported null value for column v
 SELECT c FROM t WHERE v != null ALLOW FILTERING;
 | ! 2200 Unsupported "!=" relation: v != NULL
+@ ! 2200 Unsupported null value for column v
 SELECT c FROM t WHERE st CONTAINS null ALLOW FILTERING;
 | ! 2200 Unsupported null value for column st
 SELECT c FROM t WHERE st CONTAINS ? ALLOW FILTERING;

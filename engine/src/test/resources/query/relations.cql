@@ -111,6 +111,10 @@ SELECT a, b, c FROM r WHERE (a, b) IN ((1, 1), (2,1)) ALLOW FILTERING;
 | : 2, 1, 1
 SELECT a, b, c FROM r WHERE p = 1 AND b != 1 ALLOW FILTERING;
 | ! 2200 Unsupported "!=" relation: b != 1
+@ a int, b int, c int
+@ : 1, 2, 2
+@ : 1, 3, 3
+@ : 2, 5, 1
 UPDATE r SET v = 0 WHERE p = 1 AND (a, b) = (1, 2) AND c = 2 AND b = 3;
 | ! 2200 b cannot be restricted by more than one relation if it includes an Equal
 DELETE FROM r WHERE p = 1 AND (a, b) > (1, 1) AND b < 3;
@@ -151,6 +155,8 @@ SELECT v FROM s WHERE f CONTAINS 1 AND f CONTAINS 2 ALLOW FILTERING;
 | : 1
 SELECT v FROM s WHERE fm CONTAINS 1 AND fm CONTAINS KEY 2 AND fm[2] = 2 ALLOW FILTERING;
 | ! 2200 Map-entry equality predicates on frozen map column fm are not supported
+@ v int
+@ : 1
 SELECT v FROM s WHERE m CONTAINS 1 AND m CONTAINS KEY 2 AND m[2] = 2 AND m[1] = 1 ALLOW FILTERING;
 | v int
 | : 1
@@ -333,19 +339,28 @@ DELETE FROM s WHERE p = 1 AND a CONTAINS 1;
 | ! 2200 Cannot use DELETE with CONTAINS
 SELECT v FROM s WHERE p = 1 AND a[0] = 1 ALLOW FILTERING;
 | ! 2200 Indexes on list entries (a[index] = value) are not currently supported.
+@ v int
+@ : 1
 SELECT v FROM s WHERE p = 1 AND l[0] = 1 ALLOW FILTERING;
 | ! 2200 Indexes on list entries (l[index] = value) are not currently supported.
+@ v int
+@ : 1
 SELECT v FROM s WHERE p = 1 AND m[1] > 1 ALLOW FILTERING;
 | ! 2200 Only EQ relations are supported on map entries
+@ ! 2200 > cannot be used with m[1] relations
 SELECT v FROM s WHERE p = 1 AND m[1] IN (1, 2) ALLOW FILTERING;
 | ! 2000 line 1:37 no viable alternative at input 'IN' (... 1 AND m[1] [IN]...)
 SELECT v FROM s WHERE p = 1 AND v != 1 ALLOW FILTERING;
 | ! 2200 Unsupported "!=" relation: v != 1
+@ v int
 SELECT v FROM s WHERE p = 1 AND v IS NOT NULL ALLOW FILTERING;
 | ! 2200 Unsupported restriction: v IS NOT NULL
 SELECT v FROM s WHERE p = 1 AND v LIKE 'a' ALLOW FILTERING;
 | ! 2200 Invalid STRING constant (a) for "v" of type int
 SELECT v FROM s WHERE p = 1 AND v BETWEEN 1 AND 2 ALLOW FILTERING;
 | ! 2000 line 1:34 no viable alternative at input 'BETWEEN' (...WHERE p = 1 AND [v] BETWEEN...)
+@ v int
+@ : 1
 SELECT v FROM s WHERE p = 1 AND v NOT IN (1) ALLOW FILTERING;
 | ! 2000 line 1:34 no viable alternative at input 'NOT' (...WHERE p = 1 AND [v] NOT...)
+@ v int

@@ -189,6 +189,7 @@ SELECT k FROM t WHERE n LIKE '1%';
 SELECT k FROM t WHERE n LIKE ?;
 ? 1
 | ! 2200 LIKE restriction is only supported on properly indexed columns. n LIKE ? is not valid.
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM t WHERE sp = 2;
 | k int
 | : 2
@@ -289,6 +290,7 @@ SELECT k FROM t WHERE lit = 'a';
 | : 1
 SELECT k FROM t WHERE lit LIKE 'a%';
 | ! 2200 LIKE restriction is only supported on properly indexed columns. lit LIKE 'a%' is not valid.
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM t WHERE d LIKE 'green';
 | k int
 | : 1
@@ -301,11 +303,15 @@ SELECT k FROM t WHERE d = 'blue';
 | ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM t WHERE no LIKE 'Pa%';
 | ! 2200 LIKE restriction is only supported on properly indexed columns. no LIKE 'Pa%' is not valid.
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM t WHERE no LIKE 'Pa%' ALLOW FILTERING;
 | ! 2200 LIKE restriction is only supported on properly indexed columns. no LIKE 'Pa%' is not valid.
+@ k int
+@ : 1
 SELECT k FROM t WHERE no LIKE ?;
 ? 'Pa%'
 | ! 2200 LIKE restriction is only supported on properly indexed columns. no LIKE ? is not valid.
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM t WHERE p LIKE 'Pav%' AND n > 1;
 | ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM t WHERE p LIKE 'Pav%' AND n > 1 ALLOW FILTERING;
@@ -316,8 +322,12 @@ SELECT k FROM t WHERE p LIKE 'Pav%' AND no = 'y' ALLOW FILTERING;
 | : 3
 SELECT k FROM t WHERE p LIKE 'Pav%' AND no LIKE 'y%' ALLOW FILTERING;
 | ! 2200 LIKE restriction is only supported on properly indexed columns. no LIKE 'y%' is not valid.
+@ k int
+@ : 3
 SELECT k FROM t WHERE p LIKE 'Pav%' AND p LIKE 'Pave%';
 | ! 2200 p cannot be restricted by more than one relation if it includes a LIKE
+@ k int
+@ : 1
 SELECT k FROM t WHERE p LIKE 'Pav%' AND p = 'Pav';
 | ! 2200 p cannot be restricted by more than one relation if it includes a LIKE
 SELECT k FROM t WHERE p LIKE 'Pav%' AND k = 1;
@@ -335,6 +345,7 @@ SELECT k FROM t WHERE n IN (1, 2);
 | ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM t WHERE n != 1;
 | ! 2200 Unsupported "!=" relation: n != 1
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 UPDATE t SET p = 'Qavel' WHERE k = 1;
 | done
 SELECT k FROM t WHERE p LIKE 'Pav%';
@@ -429,7 +440,11 @@ SELECT name, age FROM cl WHERE token(name) > token('Ann') AND h = 182;
 @ : 'Bob', 27
 SELECT name, age FROM cl WHERE name LIKE 'A%';
 | ! 2200 LIKE restriction is only supported on properly indexed columns. name LIKE 'A%' is not valid.
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT name, age FROM cl WHERE name LIKE 'A%' AND h = 182 ALLOW FILTERING;
 | ! 2200 LIKE restriction is only supported on properly indexed columns. name LIKE 'A%' is not valid.
+@ name text, age int
+@ : 'Ann', 28
 SELECT name, age FROM cl WHERE nick LIKE 'x';
 | ! 2200 LIKE restriction is only supported on properly indexed columns. nick LIKE 'x' is not valid.
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING

@@ -48,21 +48,30 @@ SELECT k FROM t WHERE p LIKE 'one%' AND n > 1 ALLOW FILTERING;
 | : 2
 SELECT k FROM t WHERE c LIKE 'a';
 | ! 2200 LIKE restriction is only supported on properly indexed columns. c LIKE 'a' is not valid.
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM t WHERE c LIKE 'a' ALLOW FILTERING;
 | ! 2200 LIKE restriction is only supported on properly indexed columns. c LIKE 'a' is not valid.
+@ k int
+@ : 1
+@ : 2
 SELECT k FROM t WHERE n LIKE ?;
 ? 1
 | ! 2200 LIKE restriction is only supported on properly indexed columns. n LIKE ? is not valid.
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM t WHERE p = 'one' AND p LIKE 'one%';
 | ! 2200 p cannot be restricted by more than one relation if it includes an Equal
 SELECT k FROM t WHERE p > 'one' AND p LIKE 'one%';
 | ! 2200 Column "p" cannot be restricted by both an equality and an inequality relation
+@ k int
+@ : 2
 SELECT k FROM t WHERE p IN ('one') AND p LIKE 'one%';
 | ! 2200 p cannot be restricted by more than one relation if it includes an Equal
 SELECT k FROM t WHERE p IN ('one', 'two') AND p LIKE 'one%';
 | ! 2200 p cannot be restricted by more than one relation if it includes a IN
 SELECT k FROM t WHERE p LIKE 'one%' AND p > 'one';
 | ! 2200 p cannot be restricted by more than one relation if it includes a LIKE
+@ k int
+@ : 2
 SELECT k FROM t WHERE p LIKE 'one%' AND p IN ('one', 'two');
 | ! 2200 p cannot be restricted by more than one relation if it includes a LIKE
 SELECT k FROM t WHERE p LIKE 'one%' AND k IN (1, 2);

@@ -321,8 +321,16 @@ SELECT v FROM t WHERE w IN ('x', 'y') ALLOW FILTERING;
 | : 6
 SELECT v FROM t WHERE w LIKE 'x%' ALLOW FILTERING;
 | ! 2200 LIKE restriction is only supported on properly indexed columns. w LIKE 'x%' is not valid.
+@ v int
+@ : 3
+@ : 1
+@ : 6
 SELECT v FROM t WHERE w != 'x' ALLOW FILTERING;
 | ! 2200 Unsupported "!=" relation: w != 'x'
+@ v int
+@ : 2
+@ : 5
+@ : 7
 SELECT v FROM t WHERE NOT w = 'x' ALLOW FILTERING;
 | ! 2000 line 1:22 no viable alternative at input 'NOT' (SELECT v FROM t WHERE [NOT]...)
 SELECT v FROM t WHERE w = 'x' OR w = 'y' ALLOW FILTERING;
@@ -331,6 +339,9 @@ SELECT v FROM t WHERE w = v ALLOW FILTERING;
 | ! 2000 line 1:28 no viable alternative at input 'ALLOW' (...FROM t WHERE w = [v] ALLOW...)
 SELECT v FROM t WHERE v BETWEEN 1 AND 2 ALLOW FILTERING;
 | ! 2000 line 1:24 no viable alternative at input 'BETWEEN' (SELECT v FROM t WHERE [v] BETWEEN...)
+@ v int
+@ : 1
+@ : 2
 SELECT v FROM t WHERE p = 1 AND p = 2;
 | ! 2200 p cannot be restricted by more than one relation if it includes an Equal
 SELECT v FROM t WHERE p = 1 AND p IN (1);

@@ -318,6 +318,7 @@ SELECT p, c, x FROM t WHERE x > 'a';
 | ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT p, c, x FROM t WHERE x LIKE 'a%';
 | ! 2200 LIKE restriction is only supported on properly indexed columns. x LIKE 'a%' is not valid.
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT p, c, x FROM t WHERE x = 'abc' ALLOW FILTERING;
 | p int, c int, x text
 | : 1, 2, 'ABC'
@@ -433,6 +434,7 @@ SELECT p, c, m FROM t WHERE m['a'] = 1 AND m['b'] = 2;
 | : 1, 1, {'a': 1, 'b': 2}
 SELECT p, c, m FROM t WHERE m['a'] > 1;
 | ! 2200 Only EQ relations are supported on map entries
+@ ! 2200 > cannot be used with m['a'] relations
 SELECT p, c, fl FROM t WHERE fl = [1, 2];
 | p int, c int, fl frozen<list<int>>
 | : 1, 1, [1, 2]

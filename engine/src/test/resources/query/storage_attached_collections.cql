@@ -40,10 +40,14 @@ SELECT k FROM m WHERE t['k1'] = 'v1' AND t CONTAINS KEY 'k1' AND t CONTAINS KEY 
 | k int
 SELECT k FROM m WHERE t['k1'] != 'v2';
 | ! 2200 Unsupported "!=" relation: t['k1'] != 'v2'
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM m WHERE t['k1'] != 'v2' AND t['k2'] = 'v2';
 | ! 2200 Unsupported "!=" relation: t['k1'] != 'v2'
+@ k int
+@ : 1
 SELECT k FROM m WHERE t NOT CONTAINS 'v1';
 | ! 2000 line 1:24 no viable alternative at input 'NOT' (SELECT k FROM m WHERE [t] NOT...)
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM m WHERE t = {'k1': 'v1'};
 | ! 2200 Collection column 't' (map<text, text>) cannot be restricted by a '=' relation
 SELECT k FROM m WHERE t = {'k1': 'v1'} ALLOW FILTERING;
@@ -84,6 +88,7 @@ SELECT k FROM m WHERE n[1] = 'a';
 | ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM m WHERE n[1] > 'a';
 | ! 2200 Only EQ relations are supported on map entries
+@ ! 2200 > cannot be used with n[1] relations
 
 CREATE TABLE f (k int PRIMARY KEY, l frozen<list<int>>, s frozen<set<text>>, m frozen<map<int, text>>, m2 frozen<map<int, text>>, v int);
 | CREATED TABLE
@@ -138,8 +143,12 @@ SELECT k FROM f WHERE m CONTAINS KEY 1;
 | ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM f WHERE m[1] = 'v1';
 | ! 2200 Map-entry equality predicates on frozen map column m are not supported
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM f WHERE m[1] = 'v1' ALLOW FILTERING;
 | ! 2200 Map-entry equality predicates on frozen map column m are not supported
+@ k int
+@ : 1
+@ : 2
 SELECT k FROM f WHERE v = 1 AND m2 >= {5: 'm'} ALLOW FILTERING;
 | k int
 | : 2
@@ -166,14 +175,20 @@ INSERT INTO o (k, a, b, i) VALUES (3, 3, '', blob_as_inet(0x));
 | done
 SELECT k FROM o WHERE a = 1 AND b LIKE '1%';
 | ! 2200 LIKE restriction is only supported on properly indexed columns. b LIKE '1%' is not valid.
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM o WHERE a = 1 AND b LIKE '1%' ALLOW FILTERING;
 | ! 2200 LIKE restriction is only supported on properly indexed columns. b LIKE '1%' is not valid.
+@ k int
+@ : 1
 SELECT k FROM o WHERE a = 1 AND b IS NOT NULL;
 | ! 2200 Unsupported restriction: b IS NOT NULL
 SELECT k FROM o WHERE a = 1 AND b != '22';
 | ! 2200 Unsupported "!=" relation: b != '22'
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM o WHERE a = 1 AND b != '22' ALLOW FILTERING;
 | ! 2200 Unsupported "!=" relation: b != '22'
+@ k int
+@ : 1
 SELECT k FROM o WHERE a = 1 AND b < '22';
 | ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM o WHERE a >= 1 AND b < '22' ALLOW FILTERING;

@@ -79,6 +79,8 @@ SELECT v FROM t WHERE k = 1 AND (x, y) = (1, null);
 | ! 2200 Invalid null value for column y
 SELECT v FROM t WHERE k = 1 AND (x, y) != (1, 1);
 | ! 2200 Unsupported "!=" relation: (x, y) != (1, 1)
+@ v int
+@ : 2
 DELETE FROM t WHERE k = 1 AND (x, y) = ?;
 ? unset
 | ! 2200 Invalid unset value for tuple (x,y)

@@ -178,10 +178,9 @@ CREATE MATERIALIZED VIEW x AS SELECT * FROM t WHERE k IS NOT NULL AND c IS NOT N
 | ! 2200 Undefined column name nothing in table conform_view_rules.t
 CREATE MATERIALIZED VIEW x AS SELECT * FROM t WHERE k IS NOT NULL AND c IS NOT NULL AND nothing = 3 PRIMARY KEY (k, c);
 | ! 2200 Undefined column name nothing in table conform_view_rules.t
-CREATE MATERIALIZED VIEW x AS SELECT * FROM t WHERE k IS NOT NULL AND c != 3 PRIMARY KEY (k, c);
-| ! 2200 Unsupported "!=" relation: c != 3
 CREATE MATERIALIZED VIEW x AS SELECT * FROM t WHERE k IS NOT NULL AND c LIKE 'a' PRIMARY KEY (k, c);
 | ! 2200 Invalid STRING constant (a) for "c" of type int
+@ ! 2200 LIKE restriction is only supported on properly indexed columns. c LIKE 'a' is not valid.
 CREATE MATERIALIZED VIEW x AS SELECT * FROM t WHERE k IS NOT NULL AND c CONTAINS 3 PRIMARY KEY (k, c);
 | ! 2200 Cannot use CONTAINS on non-collection column c
 CREATE MATERIALIZED VIEW x AS SELECT * FROM t WHERE k IS NOT NULL AND c = 'a' PRIMARY KEY (k, c);

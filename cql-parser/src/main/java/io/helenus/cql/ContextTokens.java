@@ -81,7 +81,7 @@ final class ContextTokens extends QuickTokens {
             }
             case KEY -> {
                 boolean column = beforePrevious == RBRACKET || isName(beforePrevious);
-                boolean contains = previous == CONTAINS && column;
+                boolean contains = previous == CONTAINS && (column || beforePrevious == NOT);
                 yield contains && peek(0) != DOT ? CONTAINS_KEY : KEY;
             }
             case COLON -> previous == RPAREN && isMarkerAfterHint() ? HINTED_COLON : COLON;

@@ -74,10 +74,27 @@ final class DataBuilder {
                 perPartitionLimit,
                 limit,
                 context.ALLOW() != null,
+                hints(context.indexHint()),
                 context.timeout() == null ? null : timeout(context.timeout()),
                 context.CHANGES() == null
                         ? null
                         : new Select.Changes(since, context.HEARTBEAT() != null));
+    }
+
+    private Select.IndexHints hints(List<CqlGrammar.IndexHintContext> contexts) {
+        if (contexts.isEmpty()) {
+            return Select.IndexHints.NONE;
+        }
+        Map<Integer, List<QualifiedName>> byKeyword = new HashMap<>();
+        for (CqlGrammar.IndexHintContext hint : contexts) {
+            List<QualifiedName> names = Syntax.each(hint.tableName(), terms::tableName);
+            if (byKeyword.put(hint.getStart().getType(), names) != null) {
+                throw Syntax.error(hint.getStart(), "WITH specifies the same option twice");
+            }
+        }
+        return new Select.IndexHints(
+                byKeyword.getOrDefault(CqlGrammar.INCLUDED_INDEXES, List.of()),
+                byKeyword.getOrDefault(CqlGrammar.EXCLUDED_INDEXES, List.of()));
     }
 
     Term timeout(CqlGrammar.TimeoutContext context) {
@@ -110,25 +127,53 @@ final class DataBuilder {
         List<Relation> relations = new ArrayList<>();
         if (context != null) {
             for (CqlGrammar.RelationContext relation : context.relation()) {
-                relations.add(relation(relation));
+                addRelation(relation, relations);
             }
         }
         return relations;
+    }
+
+    private void addRelation(CqlGrammar.RelationContext context, List<Relation> relations) {
+        CqlGrammar.BetweenContext between =
+                context.getRuleContext(CqlGrammar.BetweenContext.class, 0);
+        if (context instanceof CqlGrammar.NestedRelationContext nested) {
+            addRelation(nested.relation(), relations);
+        } else if (between == null) {
+            relations.add(relation(context));
+        } else {
+            relations.add(comparison(context, ComparisonOperator.GE, between.term(0)));
+            relations.add(comparison(context, ComparisonOperator.LE, between.term(1)));
+        }
+    }
+
+    private Relation comparison(
+            CqlGrammar.RelationContext left, ComparisonOperator operator, TermContext right) {
+        Term value = terms.value(right);
+        return switch (left) {
+            case CqlGrammar.ColumnRelationContext column ->
+                    new Relation.Compare(terms.identifier(column.identifier()), operator, value);
+            case CqlGrammar.TokenRelationContext token ->
+                    new Relation.CompareToken(
+                            terms.identifiers(token.identifiers()), operator, value);
+            case CqlGrammar.TupleRelationContext tuple ->
+                    new Relation.CompareTuple(
+                            terms.identifiers(tuple.identifiers()),
+                            operator,
+                            tupleOrMarker(value, right));
+            default -> throw new AssertionError(left.getClass());
+        };
     }
 
     private Relation relation(CqlGrammar.RelationContext context) {
         return switch (context) {
             case CqlGrammar.ColumnRelationContext column -> columnRelation(column);
             case CqlGrammar.TokenRelationContext token ->
-                    new Relation.CompareToken(
-                            terms.identifiers(token.identifiers()),
-                            comparator(token.comparator()),
-                            terms.value(token.term()));
+                    comparison(token, comparator(token.comparator()), token.term());
             case CqlGrammar.IndexRelationContext index ->
                     new Relation.IndexExpression(
                             terms.identifier(index.identifier()), terms.value(index.term()));
             case CqlGrammar.TupleRelationContext tuple -> tupleRelation(tuple);
-            case CqlGrammar.NestedRelationContext nested -> relation(nested.relation());
+
             default -> throw new AssertionError(context.getClass());
         };
     }
@@ -139,7 +184,7 @@ final class DataBuilder {
             return new Relation.IsNotNull(column);
         }
         if (context.IN() != null) {
-            return new Relation.In(column, inValues(context.inValues()));
+            return new Relation.In(column, context.NOT() != null, inValues(context.inValues()));
         }
         if (context.key != null) {
             Term key = terms.value(context.key);
@@ -149,6 +194,11 @@ final class DataBuilder {
         ComparisonOperator operator;
         if (context.LIKE() != null) {
             operator = ComparisonOperator.LIKE;
+        } else if (context.NOT() != null) {
+            operator =
+                    context.CONTAINS_KEY() == null
+                            ? ComparisonOperator.NOT_CONTAINS
+                            : ComparisonOperator.NOT_CONTAINS_KEY;
         } else if (context.CONTAINS() != null) {
             operator = contains(context.CONTAINS_KEY());
         } else {
@@ -158,11 +208,10 @@ final class DataBuilder {
     }
 
     private Relation tupleRelation(CqlGrammar.TupleRelationContext context) {
-        List<Identifier> columns = terms.identifiers(context.identifiers());
         if (context.IN() == null) {
-            Term value = tupleOrMarker(terms.value(context.term()), context.term());
-            return new Relation.CompareTuple(columns, comparator(context.comparator()), value);
+            return comparison(context, comparator(context.comparator()), context.term());
         }
+        List<Identifier> columns = terms.identifiers(context.identifiers());
         InValues values = inValues(context.inValues());
         if (values instanceof InValues.Values(List<Term> tuples) && !tuples.isEmpty()) {
             List<TermContext> contexts = context.inValues().terms().term(); // term(i) looks for it
@@ -170,7 +219,7 @@ final class DataBuilder {
                 Term _ = tupleOrMarker(tuples.get(i), contexts.get(i));
             }
         }
-        return new Relation.InTuple(columns, values);
+        return new Relation.InTuple(columns, context.NOT() != null, values);
     }
 
     private static Term tupleOrMarker(Term term, TermContext context) {

@@ -14,7 +14,7 @@
 /// | [Expected]           | what may come next, for completion                                   |
 ///
 /// The grammar is `CqlTokens.g4` and `CqlGrammar.g4`, in the package `io.helenus.cql.grammar`, which is internal to
-/// this module. It accepts the language of Cassandra 5.0. Differences, found by running 60 000 mutated statements
+/// this module. It accepts the language of Cassandra 6. Differences from 5.0, found by running 60 000 mutated statements
 /// through both parsers:
 ///
 /// - `EXPLAIN [ANALYZE]` and `RESTORE TABLE` are extensions. Their words remain usable as identifiers.

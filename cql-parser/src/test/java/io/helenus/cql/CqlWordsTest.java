@@ -73,6 +73,7 @@ class CqlWordsTest {
                         null,
                         null,
                         false,
+                        Select.IndexHints.NONE,
                         null,
                         null);
         String quoted = "SELECT \"%1$s\" AS \"%1$s\" FROM \"%1$s\".\"%1$s\"".formatted(lower);

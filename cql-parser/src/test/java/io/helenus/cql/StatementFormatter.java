@@ -76,6 +76,12 @@ final class StatementFormatter {
         optional(" PER PARTITION LIMIT ", select.perPartitionLimit());
         optional(" LIMIT ", select.limit());
         out.addIf(select.allowFiltering(), " ALLOW FILTERING");
+        if (!select.hints().equals(Select.IndexHints.NONE)) {
+            out.add(" WITH included_indexes = {").list(select.hints().included(), ", ", out::name);
+            out.add("} AND excluded_indexes = {")
+                    .list(select.hints().excluded(), ", ", out::name)
+                    .add("}");
+        }
         optional(" USING TIMEOUT ", select.timeout());
     }
 
@@ -120,8 +126,8 @@ final class StatementFormatter {
                     out.name(compare.column())
                             .add(" " + compare.operator().symbol() + " ")
                             .term(compare.value());
-            case Relation.In(Identifier column, InValues values) -> {
-                out.name(column);
+            case Relation.In(Identifier column, boolean negated, InValues values) -> {
+                out.name(column).addIf(negated, " NOT");
                 in(values);
             }
             case Relation.IsNotNull(Identifier column) -> out.name(column).add(" IS NOT NULL");
@@ -140,8 +146,8 @@ final class StatementFormatter {
                     out.names(compare.columns())
                             .add(" " + compare.operator().symbol() + " ")
                             .term(compare.value());
-            case Relation.InTuple(List<Identifier> columns, InValues values) -> {
-                out.names(columns);
+            case Relation.InTuple(List<Identifier> columns, boolean negated, InValues values) -> {
+                out.names(columns).addIf(negated, " NOT");
                 in(values);
             }
             case Relation.IndexExpression(Identifier index, Term value) ->

@@ -88,6 +88,7 @@ final class StatementGenerator extends TermGenerator {
                 maybe(20, this::intValue),
                 maybe(20, this::intValue),
                 chance(20),
+                new Select.IndexHints(some(0, 1, this::qualified), some(0, 2, this::qualified)),
                 maybe(20, this::timeout),
                 changes);
     }
@@ -138,7 +139,7 @@ final class StatementGenerator extends TermGenerator {
 
     private Relation relation() {
         return switch (random.nextInt(9)) {
-            case 0 -> new Relation.In(name(), inValues(this::value));
+            case 0 -> new Relation.In(name(), chance(30), inValues(this::value));
             case 1 -> new Relation.IsNotNull(name());
             case 2 -> {
                 Identifier column = name();
@@ -147,7 +148,7 @@ final class StatementGenerator extends TermGenerator {
             }
             case 3 -> new Relation.CompareToken(names(1, 3), one(SYMBOLS), value());
             case 4 -> new Relation.CompareTuple(names(1, 3), one(SYMBOLS), tuple());
-            case 5 -> new Relation.InTuple(names(1, 3), inValues(this::tuple));
+            case 5 -> new Relation.InTuple(names(1, 3), chance(30), inValues(this::tuple));
             case 6 -> new Relation.IndexExpression(name(), value());
             default -> new Relation.Compare(name(), one(ComparisonOperator.class), value());
         };

@@ -192,8 +192,9 @@ class TreeShapeTest {
                         new Relation.Compare(a, ComparisonOperator.CONTAINS_KEY, one)),
                 new Where("a LIKE 1", new Relation.Compare(a, ComparisonOperator.LIKE, one)),
                 new Where("a IS NOT NULL", new Relation.IsNotNull(a)),
-                new Where("a IN ()", new Relation.In(a, new InValues.Values(List.of()))),
-                new Where("a IN ?", new Relation.In(a, new InValues.Marker(marker(0, null)))),
+                new Where("a IN ()", new Relation.In(a, false, new InValues.Values(List.of()))),
+                new Where(
+                        "a IN ?", new Relation.In(a, false, new InValues.Marker(marker(0, null)))),
                 new Where(
                         "a[?] > 1",
                         new Relation.CompareElement(
@@ -208,6 +209,7 @@ class TreeShapeTest {
                         "(a, b) IN (?, (1, 1))",
                         new Relation.InTuple(
                                 ab,
+                                false,
                                 new InValues.Values(List.of(marker(0, null), tuple(one, one))))),
                 new Where("expr(a, 1)", new Relation.IndexExpression(a, one)));
     }

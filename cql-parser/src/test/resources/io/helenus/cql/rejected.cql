@@ -13,17 +13,15 @@ SELECT * , a FROM t ## line 1:9 mismatched input ',', expected FROM
 SELECT a AS FROM t ## line 1:12 no viable alternative at input 'FROM', expected a name; a reserved word needs double quotes to be a name
 SELECT * FROM ## line 1:13 no viable alternative at input '<EOF>', expected a name
 SELECT * FROM t WHERE ## line 1:21 no viable alternative at input '<EOF>', expected a name, TOKEN or '('
-SELECT * FROM t WHERE a ## line 1:23 no viable alternative at input '<EOF>', expected a comparison, CONTAINS, IN, IS, LIKE or '['
+SELECT * FROM t WHERE a ## line 1:23 no viable alternative at input '<EOF>', expected a comparison, BETWEEN, CONTAINS, IN, IS, LIKE, NOT or '['
 SELECT * FROM t WHERE a =  ## line 1:26 no viable alternative at input '<EOF>', expected a name or a value
 SELECT * FROM t WHERE a = b ## line 1:26 no viable alternative at input 'b', expected a value (a string needs single quotes)
 SELECT * FROM t WHERE a == 1 ## line 1:25 no viable alternative at input '=', expected a name or a value
 SELECT * FROM t WHERE a <> 1 ## line 1:25 no viable alternative at input '>', expected a name or a value
 SELECT * FROM t WHERE 1 = a ## line 1:22 no viable alternative at input '1', expected a name, TOKEN or '('
-SELECT * FROM t WHERE a = 1 OR b = 2 ## line 1:28 no viable alternative at input 'OR', expected end of text, ALLOW, AND, GROUP, LIMIT, ORDER, PER, USING, ';' or an operator
+SELECT * FROM t WHERE a = 1 OR b = 2 ## line 1:28 mismatched input 'OR', expected end of text, ALLOW, AND, GROUP, LIMIT, ORDER, PER, USING, WITH or others
 SELECT * FROM t WHERE a = 1 AND ## line 1:31 no viable alternative at input '<EOF>', expected a name, TOKEN or '('
-SELECT * FROM t WHERE a NOT IN (1) ## line 1:24 no viable alternative at input 'NOT', expected a comparison, CONTAINS, IN, IS, LIKE or '['
 SELECT * FROM t WHERE NOT a = 1 ## line 1:22 no viable alternative at input 'NOT', expected a name, TOKEN or '('; a reserved word needs double quotes to be a name
-SELECT * FROM t WHERE a BETWEEN 1 AND 2 ## line 1:24 no viable alternative at input 'BETWEEN', expected a comparison, CONTAINS, IN, IS, LIKE or '['
 SELECT * FROM t WHERE a IS NULL ## line 1:27 mismatched input 'NULL', expected NOT
 SELECT * FROM t WHERE a IS NOT 1 ## line 1:31 mismatched input '1', expected NULL
 SELECT * FROM t WHERE a IN 1 ## line 1:27 no viable alternative at input '1', expected '(', ':' or '?'
@@ -31,16 +29,16 @@ SELECT * FROM t WHERE a IN (1,) ## line 1:30 no viable alternative at input ')',
 SELECT * FROM t WHERE a IN (b) ## line 1:28 no viable alternative at input 'b', expected a value (a string needs single quotes)
 SELECT * FROM t WHERE (a, b) = 1 ## line 1:31 no viable alternative at input '1', expected a tuple or a bind marker
 SELECT * FROM t WHERE (a, b) IN (1, 2) ## line 1:33 no viable alternative at input '1', expected a tuple or a bind marker
-SELECT * FROM t WHERE (a, b) LIKE (1, 2) ## line 1:29 no viable alternative at input 'LIKE', expected a comparison or IN
+SELECT * FROM t WHERE (a, b) LIKE (1, 2) ## line 1:29 no viable alternative at input 'LIKE', expected a comparison, BETWEEN, IN or NOT
 SELECT * FROM t WHERE (a = 1 AND b = 2) ## line 1:29 mismatched input 'AND', expected ')' or an operator
-SELECT * FROM t WHERE token(a) IN (1) ## line 1:31 no viable alternative at input 'IN', expected a comparison
+SELECT * FROM t WHERE token(a) IN (1) ## line 1:31 no viable alternative at input 'IN', expected a comparison or BETWEEN
 SELECT * FROM t WHERE token() > 1 ## line 1:28 no viable alternative at input ')', expected a name
 SELECT * FROM t WHERE token(1) > 1 ## line 1:28 no viable alternative at input '1', expected a name
-SELECT * FROM t WHERE a.b = 1 ## line 1:23 no viable alternative at input '.', expected a comparison, CONTAINS, IN, IS, LIKE or '['
+SELECT * FROM t WHERE a.b = 1 ## line 1:23 no viable alternative at input '.', expected a comparison, BETWEEN, CONTAINS, IN, IS, LIKE, NOT or '['
 SELECT * FROM t WHERE m['x'] IN (1) ## line 1:29 no viable alternative at input 'IN', expected a comparison
 SELECT * FROM t WHERE m['x'] CONTAINS 1 ## line 1:29 no viable alternative at input 'CONTAINS', expected a comparison
-SELECT * FROM t WHERE f(a) = 1 ## line 1:23 no viable alternative at input '(', expected a comparison, CONTAINS, IN, IS, LIKE or '['
-SELECT * FROM t WHERE a + 1 = 2 ## line 1:24 no viable alternative at input '+', expected a comparison, CONTAINS, IN, IS, LIKE or '['
+SELECT * FROM t WHERE f(a) = 1 ## line 1:23 no viable alternative at input '(', expected a comparison, BETWEEN, CONTAINS, IN, IS, LIKE, NOT or '['
+SELECT * FROM t WHERE a + 1 = 2 ## line 1:24 no viable alternative at input '+', expected a comparison, BETWEEN, CONTAINS, IN, IS, LIKE, NOT or '['
 SELECT * FROM t WHERE expr('x', 1) ## line 1:27 no viable alternative at input ''x'', expected a name
 SELECT * FROM t WHERE a = count(*) ## line 1:26 COUNT(*) is allowed only in a SELECT list, expected a value
 SELECT * FROM t WHERE a = ttl(b) ## line 1:26 ttl(…) is allowed only in a SELECT list, expected a value
@@ -57,19 +55,19 @@ SELECT * FROM t WHERE a = 'x'['y'] ## line 1:29 no viable alternative at input '
 SELECT * FROM t LIMIT ## line 1:21 no viable alternative at input '<EOF>', expected ':', '?', '-' or an integer
 SELECT * FROM t LIMIT 'x' ## line 1:22 no viable alternative at input ''x'', expected ':', '?', '-' or an integer
 SELECT * FROM t LIMIT 1.5 ## line 1:22 no viable alternative at input '1.5', expected ':', '?', '-' or an integer
-SELECT * FROM t LIMIT 1 + 1 ## line 1:24 mismatched input '+', expected end of text, ALLOW, USING or ';'
-SELECT * FROM t LIMIT 1 WHERE a = 1 ## line 1:24 mismatched input 'WHERE', expected end of text, ALLOW, USING or ';'
+SELECT * FROM t LIMIT 1 + 1 ## line 1:24 mismatched input '+', expected end of text, ALLOW, USING, WITH or ';'
+SELECT * FROM t LIMIT 1 WHERE a = 1 ## line 1:24 mismatched input 'WHERE', expected end of text, ALLOW, USING, WITH or ';'
 SELECT * FROM t ALLOW ## line 1:21 mismatched input '<EOF>', expected FILTERING
 SELECT * FROM t ORDER a ## line 1:22 mismatched input 'a', expected BY
 SELECT * FROM t ORDER BY  ## line 1:25 no viable alternative at input '<EOF>', expected a name
-SELECT * FROM t ORDER BY a b ## line 1:27 mismatched input 'b', expected end of text, ALLOW, ANN, ASC, DESC, LIMIT, PER, USING, ',' or ';'
+SELECT * FROM t ORDER BY a b ## line 1:27 mismatched input 'b', expected end of text, ALLOW, ANN, ASC, DESC, LIMIT, PER, USING, WITH or others
 SELECT * FROM t ORDER BY a ANN [1] ## line 1:31 mismatched input '[', expected OF
 SELECT * FROM t GROUP BY ## line 1:24 no viable alternative at input '<EOF>', expected a name or a value
 SELECT * FROM t PER PARTITION 3 ## line 1:30 mismatched input '3', expected LIMIT
-SELECT * FROM t LIMIT 3 PER PARTITION LIMIT 3 ## line 1:24 mismatched input 'PER', expected end of text, ALLOW, USING or ';'
+SELECT * FROM t LIMIT 3 PER PARTITION LIMIT 3 ## line 1:24 mismatched input 'PER', expected end of text, ALLOW, USING, WITH or ';'
 SELECT * FROM t; SELECT * FROM u ## line 1:17 mismatched input 'SELECT', expected end of text or ';'
-SELECT * FROM t x ## line 1:16 no viable alternative at input 'x', expected end of text, ALLOW, GROUP, LIMIT, ORDER, PER, USING, WHERE, ';' or '.'
-SELECT * FROM a.b.c ## line 1:17 mismatched input '.', expected end of text, ALLOW, GROUP, LIMIT, ORDER, PER, USING, WHERE or ';'
+SELECT * FROM t x ## line 1:16 mismatched input 'x', expected end of text, ALLOW, GROUP, LIMIT, ORDER, PER, USING, WHERE, WITH or others
+SELECT * FROM a.b.c ## line 1:17 mismatched input '.', expected end of text, ALLOW, GROUP, LIMIT, ORDER, PER, USING, WHERE, WITH or ';'
 SELECT * FROM 't' ## line 1:14 no viable alternative at input ''t'', expected a name
 SELECT * FROM ? ## line 1:14 Bind variables cannot be used for table names
 SELECT * FROM 1t ## line 1:14 no viable alternative at input '1', expected a name
@@ -158,7 +156,7 @@ BEGIN TRANSACTION COMMIT ## line 1:24 mismatched input '<EOF>', expected TRANSAC
 BEGIN TRANSACTION SELECT *; COMMIT TRANSACTION ## line 1:18 a SELECT with *, JSON or DISTINCT needs a FROM clause
 BEGIN TRANSACTION USING REQUEST TOKEN 'a' AND REQUEST TOKEN 'b' COMMIT TRANSACTION ## line 1:46 USING specifies the same option twice
 BEGIN TRANSACTION IF a IS NULL THEN COMMIT TRANSACTION ## line 1:36 no viable alternative at input 'COMMIT', expected DELETE, END, INSERT or UPDATE
-SELECT * FROM t SINCE 1 ## line 1:16 no viable alternative at input 'SINCE', expected end of text, ALLOW, GROUP, LIMIT, ORDER, PER, USING, WHERE, ';' or '.'
+SELECT * FROM t SINCE 1 ## line 1:16 mismatched input 'SINCE', expected end of text, ALLOW, GROUP, LIMIT, ORDER, PER, USING, WHERE, WITH or others
 USE ## line 1:3 no viable alternative at input '<EOF>', expected a name
 USE a.b ## line 1:5 mismatched input '.', expected end of text or ';'
 USE 'ks' ## line 1:4 no viable alternative at input ''ks'', expected a name

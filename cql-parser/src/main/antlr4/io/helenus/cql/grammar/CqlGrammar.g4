@@ -1,4 +1,4 @@
-/// The sentences of CQL as Apache Cassandra 5.0 speaks it. Shape only: the builders of
+/// The sentences of CQL as Apache Cassandra 6 speaks it. Shape only: the builders of
 /// io.helenus.cql check what a grammar says badly (where a column may stand inside a term,
 /// duplicate properties, …).
 ///
@@ -88,7 +88,12 @@ fromClause
       (PER PARTITION LIMIT perPartitionLimit=intValue)?
       (LIMIT limit=intValue)?
       (ALLOW FILTERING)?
+      (WITH indexHint (AND indexHint)?)?
       (USING timeout)?
+    ;
+
+indexHint
+    : (INCLUDED_INDEXES | EXCLUDED_INDEXES) EQ LBRACE (tableName (COMMA tableName)*)? RBRACE
     ;
 
 since
@@ -238,16 +243,21 @@ where
 relation
     : identifier
       ( comparator value=term
-      | CONTAINS CONTAINS_KEY? value=term
+      | between
+      | NOT? CONTAINS CONTAINS_KEY? value=term
       | LIKE value=term
       | IS NOT NULL
-      | IN inValues
+      | NOT? IN inValues
       | LBRACKET key=term RBRACKET comparator value=term
-      )                                                         # columnRelation
-    | TOKEN LPAREN identifiers RPAREN comparator term           # tokenRelation
-    | EXPR LPAREN identifier COMMA term RPAREN                  # indexRelation
-    | LPAREN identifiers RPAREN (comparator term | IN inValues) # tupleRelation
-    | LPAREN relation RPAREN                                    # nestedRelation
+      )                                                                        # columnRelation
+    | TOKEN LPAREN identifiers RPAREN (comparator term | between)              # tokenRelation
+    | EXPR LPAREN identifier COMMA term RPAREN                                 # indexRelation
+    | LPAREN identifiers RPAREN (comparator term | between | NOT? IN inValues) # tupleRelation
+    | LPAREN relation RPAREN                                                   # nestedRelation
+    ;
+
+between
+    : BETWEEN term AND term
     ;
 
 comparator
@@ -764,9 +774,9 @@ plainWord
     | extensionWord
     ;
 
-// Not keywords in Cassandra, so they may also name a user.
+// Not keywords in Cassandra 5.0, so they may also name a user.
 extensionWord
-    : ANALYZE | ATTACH | ATTACHED | CHANGES | COMMIT | CONTEXT | DETACH | EFFECTIVE | END | EXPLAIN
-    | HEARTBEAT | LET | LEVEL | LEVELS | REQUEST | RESTORE | SERVICE | SERVICE_LEVEL
-    | SERVICE_LEVELS | SINCE | THEN | TIMEOUT | TRANSACTION
+    : ANALYZE | ATTACH | ATTACHED | BETWEEN | CHANGES | COMMIT | CONTEXT | DETACH | EFFECTIVE | END
+    | EXCLUDED_INDEXES | EXPLAIN | HEARTBEAT | INCLUDED_INDEXES | LET | LEVEL | LEVELS | REQUEST
+    | RESTORE | SERVICE | SERVICE_LEVEL | SERVICE_LEVELS | SINCE | THEN | TIMEOUT | TRANSACTION
     ;

@@ -10,6 +10,8 @@ public enum ComparisonOperator {
     NE("!="),
     CONTAINS("CONTAINS"),
     CONTAINS_KEY("CONTAINS KEY"),
+    NOT_CONTAINS("NOT CONTAINS"),
+    NOT_CONTAINS_KEY("NOT CONTAINS KEY"),
     LIKE("LIKE");
 
     private final String symbol;

@@ -2,14 +2,15 @@ package io.helenus.cql.ast;
 
 import java.util.List;
 
-/// One relation of a WHERE clause. The relations of a clause are combined with AND.
+/// One relation of a WHERE clause. The relations of a clause are combined with AND. `BETWEEN` is parsed as two
+/// relations, with `>=` and `<=`.
 public sealed interface Relation {
     /// `column operator value`, with any operator.
     record Compare(Identifier column, ComparisonOperator operator, Term value)
             implements Relation {}
 
-    /// `column IN values`
-    record In(Identifier column, InValues values) implements Relation {}
+    /// `column [NOT] IN values`
+    record In(Identifier column, boolean negated, InValues values) implements Relation {}
 
     /// `column IS NOT NULL`
     record IsNotNull(Identifier column) implements Relation {}
@@ -35,8 +36,8 @@ public sealed interface Relation {
         }
     }
 
-    /// `(columns) IN values`; each value is a [Term.TupleLiteral] or a [Term.BindMarker].
-    record InTuple(List<Identifier> columns, InValues values) implements Relation {
+    /// `(columns) [NOT] IN values`; each value is a [Term.TupleLiteral] or a [Term.BindMarker].
+    record InTuple(List<Identifier> columns, boolean negated, InValues values) implements Relation {
         public InTuple {
             columns = List.copyOf(columns);
         }

@@ -20,6 +20,7 @@ public record Select(
         @Nullable Term perPartitionLimit,
         @Nullable Term limit,
         boolean allowFiltering,
+        IndexHints hints,
         @Nullable Term timeout,
         @Nullable Changes changes)
         implements CqlStatement {
@@ -43,12 +44,23 @@ public record Select(
                 perPartitionLimit,
                 limit,
                 allowFiltering,
+                hints,
                 timeout,
                 changes);
     }
 
     /// `FROM CHANGES OF table SINCE since [WITH HEARTBEAT]`; without `SINCE`, `since` is [Term#NULL].
     public record Changes(Term since, boolean heartbeat) {}
+
+    /// `WITH included_indexes = {…} AND excluded_indexes = {…}`
+    public record IndexHints(List<QualifiedName> included, List<QualifiedName> excluded) {
+        public static final IndexHints NONE = new IndexHints(List.of(), List.of());
+
+        public IndexHints {
+            included = List.copyOf(included);
+            excluded = List.copyOf(excluded);
+        }
+    }
 
     /// What is selected.
     public sealed interface Selection {}

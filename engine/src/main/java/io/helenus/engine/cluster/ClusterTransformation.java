@@ -1,6 +1,7 @@
 package io.helenus.engine.cluster;
 
 import io.helenus.engine.cluster.auth.RoleChange;
+import io.helenus.engine.schema.SchemaCodec;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableRestore;
@@ -34,7 +35,8 @@ public sealed interface ClusterTransformation {
             if (restore != null && restore.parallel() != null) {
                 return FeatureLevel.SIX;
             }
-            if (change instanceof SchemaTransformation.TruncateTable
+            if (SchemaCodec.needsFormat3(change)
+                    || change instanceof SchemaTransformation.TruncateTable
                     || change instanceof SchemaTransformation.CreateTable(var created)
                             && created.incarnation() != 0) {
                 return FeatureLevel.SIX;

@@ -99,9 +99,12 @@ import java.util.UUID;
 /// first format is written, so that nodes of adjacent releases stay compatible for as long as possible and the schema
 /// version, a hash over the transformations, is unchanged. A reader may skip unknown tags from 128 on. An unknown lower
 /// tag, kind, option or type is rejected, because a newer release wrote it.
+///
+/// Format 3 has the layout of format 2. It is written only for a view condition with a negation.
 public final class SchemaCodec {
     private static final int FORMAT_1 = 1;
-    private static final int FORMAT = 2;
+    private static final int FORMAT_2 = 2;
+    private static final int FORMAT = 3;
 
     private SchemaCodec() {}
 
@@ -111,8 +114,10 @@ public final class SchemaCodec {
                 transformation instanceof CreateTable(TableSchema table)
                         ? List.of(table)
                         : List.of();
+        boolean needsFormat3 = needsFormat3(transformation);
         boolean hasAdditions =
-                TableAdditions.isAny(tables)
+                needsFormat3
+                        || TableAdditions.isAny(tables)
                         || transformation instanceof CreateIndex
                         || transformation instanceof DropIndex
                         || transformation instanceof AlterMask
@@ -121,7 +126,9 @@ public final class SchemaCodec {
                         || transformation instanceof AddColumns add
                                 && (add.hasReturning() || MaskCodec.isAny(add.columns()))
                         || transformation instanceof FunctionTransformation;
-        out.u8(format(hasAdditions)).u8(kind(transformation)).string(transformation.keyspace());
+        out.u8(format(hasAdditions, needsFormat3))
+                .u8(kind(transformation))
+                .string(transformation.keyspace());
         switch (transformation) {
             case CreateKeyspace(_, var replication, boolean durable) ->
                     out.params(replication, durable);
@@ -170,9 +177,23 @@ public final class SchemaCodec {
         return out.toBytes();
     }
 
-    /// The first one that can say it all.
-    static int format(boolean hasAdditions) {
-        return hasAdditions ? FORMAT : FORMAT_1;
+    /// The oldest format that can express the content.
+    static int format(boolean hasAdditions, boolean needsFormat3) {
+        if (needsFormat3) {
+            return FORMAT;
+        }
+        return hasAdditions ? FORMAT_2 : FORMAT_1;
+    }
+
+    /// Whether only nodes that support feature level 6 can decode the transformation.
+    public static boolean needsFormat3(SchemaTransformation transformation) {
+        return transformation instanceof CreateTable(TableSchema table) && needsFormat3(table);
+    }
+
+    static boolean needsFormat3(TableSchema table) {
+        ViewSchema view = table.view();
+        return view != null
+                && view.conditions().stream().anyMatch(each -> each.operator().isNegation());
     }
 
     private static int kind(SchemaTransformation transformation) {
@@ -281,11 +302,11 @@ public final class SchemaCodec {
         if (NewerVersionException.isNewer(format, FORMAT)) {
             throw new NewerVersionException("The schema", format, FORMAT);
         }
-        if (format != FORMAT && format != FORMAT_1) {
+        if (format < FORMAT_1 || format > FORMAT) {
             throw new InvalidSchemaBytesException(
                     "schema format %d, this release knows up to %d".formatted(format, FORMAT));
         }
-        return format == FORMAT;
+        return format != FORMAT_1;
     }
 
     /// The version that follows: an MD5 of the one before, the epoch and the transformation.

@@ -10,8 +10,7 @@ import java.util.List;
 ///
 /// @param columns ids in the base table: one column, or several clustering columns that are compared together
 /// @param isTuple whether the columns are in parentheses: `(a, b) > (1, 2)`
-/// @param values the operands, each with one non-null value per column. Only `IN` may have several; with none, no row
-///     is in the view
+/// @param values the operands, each with one non-null value per column. Only `IN` and `NOT IN` may have several
 /// @param valueText the right-hand side as written in the statement, empty if there is none
 public record ViewCondition(
         List<Integer> columns,
@@ -29,12 +28,24 @@ public record ViewCondition(
         GREATER_OR_EQUAL(">="),
         IN("IN"),
         CONTAINS("CONTAINS"),
-        CONTAINS_KEY("CONTAINS KEY");
+        CONTAINS_KEY("CONTAINS KEY"),
+        NOT_EQUAL("!="),
+        NOT_IN("NOT IN"),
+        NOT_CONTAINS("NOT CONTAINS"),
+        NOT_CONTAINS_KEY("NOT CONTAINS KEY");
 
         private final String text;
 
         Operator(String text) {
             this.text = text;
+        }
+
+        /// Whether a row is in the view if it matches none of the operands.
+        public boolean isNegation() {
+            return switch (this) {
+                case NOT_EQUAL, NOT_IN, NOT_CONTAINS, NOT_CONTAINS_KEY -> true;
+                default -> false;
+            };
         }
     }
 
@@ -45,7 +56,7 @@ public record ViewCondition(
         int most =
                 switch (operator) {
                     case IS_NOT_NULL -> 0;
-                    case IN -> Integer.MAX_VALUE;
+                    case IN, NOT_IN -> Integer.MAX_VALUE;
                     default -> 1;
                 };
         boolean isSound =

@@ -35,10 +35,14 @@ public final class WholeSchemaCodec {
                         .toList();
         List<TableSchema> tables =
                 keyspaces.stream().flatMap(each -> each.tables().values().stream()).toList();
+        boolean needsFormat3 = tables.stream().anyMatch(SchemaCodec::needsFormat3);
         boolean hasAdditions =
-                TableAdditions.isAny(tables)
+                needsFormat3
+                        || TableAdditions.isAny(tables)
                         || keyspaces.stream().anyMatch(each -> !each.functions().isEmpty());
-        out.u8(SchemaCodec.format(hasAdditions)).i64(schema.epoch()).uuid(schema.version());
+        out.u8(SchemaCodec.format(hasAdditions, needsFormat3))
+                .i64(schema.epoch())
+                .uuid(schema.version());
         out.list(keyspaces, this::write);
         if (hasAdditions) {
             TableAdditions.write(tables, keyspaces, out);

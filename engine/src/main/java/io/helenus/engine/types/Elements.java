@@ -155,4 +155,13 @@ public final class Elements {
     private static InvalidValueException notEnough(String what) {
         return new InvalidValueException("Not enough bytes to read a " + what);
     }
+
+    /// Moves from the start to the element at an index, and returns whether there is one.
+    public boolean skipTo(int index) {
+        int skipped = 0;
+        while (skipped <= index && next()) {
+            skipped++;
+        }
+        return index >= 0 && skipped > index;
+    }
 }

@@ -40,6 +40,7 @@ class ClusterQueryTest {
                     "counters.cql",
                     "grouping.cql",
                     "indexes.cql",
+                    "negations.cql",
                     "partitions.cql",
                     "selects.cql",
                     "transactions.cql",

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Replays scripts whose answers an Apache Cassandra 5.0.6 gave, see [Script]; every statement without
+/// Replays scripts whose answers an Apache Cassandra gave, see [Script]; every statement without
 /// paging, every SELECT prepared and in small pages too; once from memtables, once with a flush after
 /// each statement.
 class QueryConformanceTest {

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -87,6 +88,7 @@ final class RandomWhere {
     /// Whether it has something that Cassandra is known to answer wrongly. It
     ///
     /// - does not see that a column of descending order is a collection,
+    /// - lets NOT CONTAINS match a null collection if that has a tombstone,
     /// - takes null for less than all values of a clustering column, and stops at null within IN,
     /// - takes an empty text in `(columns) IN` for one that is not set,
     /// - goes around the ring from the greater to the lesser token beside the partition's key,
@@ -151,7 +153,7 @@ final class RandomWhere {
                 if (percent(write ? 95 : 88)) {
                     equal(column);
                 } else if (percent(70)) {
-                    in(column);
+                    in(column, false);
                 } else if (percent(50)) {
                     any(column);
                 }
@@ -160,9 +162,12 @@ final class RandomWhere {
             any(any(table.partition));
         }
         if (choice >= 70 && choice < 85 || percent(write ? 1 : 4)) {
-            token();
-            if (percent(40)) {
-                token();
+            if (percent(15)) {
+                between(this::token);
+                return;
+            }
+            for (int i = percent(40) ? 2 : 1; i > 0; i--) {
+                token(percent(15) ? "=" : any(INEQUALITIES));
             }
         }
     }
@@ -181,17 +186,20 @@ final class RandomWhere {
                 if (percent(50)) {
                     tuple(next, "=");
                 } else {
-                    tupleIn(next);
+                    tupleIn(next, false);
                 }
             } else if (percent(80)) {
                 equal(next.getFirst());
             } else {
-                in(next.getFirst());
+                in(next.getFirst(), false);
             }
             at += count;
         }
         if (!rows && at < columns.size() && percent(60)) {
             interval(columns.subList(at, columns.size()));
+        }
+        while (!rows && at < columns.size() && percent(25)) {
+            exclusion(columns.subList(at, at + 1 + random.nextInt(columns.size() - at)));
         }
         if (percent(write ? 10 : 20)) {
             for (int i = 1 + random.nextInt(2); i > 0; i--) {
@@ -202,7 +210,7 @@ final class RandomWhere {
                 } else {
                     List<Column> several = columns.subList(first, first + count);
                     if (percent(20)) {
-                        tupleIn(several);
+                        tupleIn(several, percent(20));
                     } else {
                         tuple(several, percent(30) ? "=" : any(INEQUALITIES));
                     }
@@ -211,38 +219,72 @@ final class RandomWhere {
         }
     }
 
+    private void exclusion(List<Column> columns) {
+        boolean isTuple = columns.size() > 1 || columns.getFirst().isKey() && percent(10);
+        if (percent(50)) {
+            compare(columns, isTuple, "!=");
+        } else if (isTuple) {
+            tupleIn(columns, true);
+        } else {
+            in(columns.getFirst(), true);
+        }
+    }
+
+    /// Joins a lower and an upper bound into one relation.
+    private void between(Consumer<String> comparison) {
+        comparison.accept(">=");
+        Relation lower = relations.removeLast();
+        comparison.accept("<=");
+        Relation upper = relations.removeLast();
+        values.addAll(lower.values);
+        values.addAll(upper.values);
+        add(
+                lower.text.replaceFirst(">=", "BETWEEN") + upper.text.replaceFirst(".*?<=", " AND"),
+                List.of(),
+                lower.accepts.and(upper.accepts));
+    }
+
     private void interval(List<Column> columns) {
+        if (percent(20)) {
+            List<Column> some = columns.subList(0, 1 + random.nextInt(columns.size()));
+            between(operator -> compare(some, some.size() > 1, operator));
+            return;
+        }
         for (int i = percent(40) ? 2 : 1; i > 0; i--) {
             List<Column> some =
                     percent(60)
                             ? columns.subList(0, 1)
                             : columns.subList(0, 1 + random.nextInt(columns.size()));
             String operator = INEQUALITIES.get(2 * (i - 1) + random.nextInt(2));
-            if (some.size() == 1 && percent(80)) {
-                compare(some.getFirst(), operator);
-            } else {
-                tuple(some, operator);
-            }
+            compare(some, some.size() > 1 || percent(20), operator);
         }
     }
 
+    private static boolean isCollection(Column column) {
+        return column.type() instanceof PlainType.Elements
+                || column.type() instanceof PlainType.Map;
+    }
+
+    private static boolean hasDescendingCollection(List<Column> columns) {
+        return columns.stream().anyMatch(column -> column.descending() && isCollection(column));
+    }
+
     private void any(Column column) {
-        boolean collection =
-                column.type() instanceof PlainType.Elements
-                        || column.type() instanceof PlainType.Map;
-        if (percent(collection ? 60 : 3)) {
+        if (percent(isCollection(column) ? 60 : 3)) {
             contains(column);
             return;
         }
-        int choice = random.nextInt(20);
+        int choice = random.nextInt(26);
         if (choice < 8) {
             equal(column);
         } else if (choice < 16) {
             compare(column, any(INEQUALITIES));
         } else if (choice < 19) {
-            in(column);
+            in(column, false);
+        } else if (choice < 21) {
+            between(operator -> compare(column, operator));
         } else {
-            compare(column, "!=");
+            exclusion(List.of(column));
         }
     }
 
@@ -302,6 +344,14 @@ final class RandomWhere {
         given.add(column);
     }
 
+    private void compare(List<Column> columns, boolean isTuple, String operator) {
+        if (isTuple) {
+            tuple(columns, operator);
+        } else {
+            compare(columns.getFirst(), operator);
+        }
+    }
+
     private void compare(Column column, String operator) {
         Object value = value(column);
         boolean before = unusual;
@@ -318,7 +368,7 @@ final class RandomWhere {
                 });
     }
 
-    private void in(Column column) {
+    private void in(Column column, boolean negated) {
         List<Object> wanted = new ArrayList<>();
         for (int i = random.nextInt(20) == 0 ? 0 : 1 + random.nextInt(3); i > 0; i--) {
             wanted.add(value(column));
@@ -335,17 +385,22 @@ final class RandomWhere {
                             .collect(Collectors.joining(", ", "(", ")"));
             beyondPeer |= unusual && !before;
         }
-        given.add(column);
-        clusteringIn |= column.role() == Column.Role.CLUSTERING;
+        if (!negated) {
+            given.add(column);
+        }
+        inequalities |= negated;
+        clusteringIn |= !negated && column.role() == Column.Role.CLUSTERING;
         emptyIn |= wanted.isEmpty();
         add(
-                column.name() + " IN " + text,
+                column.name() + (negated ? " NOT IN " : " IN ") + text,
                 List.of(column),
                 row -> {
                     Object actual = row.get(column);
                     return actual != null
-                            && wanted.stream()
-                                    .anyMatch(each -> column.type().compare(actual, each) == 0);
+                            && negated
+                                    != wanted.stream()
+                                            .anyMatch(each ->
+                                                    column.type().compare(actual, each) == 0);
                 });
     }
 
@@ -376,6 +431,7 @@ final class RandomWhere {
     }
 
     private void tuple(List<Column> columns, String operator) {
+        beyondPeer |= hasDescendingCollection(columns);
         List<Object> tuple = columns.stream().map(this::value).toList();
         inequalities |= !operator.equals("=");
         columnsCompared |= !operator.equals("=");
@@ -385,9 +441,11 @@ final class RandomWhere {
                 row -> holds(operator, tupleType(columns).compare(tupleOf(columns, row), tuple)));
     }
 
-    private void tupleIn(List<Column> columns) {
+    private void tupleIn(List<Column> columns, boolean negated) {
+        beyondPeer |= hasDescendingCollection(columns);
         List<List<Object>> tuples = new ArrayList<>();
-        clusteringIn = true;
+        clusteringIn |= !negated;
+        inequalities |= negated;
         for (int i = 1 + random.nextInt(3); i > 0; i--) {
             List<Object> tuple = columns.stream().map(this::value).toList();
             tuples.add(tuple);
@@ -417,17 +475,20 @@ final class RandomWhere {
             text = "(" + String.join(", ", terms) + ")";
         }
         add(
-                names(columns) + " IN " + text,
+                names(columns) + (negated ? " NOT IN " : " IN ") + text,
                 columns,
                 row ->
-                        tuples.stream()
-                                .anyMatch(tuple ->
-                                        tupleType(columns).compare(tupleOf(columns, row), tuple)
-                                                == 0));
+                        negated
+                                != tuples.stream()
+                                        .anyMatch(tuple ->
+                                                tupleType(columns)
+                                                                .compare(
+                                                                        tupleOf(columns, row),
+                                                                        tuple)
+                                                        == 0));
     }
 
-    private void token() {
-        String operator = percent(15) ? "=" : any(INEQUALITIES);
+    private void token(String operator) {
         tokens++;
         long token;
         String text;
@@ -465,6 +526,9 @@ final class RandomWhere {
 
     private void contains(Column column) {
         beyondPeer |= column.descending();
+        boolean negated = percent(35);
+        beyondPeer |= negated && !column.isKey();
+        String contains = column.name() + (negated ? " NOT CONTAINS " : " CONTAINS ");
         if (column.type() instanceof PlainType.Map map) {
             Object key = map.key().random(random);
             Object value = map.value().random(random);
@@ -472,26 +536,30 @@ final class RandomWhere {
             String text =
                     switch (choice) {
                         case 0 ->
-                                "%s[%s] = %s"
+                                (negated ? "%s[%s] != %s" : "%s[%s] = %s")
                                         .formatted(
                                                 column.name(),
                                                 term(map.key(), key),
                                                 term(map.value(), value));
-                        case 1 -> column.name() + " CONTAINS KEY " + term(map.key(), key);
-                        default -> column.name() + " CONTAINS " + term(map.value(), value);
+                        case 1 -> contains + "KEY " + term(map.key(), key);
+                        default -> contains + term(map.value(), value);
                     };
             add(
                     text,
                     List.of(column),
                     row -> {
                         List<?> pairs = (List<?>) row.get(column);
-                        return pairs != null
-                                && pairs.stream()
+                        if (pairs == null) {
+                            return false;
+                        }
+                        List<?> found =
+                                pairs.stream()
                                         .map(pair -> (List<?>) pair)
-                                        .anyMatch(pair ->
-                                                (choice == 2 || pair.getFirst().equals(key))
-                                                        && (choice == 1
-                                                                || pair.getLast().equals(value)));
+                                        .filter(pair -> choice == 2 || pair.getFirst().equals(key))
+                                        .map(List::getLast)
+                                        .toList();
+                        boolean matches = choice == 1 ? !found.isEmpty() : found.contains(value);
+                        return matches != negated && (choice != 0 || !found.isEmpty());
                     });
             return;
         }
@@ -501,11 +569,11 @@ final class RandomWhere {
                         : column.type();
         Object value = type.random(random);
         add(
-                column.name() + " CONTAINS " + term(type, value),
+                contains + term(type, value),
                 List.of(column),
                 row -> {
                     Object actual = row.get(column);
-                    return actual instanceof List<?> all && all.contains(value);
+                    return actual instanceof List<?> all && all.contains(value) != negated;
                 });
     }
 }

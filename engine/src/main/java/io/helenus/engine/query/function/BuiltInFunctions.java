@@ -34,6 +34,7 @@ final class BuiltInFunctions {
         MaskFunctions.addTo(table);
         VectorFunctions.addTo(table);
         JsonFunctions.addTo(table);
+        SizeFunctions.addTo(table);
         return table;
     }
 }

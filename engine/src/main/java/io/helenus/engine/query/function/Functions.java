@@ -58,8 +58,16 @@ public final class Functions {
 
     /// The name of user-defined functions, if there are none of ours that a call may mean.
     public @Nullable String onlyOfUser(Term.FunctionCall call) {
-        List<ScalarFunction> found = isOurs(call.name()) ? List.of() : users(call);
+        List<ScalarFunction> found =
+                isOurs(call.name()) && !isShadowed(call) ? List.of() : users(call);
         return found.isEmpty() ? null : found.getFirst().qualifiedName();
+    }
+
+    /// Whether a user-defined function hides a built-in one that Cassandra 5.0 lacks, so that existing calls keep their meaning.
+    private boolean isShadowed(Term call) {
+        return call instanceof Term.FunctionCall(QualifiedName name, _)
+                && SizeFunctions.NAMES.contains(name.name().text())
+                && !users(call).isEmpty();
     }
 
     private static boolean isOurs(QualifiedName function) {
@@ -205,6 +213,9 @@ public final class Functions {
     private List<ScalarFunction> candidates(
             Term call, List<Term> arguments, @Nullable CqlType expected, ArgumentTypes types) {
         List<ScalarFunction> all = new ArrayList<>(users(call));
+        if (isShadowed(call)) {
+            return all;
+        }
         try {
             all.addAll(builtIn(call, arguments, expected, types));
         } catch (CqlException e) {

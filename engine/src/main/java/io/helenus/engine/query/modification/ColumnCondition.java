@@ -225,7 +225,8 @@ public final class ColumnCondition {
                 case GE -> compared != null && wanted.compare(compared, 0, compared.length) >= 0;
                 case CONTAINS -> compared != null && contains(compared, type instanceof MapType);
                 case CONTAINS_KEY -> compared != null && contains(compared, false);
-                case LIKE -> throw new IllegalStateException("The grammar has no LIKE here");
+                case LIKE, NOT_CONTAINS, NOT_CONTAINS_KEY ->
+                        throw new IllegalStateException("The grammar has no " + operator + " here");
             };
         }
 

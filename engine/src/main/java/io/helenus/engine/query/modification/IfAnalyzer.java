@@ -145,8 +145,8 @@ final class IfAnalyzer {
                                             .formatted(RelationBinder.kinds(type)));
                 }
             }
-            case EQ, NE, LIKE -> {
-                // Any type has them, and the grammar no LIKE.
+            default -> {
+                // Every type has = and !=.
             }
         }
         ValueTerm bound = binder.bind(value, spec(name, type));

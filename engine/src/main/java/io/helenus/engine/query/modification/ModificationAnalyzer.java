@@ -234,7 +234,7 @@ public final class ModificationAnalyzer {
                 operations.add(operation);
             }
         }
-        KeyRelations keys = KeyRelations.of(table, binder, update.where(), "UPDATE");
+        KeyRelations keys = KeyRelations.of(table, update.where(), "UPDATE");
         boolean staticOnly = !regulars && (condition == null || !condition.readsRegular());
         if (staticOnly && keys.hasClustering()) {
             throw staticsOnly("UPDATE");
@@ -500,7 +500,7 @@ public final class ModificationAnalyzer {
                 operations.add(deletion(deletion, column));
             }
         }
-        KeyRelations keys = KeyRelations.of(table, binder, delete.where(), "DELETE");
+        KeyRelations keys = KeyRelations.of(table, delete.where(), "DELETE");
         boolean staticOnly = !operations.isEmpty() && !regulars;
         if (staticOnly
                 && keys.hasClustering()

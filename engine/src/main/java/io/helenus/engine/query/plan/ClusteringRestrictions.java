@@ -159,7 +159,7 @@ public final class ClusteringRestrictions {
     }
 
     /// What the columns of an equality or an IN may be, as it was given.
-    private static List<byte[][]> values(Restriction step, Evaluation evaluation, Slice scratch) {
+    static List<byte[][]> values(Restriction step, Evaluation evaluation, Slice scratch) {
         return switch (step) {
             case Equal(List<ColumnSchema> its, TupleTerm values) ->
                     List.<byte[][]>of(values.evaluateEqual(evaluation, scratch, its));
@@ -349,7 +349,33 @@ public final class ClusteringRestrictions {
             List<PositionRange> other = half(upper, its, false, evaluation, scratch, nullIsBound);
             ranges = intersect(ranges, other);
         }
-        return ranges;
+        return interval.excluded().isEmpty()
+                ? ranges
+                : intersect(ranges, complement(interval.excluded(), evaluation, scratch));
+    }
+
+    /// The gaps between the excluded clustering prefixes, of which one may contain another.
+    private static List<PositionRange> complement(
+            List<Restriction> excluded, Evaluation evaluation, Slice scratch) {
+        List<byte[]> prefixes = new ArrayList<>();
+        for (Restriction each : excluded) {
+            for (byte[][] values : values(each, evaluation, scratch)) {
+                Combinations.charge(0);
+                prefixes.add(encode(values, each.columns()));
+            }
+        }
+        List<PositionRange> gaps = new ArrayList<>();
+        PositionRange all = whole(new byte[0]);
+        byte[] start = all.start();
+        for (byte[] prefix : sortedUnique(prefixes)) {
+            PositionRange hole = whole(prefix);
+            if (Arrays.compareUnsigned(hole.end(), start) > 0) {
+                add(gaps, new PositionRange(start, hole.start()));
+                start = hole.end();
+            }
+        }
+        add(gaps, new PositionRange(start, all.end()));
+        return gaps;
     }
 
     /// All positions on one side of a bound. With columns of both directions that is one range for

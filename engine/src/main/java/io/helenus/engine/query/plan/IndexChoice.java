@@ -106,11 +106,15 @@ public final class IndexChoice {
     private static List<RowFilter> filters(Restriction restriction) {
         boolean isOfOne =
                 restriction.columns().size() == 1
-                        && !(restriction instanceof Restriction.Interval(_, _, _, boolean tuple)
-                                && tuple);
+                        && !(restriction instanceof Restriction.Interval interval
+                                && interval.tuple());
         return isOfOne && !(restriction instanceof Restriction.In)
                 ? restriction.filters()
                 : List.of();
+    }
+
+    private static List<RowFilter> bounds(Restriction interval) {
+        return filters(interval).stream().filter(each -> each.question() == Lookup.RANGE).toList();
     }
 
     private void addConditions(Restriction restriction) {
@@ -120,7 +124,7 @@ public final class IndexChoice {
                 if (isAnswered(index, filter)) {
                     conditions.add(
                             new IndexCondition(
-                                    index, isRange ? filters(restriction) : List.of(filter)));
+                                    index, isRange ? bounds(restriction) : List.of(filter)));
                     break;
                 }
             }

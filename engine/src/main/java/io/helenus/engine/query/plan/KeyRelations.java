@@ -4,7 +4,6 @@ import io.helenus.cql.ast.ComparisonOperator;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.Relation;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.term.TermBinder;
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -22,18 +21,12 @@ import java.util.Set;
 public record KeyRelations(
         TableSchema table, List<Relation> relations, Set<String> given, List<String> others) {
     /// @param kind `UPDATE` or `DELETE`
-    public static KeyRelations of(
-            TableSchema table, TermBinder binder, List<Relation> relations, String kind) {
+    public static KeyRelations of(TableSchema table, List<Relation> relations, String kind) {
         IndexExpressions.refuseInWrites(relations);
         KeyRelations keys =
                 new KeyRelations(table, new ArrayList<>(), new HashSet<>(), new ArrayList<>());
         for (Relation relation : relations) {
-            if (relation instanceof Relation.Compare compare) {
-                if (compare.operator() == ComparisonOperator.LIKE) {
-                    Restriction _ = new RelationBinder(table, binder, List.of()).bind(compare);
-                }
-                requireOperator(table, compare, kind);
-            }
+            requireOperator(table, relation, kind);
             keys.add(relation);
         }
         boolean named =
@@ -75,14 +68,23 @@ public record KeyRelations(
         }
     }
 
-    private static void requireOperator(TableSchema table, Relation.Compare relation, String kind) {
-        ComparisonOperator operator = relation.operator();
-        if (operator == ComparisonOperator.CONTAINS
-                || operator == ComparisonOperator.CONTAINS_KEY) {
-            throw CqlException.invalid("Cannot use %s with %s".formatted(kind, operator.symbol()));
+    private static void requireOperator(TableSchema table, Relation relation, String kind) {
+        if (relation instanceof Relation.Compare compare) {
+            switch (compare.operator()) {
+                case LIKE -> throw RelationBinder.unsupportedLike(compare);
+                case CONTAINS, CONTAINS_KEY, NOT_CONTAINS, NOT_CONTAINS_KEY ->
+                        throw CqlException.invalid(
+                                "Cannot use %s with %s"
+                                        .formatted(kind, compare.operator().symbol()));
+                default -> {}
+            }
         }
-        ColumnSchema column = WhereAnalyzer.column(table, relation.column());
-        if (isSlice(operator) && column.kind() == ColumnKind.PARTITION_KEY) {
+        boolean isOfOneColumn =
+                relation instanceof Relation.Compare || relation instanceof Relation.In;
+        if (isOfOneColumn
+                && isSlice(relation)
+                && WhereAnalyzer.column(table, columns(relation).getFirst()).kind()
+                        == ColumnKind.PARTITION_KEY) {
             throw CqlException.invalid(
                     "Only EQ and IN relation are supported on the partition key (unless you use the token() function) for %s statements"
                             .formatted(kind));
@@ -110,19 +112,22 @@ public record KeyRelations(
 
     /// Whether clustering columns are bounded instead of given.
     public boolean hasSlice() {
-        for (Relation relation : relations) {
-            if (relation instanceof Relation.Compare compare && isSlice(compare.operator())
-                    || relation instanceof Relation.CompareTuple tuple
-                            && isSlice(tuple.operator())) {
-                return true;
-            }
-        }
-        return false;
+        return relations.stream().anyMatch(KeyRelations::isSlice);
+    }
+
+    private static boolean isSlice(Relation relation) {
+        return switch (relation) {
+            case Relation.Compare compare -> isSlice(compare.operator());
+            case Relation.CompareTuple tuple -> isSlice(tuple.operator());
+            case Relation.In in -> in.negated();
+            case Relation.InTuple in -> in.negated();
+            default -> false;
+        };
     }
 
     private static boolean isSlice(ComparisonOperator operator) {
         return switch (operator) {
-            case LT, LE, GT, GE -> true;
+            case LT, LE, GT, GE, NE -> true;
             default -> false;
         };
     }

@@ -41,9 +41,10 @@ public final class RelationBinder {
     Restriction bind(Relation relation) {
         return switch (relation) {
             case Relation.Compare compare -> compare(compare);
-            case Relation.In in -> in(in);
+            case Relation.In in -> in.negated() ? notIn(in) : in(in);
             case Relation.CompareTuple tuple -> tuple(tuple);
-            case Relation.InTuple in -> inTuple(in);
+            case Relation.InTuple in ->
+                    in.negated() ? Restriction.Interval.excluding(inTuple(in), true) : inTuple(in);
             case Relation.CompareElement element -> element(element);
             case Relation.CompareToken _ ->
                     throw new IllegalArgumentException("A token has no column");
@@ -84,30 +85,27 @@ public final class RelationBinder {
                         TupleTerm.of(bind(relation.value(), spec(column))),
                         false);
             }
-            case CONTAINS -> contains(column, relation.value(), false);
-            case CONTAINS_KEY -> contains(column, relation.value(), true);
-            case NE ->
-                    throw CqlException.invalid(
-                            "Unsupported \"!=\" relation: %s != %s"
-                                    .formatted(column.name(), text(relation.value())));
+            case CONTAINS, CONTAINS_KEY, NOT_CONTAINS, NOT_CONTAINS_KEY ->
+                    contains(column, relation.operator(), relation.value());
+            case NE -> {
+                requireComparable(column, "!=");
+                TupleTerm value = TupleTerm.of(bind(relation.value(), spec(column)));
+                yield Restriction.Interval.excluding(
+                        new Restriction.Equal(List.of(column), value), false);
+            }
             case LIKE -> {
                 requireComparable(column, "LIKE");
                 ValueTerm value = bind(relation.value(), spec(column));
-                requireLikeness(column, relation.value());
-                yield new Restriction.Like(column, RowFilter.like(column, value, indexes));
+                yield new Restriction.Like(column, List.of(RowFilter.like(column, value, indexes)));
             }
         };
     }
 
-    private void requireLikeness(ColumnSchema column, Term pattern) {
-        for (ColumnIndex index : indexes) {
-            if (index.column().equals(column) && index.answers(ColumnIndex.Lookup.LIKE)) {
-                return;
-            }
-        }
-        throw CqlException.invalid(
+    /// The error for a LIKE outside a SELECT.
+    static CqlException unsupportedLike(Relation.Compare like) {
+        return CqlException.invalid(
                 "LIKE restriction is only supported on properly indexed columns. %s LIKE %s is not valid."
-                        .formatted(column.name(), text(pattern)));
+                        .formatted(like.column().text(), text(like.value())));
     }
 
     private static String text(Term term) {
@@ -174,59 +172,66 @@ public final class RelationBinder {
         boolean inclusive = operator == ComparisonOperator.GE || operator == ComparisonOperator.LE;
         var bound = new Restriction.Bound(values, inclusive, columns.size());
         boolean lower = operator == ComparisonOperator.GT || operator == ComparisonOperator.GE;
-        return new Restriction.Interval(columns, lower ? bound : null, lower ? null : bound, tuple);
+        return new Restriction.Interval(
+                columns, lower ? bound : null, lower ? null : bound, List.of(), tuple);
     }
 
-    private Restriction contains(ColumnSchema column, Term value, boolean key) {
+    private Restriction contains(ColumnSchema column, ComparisonOperator operator, Term value) {
+        boolean key =
+                operator == ComparisonOperator.CONTAINS_KEY
+                        || operator == ComparisonOperator.NOT_CONTAINS_KEY;
+        boolean negated =
+                operator == ComparisonOperator.NOT_CONTAINS
+                        || operator == ComparisonOperator.NOT_CONTAINS_KEY;
         CqlType type = column.type();
         if (!key && !type.isCollection()) {
             throw CqlException.invalid(
-                    "Cannot use CONTAINS on non-collection column " + column.name());
+                    "Cannot use %s on non-collection column %s"
+                            .formatted(operator.symbol(), column.name()));
         }
         if (key && !(type instanceof MapType)) {
             throw CqlException.invalid(
-                    "Cannot use CONTAINS KEY on non-map column " + column.name());
+                    "Cannot use %s on non-map column %s"
+                            .formatted(operator.symbol(), column.name()));
         }
         CqlType part = key ? type.subTypes().getFirst() : type.subTypes().getLast();
         ColumnSpec receiver = spec(column).part(key ? "key" : "value", part);
-        return new Restriction.Containing(
-                column,
-                List.of(
-                        RowFilter.compare(
-                                column,
-                                key ? RowFilter.Operator.CONTAINS_KEY : RowFilter.Operator.CONTAINS,
-                                bind(value, receiver))));
+        RowFilter filter =
+                RowFilter.compare(
+                        column,
+                        key ? RowFilter.Operator.CONTAINS_KEY : RowFilter.Operator.CONTAINS,
+                        bind(value, receiver));
+        return new Restriction.Containing(column, List.of(negated ? filter.negated() : filter));
     }
 
     private Restriction element(Relation.CompareElement relation) {
         ColumnSchema column = column(relation.column());
-        if (relation.operator() == ComparisonOperator.NE) {
-            throw CqlException.invalid(
-                    "Unsupported \"!=\" relation: %s[%s] != %s"
-                            .formatted(
-                                    column.name(), text(relation.key()), text(relation.value())));
-        }
-        if (column.type() instanceof ListType) {
-            throw CqlException.invalid(
-                    "Indexes on list entries (%s[index] = value) are not currently supported."
-                            .formatted(column.name()));
-        }
-        if (!(column.type() instanceof MapType map)) {
-            throw CqlException.invalid(
-                    "Column %s cannot be used as a map".formatted(column.name()));
-        }
-        if (!column.isMultiCell()) {
-            throw CqlException.invalid(
-                    "Map-entry equality predicates on frozen map column %s are not supported"
-                            .formatted(column.name()));
-        }
-        if (relation.operator() != ComparisonOperator.EQ) {
-            throw CqlException.invalid("Only EQ relations are supported on map entries");
-        }
         ColumnSpec spec = spec(column);
-        ValueTerm key = bind(relation.key(), spec.part("key", map.key()));
-        ValueTerm value = bind(relation.value(), spec.part("value", map.value()));
-        return new Restriction.Containing(column, List.of(RowFilter.element(column, key, value)));
+        ColumnSpec key =
+                switch (column.type()) {
+                    case ListType _ -> spec.part("idx", NativeType.INT);
+                    case MapType _ when column.kind() == ColumnKind.CLUSTERING ->
+                            throw CqlException.invalid(
+                                    "Map-entry equality predicates on frozen map column %s are not supported"
+                                            .formatted(column.name()));
+                    case MapType map -> spec.part("key", map.key());
+                    default ->
+                            throw CqlException.invalid(
+                                    "Column %s cannot be used as a map".formatted(column.name()));
+                };
+        boolean negated = relation.operator() == ComparisonOperator.NE;
+        if (!negated && relation.operator() != ComparisonOperator.EQ) {
+            throw CqlException.invalid(
+                    "%s cannot be used with %s[%s] relations"
+                            .formatted(
+                                    relation.operator().symbol(),
+                                    column.name(),
+                                    text(relation.key())));
+        }
+        ColumnSpec value = spec.part("value", column.type().subTypes().getLast());
+        RowFilter filter =
+                RowFilter.element(column, bind(relation.key(), key), bind(relation.value(), value));
+        return new Restriction.Containing(column, List.of(negated ? filter.negated() : filter));
     }
 
     private InTerm in(InValues values, ColumnSpec receiver) {
@@ -247,6 +252,13 @@ public final class RelationBinder {
         InTerm values = in(relation.values(), spec(column));
         values.each().forEach(value -> noteKey(column, value));
         return new Restriction.In(column, values);
+    }
+
+    private Restriction notIn(Relation.In relation) {
+        ColumnSchema column = column(relation.column());
+        requireComparable(column, "NOT IN");
+        return Restriction.Interval.excluding(
+                new Restriction.In(column, in(relation.values(), spec(column))), false);
     }
 
     private List<ColumnSchema> tupleColumns(List<Identifier> names, String relation) {
@@ -304,14 +316,12 @@ public final class RelationBinder {
         TupleTerm value = tupleValue(relation.value(), columns);
         return switch (relation.operator()) {
             case EQ -> new Restriction.Equal(columns, value);
+            case NE -> Restriction.Interval.excluding(new Restriction.Equal(columns, value), true);
             case LT, LE, GT, GE -> {
                 columns.forEach(RelationBinder::requireOrdered);
                 yield interval(columns, relation.operator(), value, true);
             }
-            default ->
-                    throw CqlException.invalid(
-                            "Unsupported \"%s\" relation: %s"
-                                    .formatted(relation.operator().symbol(), text(relation)));
+            default -> throw new IllegalArgumentException("No comparison: " + text(relation));
         };
     }
 

@@ -36,6 +36,10 @@ sealed interface Restriction {
         return String.join(", ", columns.stream().map(ColumnSchema::name).toList());
     }
 
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
     /// The columns that both have.
     private static String shared(Restriction known, Restriction other) {
         return names(known.columns().stream().filter(other.columns()::contains).toList());
@@ -142,19 +146,32 @@ sealed interface Restriction {
     /// @param count columns that it gives values for
     record Bound(TupleTerm values, boolean inclusive, int count) {}
 
-    /// Inequalities, with a bound on at least one side.
+    /// Inequalities: bounds, and values that `!=` and `NOT IN` exclude.
     ///
-    /// @param columns of the longer bound
+    /// @param columns of the longest relation
+    /// @param excluded each an [Equal], [In] or [InTuples] that a row must not match
     /// @param tuple whether one of them was written with a tuple of columns
     record Interval(
-            List<ColumnSchema> columns, @Nullable Bound lower, @Nullable Bound upper, boolean tuple)
+            List<ColumnSchema> columns,
+            @Nullable Bound lower,
+            @Nullable Bound upper,
+            List<Restriction> excluded,
+            boolean tuple)
             implements Restriction {
         public Interval {
             columns = List.copyOf(columns);
+            excluded = List.copyOf(excluded);
+        }
+
+        static Interval excluding(Restriction values, boolean tuple) {
+            return new Interval(values.columns(), null, null, List.of(values), tuple);
         }
 
         @Override
         public Restriction and(Restriction other) {
+            if (other instanceof Like) {
+                return other.and(this);
+            }
             if (!(other instanceof Interval interval)) {
                 throw CqlException.invalid(
                         "Column \"%s\" cannot be restricted by both an equality and an inequality relation"
@@ -174,7 +191,20 @@ sealed interface Restriction {
                     columns.size() >= interval.columns.size() ? columns : interval.columns,
                     lower == null ? interval.lower : lower,
                     upper == null ? interval.upper : upper,
+                    concat(excluded, interval.excluded),
                     tuple || interval.tuple);
+        }
+
+        /// Unlike `IN`, `NOT IN` rejects a null among its values.
+        private static RowFilter negation(Restriction excluded) {
+            RowFilter filter =
+                    excluded instanceof In(ColumnSchema column, InTerm values)
+                            ? RowFilter.in(
+                                    column,
+                                    (evaluation, scratch) ->
+                                            values.evaluate(evaluation, scratch, column.name()))
+                            : excluded.filters().getFirst();
+            return filter.negated();
         }
 
         private void requireFree(
@@ -201,12 +231,17 @@ sealed interface Restriction {
                 var operator = upper.inclusive ? RowFilter.Operator.LE : RowFilter.Operator.LT;
                 filters.add(RowFilter.compare(first(), operator, upper.values.value(0)));
             }
+            excluded.forEach(values -> filters.add(negation(values)));
             return filters;
         }
     }
 
-    /// `column LIKE pattern`.
-    record Like(ColumnSchema column, RowFilter filter) implements Restriction {
+    /// `column LIKE pattern`, with any further patterns and inequalities on the column.
+    record Like(ColumnSchema column, List<RowFilter> filters) implements Restriction {
+        public Like {
+            filters = List.copyOf(filters);
+        }
+
         @Override
         public List<ColumnSchema> columns() {
             return List.of(column);
@@ -214,16 +249,14 @@ sealed interface Restriction {
 
         @Override
         public Restriction and(Restriction other) {
-            throw notAlone(this, other, "a LIKE");
-        }
-
-        @Override
-        public List<RowFilter> filters() {
-            return List.of(filter);
+            if (!(other instanceof Like || other instanceof Interval)) {
+                throw notAlone(this, other, "a LIKE");
+            }
+            return new Like(column, concat(filters, other.filters()));
         }
     }
 
-    /// CONTAINS, CONTAINS KEY and `map[key] = value`, any number of them.
+    /// CONTAINS, CONTAINS KEY, `collection[key] = value` and their negations, any number of them.
     record Containing(ColumnSchema column, List<RowFilter> filters) implements Restriction {
         public Containing {
             filters = List.copyOf(filters);
@@ -241,8 +274,7 @@ sealed interface Restriction {
                         "Collection column %s can only be restricted by CONTAINS, CONTAINS KEY, or map-entry equality"
                                 .formatted(column.name()));
             }
-            return new Containing(
-                    column, Stream.concat(filters.stream(), more.filters.stream()).toList());
+            return new Containing(column, concat(filters, more.filters));
         }
     }
 }

@@ -10,11 +10,13 @@ import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.index.format.TextPattern;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Elements;
+import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.Names;
 import io.helenus.engine.types.value.Comparands;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.Charge;
+import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,6 +45,7 @@ public final class RowFilter {
     private final @Nullable ValueTerm value;
     private final @Nullable ValueList values;
     private final @Nullable ValueTerm key;
+    private final boolean isNegated;
 
     /// Those that may see the values in their own way: one, or for LIKE those that may know it.
     private final List<ColumnIndex> indexes;
@@ -58,7 +61,9 @@ public final class RowFilter {
             @Nullable ValueTerm value,
             @Nullable ValueList values,
             @Nullable ValueTerm key,
-            List<ColumnIndex> indexes) {
+            List<ColumnIndex> indexes,
+            boolean isNegated) {
+        this.isNegated = isNegated;
         this.column = column;
         this.operator = operator;
         this.value = value;
@@ -68,29 +73,35 @@ public final class RowFilter {
     }
 
     static RowFilter compare(ColumnSchema column, Operator operator, ValueTerm value) {
-        return new RowFilter(column, operator, value, null, null, List.of());
+        return new RowFilter(column, operator, value, null, null, List.of(), false);
     }
 
     static RowFilter in(ColumnSchema column, ValueList values) {
-        return new RowFilter(column, Operator.IN, null, values, null, List.of());
+        return new RowFilter(column, Operator.IN, null, values, null, List.of(), false);
     }
 
     static RowFilter element(ColumnSchema column, ValueTerm key, ValueTerm value) {
-        return new RowFilter(column, Operator.ELEMENT, value, null, key, List.of());
+        return new RowFilter(column, Operator.ELEMENT, value, null, key, List.of(), false);
     }
 
     /// @param indexes of the table
     static RowFilter like(ColumnSchema column, ValueTerm pattern, List<ColumnIndex> indexes) {
         List<ColumnIndex> its = new ArrayList<>(indexes);
-        its.removeIf(index -> !index.column().equals(column));
-        return new RowFilter(column, Operator.LIKE, pattern, null, null, its);
+        its.removeIf(
+                index -> !index.column().equals(column) || !index.answers(ColumnIndex.Lookup.LIKE));
+        return new RowFilter(column, Operator.LIKE, pattern, null, null, its, false);
+    }
+
+    /// The opposite of an equality, IN or CONTAINS. A null value or a missing element matches neither.
+    RowFilter negated() {
+        return new RowFilter(column, operator, value, values, key, indexes, true);
     }
 
     /// The same for values as an index sees them.
     RowFilter with(ColumnIndex index) {
         return operator == Operator.LIKE
                 ? this
-                : new RowFilter(column, operator, value, values, key, List.of(index));
+                : new RowFilter(column, operator, value, values, key, List.of(index), isNegated);
     }
 
     public ColumnSchema column() {
@@ -99,12 +110,15 @@ public final class RowFilter {
 
     /// What it would ask an index; null if none knows.
     public ColumnIndex.@Nullable Lookup question() {
+        if (isNegated) {
+            return null;
+        }
         return switch (operator) {
             case EQ -> ColumnIndex.Lookup.EQUAL;
             case LT, LE, GT, GE -> ColumnIndex.Lookup.RANGE;
             case CONTAINS -> ColumnIndex.Lookup.CONTAINS;
             case CONTAINS_KEY -> ColumnIndex.Lookup.CONTAINS_KEY;
-            case ELEMENT -> ColumnIndex.Lookup.ENTRY;
+            case ELEMENT -> column.type() instanceof MapType ? ColumnIndex.Lookup.ENTRY : null;
             case LIKE -> ColumnIndex.Lookup.LIKE;
             case IN -> null;
         };
@@ -112,23 +126,25 @@ public final class RowFilter {
 
     /// Whether it is `=` or `IN`.
     public boolean isEquality() {
-        return operator == Operator.EQ || operator == Operator.IN;
+        return !isNegated && (operator == Operator.EQ || operator == Operator.IN);
     }
 
     /// The condition in CQL, with a `?` for each value.
     @Override
     public String toString() {
+        String not = isNegated ? " NOT" : "";
+        String equals = isNegated ? " != ?" : " = ?";
         return Names.maybeQuote(column.name())
                 + switch (operator) {
-                    case EQ -> " = ?";
+                    case EQ -> equals;
                     case LT -> " < ?";
                     case LE -> " <= ?";
                     case GT -> " > ?";
                     case GE -> " >= ?";
-                    case IN -> " IN ?";
-                    case CONTAINS -> " CONTAINS ?";
-                    case CONTAINS_KEY -> " CONTAINS KEY ?";
-                    case ELEMENT -> "[?] = ?";
+                    case IN -> not + " IN ?";
+                    case CONTAINS -> not + " CONTAINS ?";
+                    case CONTAINS_KEY -> not + " CONTAINS KEY ?";
+                    case ELEMENT -> "[?]" + equals;
                     case LIKE -> " LIKE ?";
                 };
     }
@@ -138,21 +154,22 @@ public final class RowFilter {
         Slice scratch = new Slice();
         if (values != null) {
             List<byte[]> all = values.evaluate(evaluation, scratch);
-            return new Check(evaluation, column, operator, all, null, null, null);
+            return new Check(evaluation, this, all, null, null, null);
         }
         ValueTerm term = Preconditions.present(value, "A comparison has no value");
         term.evaluate(evaluation, scratch);
         if (operator == Operator.LIKE) {
             return bindPattern(evaluation, scratch);
         }
-        byte[] bound = required(scratch, key == null ? "value" : "map value");
+        boolean isMapEntry = key != null && column.type() instanceof MapType;
+        byte[] bound = required(scratch, isMapEntry ? "map value" : "value");
         byte[] boundKey = null;
         if (key != null) {
             key.evaluate(evaluation, scratch);
-            boundKey = required(scratch, "map key");
+            boundKey = required(scratch, isMapEntry ? "map key" : "list index");
         }
         ColumnIndex index = indexes.isEmpty() ? null : indexes.getFirst();
-        return new Check(evaluation, column, operator, List.of(bound), boundKey, index, null);
+        return new Check(evaluation, this, List.of(bound), boundKey, index, null);
     }
 
     private Check bindPattern(Evaluation evaluation, Slice bound) {
@@ -161,16 +178,12 @@ public final class RowFilter {
         if (pattern.text().length == 0) {
             throw CqlException.invalid("LIKE value can't be empty.");
         }
+        if (indexes.isEmpty()) {
+            return new Check(evaluation, this, List.of(), null, null, pattern);
+        }
         for (ColumnIndex index : indexes) {
             if (index.answers(pattern.kind())) {
-                return new Check(
-                        evaluation,
-                        column,
-                        operator,
-                        List.of(pattern.text()),
-                        null,
-                        index,
-                        pattern);
+                return new Check(evaluation, this, List.of(pattern.text()), null, index, pattern);
             }
         }
         throw CqlException.invalid(
@@ -198,6 +211,7 @@ public final class RowFilter {
 
         private final ColumnSchema column;
         private final Operator operator;
+        private final boolean isNegated;
         private final List<byte[]> values;
         private final byte @Nullable [] key;
         private final @Nullable ColumnIndex index; // which sees values in its own way
@@ -212,14 +226,14 @@ public final class RowFilter {
 
         private Check(
                 Evaluation evaluation,
-                ColumnSchema column,
-                Operator operator,
+                RowFilter filter,
                 List<byte[]> values,
                 byte @Nullable [] key,
                 @Nullable ColumnIndex index,
                 @Nullable TextPattern pattern) {
-            this.column = column;
-            this.operator = operator;
+            column = filter.column;
+            operator = filter.operator;
+            isNegated = filter.isNegated;
             this.values = values;
             this.key = key;
             this.index = index;
@@ -234,7 +248,7 @@ public final class RowFilter {
                     };
             comparands = evaluation.comparands(comparedType, values);
             mapKey =
-                    key == null
+                    key == null || type instanceof ListType
                             ? null
                             : evaluation.comparands(type.subTypes().getFirst(), List.of(key));
         }
@@ -280,11 +294,27 @@ public final class RowFilter {
             }
             byte[] array = actual.array();
             return switch (operator) {
-                case EQ, LIKE -> isWanted(array, actual.offset(), actual.length());
+                case EQ -> isWanted(array, actual.offset(), actual.length()) != isNegated;
+                case LIKE -> isLike(actual);
                 case LT, LE, GT, GE -> isInRange(actual);
-                case IN -> comparands.contains(array, actual.offset(), actual.length());
-                case CONTAINS, CONTAINS_KEY, ELEMENT -> hasElement(actual);
+                case IN ->
+                        comparands.contains(array, actual.offset(), actual.length()) != isNegated;
+                case CONTAINS, CONTAINS_KEY -> hasElement(elements(actual)) != isNegated;
+                case ELEMENT -> {
+                    Elements elements = elements(actual);
+                    yield seek(elements)
+                            && isWanted(elements.array(), elements.offset(), elements.length())
+                                    != isNegated;
+                }
             };
+        }
+
+        private boolean isLike(Slice actual) {
+            if (index != null) {
+                return isWanted(actual.array(), actual.offset(), actual.length());
+            }
+            return Objects.requireNonNull(pattern)
+                    .matches(actual.array(), actual.offset(), actual.length());
         }
 
         /// Whether a value has all terms that the sought one has.
@@ -341,19 +371,31 @@ public final class RowFilter {
             };
         }
 
-        private boolean hasElement(Slice actual) {
-            Elements elements =
-                    new Elements()
-                            .wrap(column.type(), actual.array(), actual.offset(), actual.length());
+        private Elements elements(Slice actual) {
+            return new Elements()
+                    .wrap(column.type(), actual.array(), actual.offset(), actual.length());
+        }
+
+        private boolean hasElement(Elements elements) {
             boolean isMap = column.type() instanceof MapType;
-            boolean isCandidate = true;
             for (int i = 0; elements.next(); i++) {
                 boolean isKey = isMap && i % 2 == 0;
-                if (isKey && mapKey != null) {
-                    isCandidate = mapKey.contains(elements);
-                } else if (isCandidate
-                        && isKey == (operator == Operator.CONTAINS_KEY)
+                if (isKey == (operator == Operator.CONTAINS_KEY)
                         && isWanted(elements.array(), elements.offset(), elements.length())) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        /// Moves to the value at the map key or list index, and returns whether there is one.
+        private boolean seek(Elements elements) {
+            if (mapKey == null) {
+                return key != null && key.length > 0 && elements.skipTo(ByteWriter.getInt(key, 0));
+            }
+            while (elements.next()) {
+                boolean isFound = mapKey.contains(elements);
+                if (elements.next() && isFound) {
                     return true;
                 }
             }

@@ -77,6 +77,13 @@ public final class ViewWhere implements ViewSupport {
                 case Relation.CompareToken _ ->
                         throw CqlException.invalid(
                                 "Cannot use token relation when defining a materialized view");
+                case Relation.Compare like when like.operator() == ComparisonOperator.LIKE ->
+                        throw RelationBinder.unsupportedLike(like);
+                case Relation.CompareElement element
+                        when WhereAnalyzer.column(base, element.column()).isPrimaryKey() ->
+                        throw CqlException.invalid(
+                                "Cannot restrict an element of column %s when defining a materialized view"
+                                        .formatted(element.column()));
                 default -> {
                     Restriction restriction = binder.bind(relation);
                     all.add(restriction);
@@ -102,7 +109,8 @@ public final class ViewWhere implements ViewSupport {
         return switch (relation) {
             case Relation.Compare compare -> operator(compare.operator());
             case Relation.CompareTuple compare -> operator(compare.operator());
-            case Relation.In _, Relation.InTuple _ -> Operator.IN;
+            case Relation.In in -> in.negated() ? Operator.NOT_IN : Operator.IN;
+            case Relation.InTuple in -> in.negated() ? Operator.NOT_IN : Operator.IN;
             default -> Operator.CONTAINS;
         };
     }
@@ -116,7 +124,10 @@ public final class ViewWhere implements ViewSupport {
             case GE -> Operator.GREATER_OR_EQUAL;
             case CONTAINS -> Operator.CONTAINS;
             case CONTAINS_KEY -> Operator.CONTAINS_KEY;
-            case NE, LIKE -> throw new IllegalArgumentException(operator + " was bound");
+            case NE -> Operator.NOT_EQUAL;
+            case NOT_CONTAINS -> Operator.NOT_CONTAINS;
+            case NOT_CONTAINS_KEY -> Operator.NOT_CONTAINS_KEY;
+            case LIKE -> throw new IllegalArgumentException(operator + " was bound");
         };
     }
 
@@ -155,7 +166,11 @@ public final class ViewWhere implements ViewSupport {
                 Restriction.Bound bound =
                         interval.lower() == null ? interval.upper() : interval.lower();
                 if (bound == null) {
-                    throw new IllegalStateException("An interval without bounds");
+                    yield ClusteringRestrictions.values(
+                                    interval.excluded().getFirst(), evaluation, scratch)
+                            .stream()
+                            .map(ViewWhere::buffers)
+                            .toList();
                 }
                 yield tuple(bound.values(), columns, evaluation, scratch);
             }
@@ -167,8 +182,7 @@ public final class ViewWhere implements ViewSupport {
                     tuples.evaluate(evaluation, scratch).stream().map(ViewWhere::buffers).toList();
             case Restriction.Containing(_, List<RowFilter> filters) ->
                     List.of(List.of(ByteBuffer.wrap(filters.getFirst().bind(evaluation).value())));
-            case Restriction.Like like ->
-                    throw new IllegalArgumentException(like + " was bound without an index");
+            case Restriction.Like like -> throw new IllegalArgumentException(like + " was bound");
         };
     }
 

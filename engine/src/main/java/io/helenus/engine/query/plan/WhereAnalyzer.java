@@ -175,6 +175,9 @@ public final class WhereAnalyzer {
             throw CqlException.invalid(NEEDS_FILTERING);
         }
         for (ColumnSchema column : table.clustering()) {
+            if (restrictions.of(column) instanceof Restriction.Like) {
+                throw CqlException.invalid(NEEDS_FILTERING);
+            }
             if (restrictions.of(column) instanceof Restriction.Containing) {
                 throw CqlException.invalid(
                         "Clustering columns can only be restricted with CONTAINS with a secondary index or filtering");

@@ -72,7 +72,8 @@ public final class SelectAnalyzer {
         }
         boolean aggregates = !selectorBinder.aggregates().isEmpty();
         select.orderBy().forEach(ordering -> column(ordering.column()));
-        List<ColumnIndex> indexes = ColumnIndex.of(table);
+        HintedIndexes hints = new HintedIndexes(table, select.hints());
+        List<ColumnIndex> indexes = hints.candidates();
         WhereClause where =
                 new WhereAnalyzer(table, binder, indexes)
                         .analyze(select.where(), select.allowFiltering() || byNearest != null);
@@ -108,6 +109,7 @@ public final class SelectAnalyzer {
                                         fetched,
                                         where,
                                         grouping != null);
+        hints.requireIncludedUsed(where.indexes(), nearest);
         List<Select.Ordering> orderings = orderings(select);
         boolean reversed = nearest == null && reversed(orderings, where);
         if (where.needsFiltering() && !select.allowFiltering()) {

@@ -12,6 +12,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
+import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.SetType;
 import io.helenus.engine.types.UserType;
 import java.util.Locale;
@@ -74,9 +75,19 @@ final class PartBinder {
                 : term;
     }
 
-    Selector element(Term.Element element) {
+    Selector element(Term.Element element, boolean allowsLists) {
         Selector of = selectors.bind(element.of());
         String name = selectors.name(element.of());
+        if (allowsLists && of.type() instanceof ListType) {
+            ColumnSpec receiver =
+                    new ColumnSpec(
+                            table.keyspace(),
+                            table.name(),
+                            "idx(%s)".formatted(name),
+                            NativeType.INT);
+            ValueTerm index = terms.bind(element.key(), receiver);
+            return selectors.noted(new PartOfValue.Element(of, index, name), index);
+        }
         requireCollection(of.type(), "element", "is of type", name);
         ValueTerm key = terms.bind(element.key(), receiver(of.type(), name));
         return selectors.noted(new PartOfValue.Element(of, key, name), key);

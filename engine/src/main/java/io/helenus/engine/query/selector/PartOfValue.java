@@ -7,6 +7,7 @@ import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Elements;
+import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.UserType;
 import io.helenus.sstable.model.ByteWriter;
@@ -130,7 +131,7 @@ abstract class PartOfValue extends Selector {
         }
     }
 
-    /// `value[key]` of a map, or of a set, whose value is then the element itself.
+    /// `value[key]` of a map or list, or of a set, whose value is then the element itself.
     static final class Element extends ByKey {
         private final ValueTerm key;
 
@@ -166,6 +167,12 @@ abstract class PartOfValue extends Selector {
         private int find(RowValues row, Slice out) {
             Evaluation evaluation = row.evaluation();
             checkValues(evaluation, out);
+            if (of.type() instanceof ListType) {
+                return findInList(
+                        out.length() == 0 ? -1 : ByteWriter.getInt(out.array(), out.offset()),
+                        row,
+                        out);
+            }
             int keyAt = encode(evaluation, out.array(), out.offset(), out.length());
             int keyEnd = evaluation.arena().length();
             of.evaluate(row, out);
@@ -188,6 +195,17 @@ abstract class PartOfValue extends Selector {
             }
             out.setNull();
             return -1;
+        }
+
+        private int findInList(int index, RowValues row, Slice out) {
+            of.evaluate(row, out);
+            Elements elements = out.hasBytes() ? elements(out) : null;
+            if (elements == null || !elements.skipTo(index)) {
+                out.setNull();
+                return -1;
+            }
+            set(elements, out);
+            return index;
         }
 
         @Override

@@ -8,6 +8,25 @@ import org.jspecify.annotations.Nullable;
 public interface RowFunctions {
     RowFunctions NONE = _ -> null;
 
+    /// For the rows that a transaction reads.
+    RowFunctions OF_TRANSACTION =
+            new RowFunctions() {
+                @Override
+                public @Nullable Selector bind(Term.FunctionCall call) {
+                    return null;
+                }
+
+                @Override
+                public boolean selectsListElements() {
+                    return true;
+                }
+            };
+
     /// Null if the call is of an ordinary function.
     @Nullable Selector bind(Term.FunctionCall call);
+
+    /// Whether `list[index]` may be selected.
+    default boolean selectsListElements() {
+        return false;
+    }
 }

@@ -118,7 +118,7 @@ public final class SelectorBinder {
             case Term.CountRows _ -> aggregated(new Aggregate.Count(null));
             case Term.CellInfo info -> parts.cellInfo(info);
             case Term.Field field -> parts.field(field);
-            case Term.Element element -> parts.element(element);
+            case Term.Element element -> parts.element(element, rowFunctions.selectsListElements());
             case Term.Slice slice -> parts.slice(slice);
             case Term.FunctionCall call -> call(call);
             case Term.Arithmetic _, Term.Negation _ -> scalar(term);

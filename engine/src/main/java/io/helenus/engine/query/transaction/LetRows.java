@@ -122,7 +122,12 @@ final class LetRows {
         Term selector = selector(term, row);
         FetchedColumns fetched = new FetchedColumns(row.table, HiddenCells.NOTHING);
         CqlType type =
-                new SelectorBinder(row.table, row.binder, fetched, Masks.NONE, RowFunctions.NONE)
+                new SelectorBinder(
+                                row.table,
+                                row.binder,
+                                fetched,
+                                Masks.NONE,
+                                RowFunctions.OF_TRANSACTION)
                         .bind(selector)
                         .type();
         if (!row.selectors.contains(selector)) {

@@ -227,7 +227,8 @@ public final class TransactionAnalyzer {
     private static SelectPlan plan(
             Select select, TableSchema table, TermBinder binder, Masks masks) {
         // It has no paging state that the text would have to identify.
-        return new SelectAnalyzer(table, HiddenCells.NOTHING, binder, masks, RowFunctions.NONE)
+        return new SelectAnalyzer(
+                        table, HiddenCells.NOTHING, binder, masks, RowFunctions.OF_TRANSACTION)
                 .analyze(select, "")
                 .asPartitionRead();
     }

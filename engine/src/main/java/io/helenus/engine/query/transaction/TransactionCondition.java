@@ -46,7 +46,7 @@ public sealed interface TransactionCondition {
                 case LE -> order <= 0;
                 case GT -> order > 0;
                 case GE -> order >= 0;
-                case CONTAINS, CONTAINS_KEY, LIKE ->
+                case CONTAINS, CONTAINS_KEY, NOT_CONTAINS, NOT_CONTAINS_KEY, LIKE ->
                         throw new IllegalStateException("The grammar has no " + operator + " here");
             };
         }

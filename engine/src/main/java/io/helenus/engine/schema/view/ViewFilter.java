@@ -50,14 +50,14 @@ public final class ViewFilter {
 
     public boolean includes(Key key) {
         for (Check check : checks) {
-            if (!includes(check, key)) {
+            if (matchesAny(check, key) == check.condition().operator().isNegation()) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean includes(Check check, Key key) {
+    private static boolean matchesAny(Check check, Key key) {
         for (List<ByteBuffer> wanted : check.condition().values()) {
             if (meets(check, key, wanted)) {
                 return true;
@@ -72,16 +72,17 @@ public final class ViewFilter {
         byte[] value = key.value(first);
         return switch (operator) {
             case IS_NOT_NULL -> value != null;
-            case EQUAL, IN -> compare(check, key, wanted) == 0;
+            case EQUAL, IN, NOT_EQUAL, NOT_IN -> compare(check, key, wanted) == 0;
             case LESS -> compare(check, key, wanted) < 0;
             case LESS_OR_EQUAL -> compare(check, key, wanted) <= 0;
             case GREATER -> compare(check, key, wanted) > 0;
             case GREATER_OR_EQUAL -> compare(check, key, wanted) >= 0;
-            case CONTAINS, CONTAINS_KEY ->
+            case CONTAINS, CONTAINS_KEY, NOT_CONTAINS, NOT_CONTAINS_KEY ->
                     value != null
                             && contains(
                                     first.type(),
-                                    operator == ViewCondition.Operator.CONTAINS_KEY,
+                                    operator == ViewCondition.Operator.CONTAINS_KEY
+                                            || operator == ViewCondition.Operator.NOT_CONTAINS_KEY,
                                     value,
                                     Binary.copy(wanted.getFirst()));
         };

@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.index.format;
 
+import io.helenus.engine.util.budget.Charge;
 import java.util.Arrays;
 
 /// The pattern of a LIKE restriction. Immutable; its array must not be modified.
@@ -24,6 +25,7 @@ public final class TextPattern {
     }
 
     private static final byte WILDCARD = '%';
+    private static final int OFFSETS_PER_CHARGE = 256;
 
     private final Kind kind;
     private final byte[] text;
@@ -58,19 +60,33 @@ public final class TextPattern {
 
     /// Whether a value has another text where this one has its own.
     public boolean isMet(byte[] value, byte[] wanted) {
-        int spare = value.length - wanted.length;
-        return spare >= 0
+        return isMet(value, 0, value.length, wanted);
+    }
+
+    /// Whether a value matches byte for byte.
+    public boolean matches(byte[] array, int offset, int length) {
+        return isMet(array, offset, length, text);
+    }
+
+    private boolean isMet(byte[] array, int offset, int length, byte[] wanted) {
+        int last = offset + length - wanted.length;
+        return last >= offset
                 && switch (kind) {
-                    case PREFIX -> isAt(value, 0, wanted);
-                    case SUFFIX -> isAt(value, spare, wanted);
-                    case MATCHES -> spare == 0 && isAt(value, 0, wanted);
-                    case CONTAINS -> isWithin(value, spare, wanted);
+                    case PREFIX -> isAt(array, offset, wanted);
+                    case SUFFIX -> isAt(array, last, wanted);
+                    case MATCHES -> last == offset && isAt(array, offset, wanted);
+                    case CONTAINS -> isWithin(array, offset, last, wanted);
                 };
     }
 
-    private static boolean isWithin(byte[] value, int spare, byte[] wanted) {
-        for (int i = 0; i <= spare; i++) {
-            if (isAt(value, i, wanted)) {
+    private static boolean isWithin(byte[] array, int first, int last, byte[] wanted) {
+        for (int i = first; i <= last; i++) {
+            if ((i - first) % OFFSETS_PER_CHARGE == 0) {
+                Charge.work(
+                        (long) Math.min(OFFSETS_PER_CHARGE, last - i + 1)
+                                * (1 + wanted.length / Long.BYTES));
+            }
+            if (isAt(array, i, wanted)) {
                 return true;
             }
         }
