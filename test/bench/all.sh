@@ -26,7 +26,7 @@ cores                4  cores.sh
 tls                  8  tls.sh --warmup 10 --seconds 15 --peer PEER --results RESULTS
 replicated          15  replicated.sh --warmup 10 --max-warmup 60 --seconds 10 --peer PEER --results RESULTS
 transactions         8  transactions.sh --peer PEER --results RESULTS
-round-trips          5  round_trips.py --cassandra
+round-trips          5  round_trips.py --cassandra --repetitions 5
 first-minute         3  first-minute.sh --results RESULTS
 projection           2  projection.py --rounds 15
 growth-rows         20  growth/rows.sh --results RESULTS
