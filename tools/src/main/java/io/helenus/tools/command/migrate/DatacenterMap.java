@@ -28,6 +28,10 @@ record DatacenterMap(Map<String, String> names, Set<String> targetDatacenters) {
 
     /// The replication options of a keyspace on the target.
     Map<String, String> replication(String keyspace, Map<String, String> options) {
+        if (options.getOrDefault("class", "").endsWith("SingleRegionStrategy")) {
+            // Amazon Keyspaces keeps three replicas.
+            return Map.of("class", "NetworkTopologyStrategy", "replication_factor", "3");
+        }
         if (!options.getOrDefault("class", "").endsWith("NetworkTopologyStrategy")) {
             return options;
         }

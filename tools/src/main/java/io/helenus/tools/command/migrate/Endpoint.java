@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The session with the source or the target cluster. Any thread.
 ///
@@ -70,6 +71,10 @@ record Endpoint(
         return !Collections.disjoint(
                 session.getMetadata().getNodes().keySet(),
                 other.session.getMetadata().getNodes().keySet());
+    }
+
+    @Nullable ManagedService service() throws InterruptedException {
+        return ManagedService.of(execute("SELECT keyspace_name FROM system_schema.keyspaces"));
     }
 
     Partitioner partitioner() throws InterruptedException {

@@ -12,6 +12,8 @@ import io.helenus.tools.lib.client.PageReader;
 import io.helenus.tools.lib.client.Retries;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +44,9 @@ final class EndpointOptions {
                 option(
                                 "",
                                 "HOST[:PORT]",
-                                "Any node of the " + name + " cluster (default port: 9042).")
+                                "Any node of the "
+                                        + name
+                                        + " cluster (default port: 9042), or Astra's secure connect bundle, FILE.zip.")
                         .required(true)
                         .build());
         spec.addOption(
@@ -119,9 +123,19 @@ final class EndpointOptions {
 
     /// @throws ParameterException if an option or a file that it names is invalid
     Endpoint connect(Map<String, String> environment, Limits limits, Report report) {
+        String contact = parsed("").getValue();
         InetSocketAddress address =
-                HostAddress.parse(prefix, parsed("").getValue(), DEFAULT_PORT, this::usage);
-        ClientSecurity security = security(address, environment, report);
+                contact.endsWith(".zip")
+                        ? null
+                        : HostAddress.parse(prefix, contact, DEFAULT_PORT, this::usage);
+        if (address == null && !Files.isReadable(Path.of(contact))) {
+            throw usage(
+                    "%s: the secure connect bundle %s does not exist or cannot be read"
+                            .formatted(prefix, contact));
+        }
+        ClientSecurity security =
+                security(address == null ? contact : address.getHostString(), environment, report);
+        Duration timeout = Duration.ofSeconds(limits.requestTimeout);
         Level level = parsed("-consistency").getValue();
         PageReader pages =
                 new PageReader(
@@ -129,8 +143,9 @@ final class EndpointOptions {
                         new Retries(limits.retries, line -> report.warning(name + ": " + line)));
         try {
             CqlSession session =
-                    DriverSessions.connect(
-                            address, security, Duration.ofSeconds(limits.requestTimeout));
+                    address == null
+                            ? DriverSessions.connect(Path.of(contact), security, timeout)
+                            : DriverSessions.connect(address, security, timeout);
             return new Endpoint(
                     name, session, security, pages, limits.maxPageRows(), limits.newThrottle());
         } catch (IOException e) {
@@ -143,8 +158,7 @@ final class EndpointOptions {
         }
     }
 
-    private ClientSecurity security(
-            InetSocketAddress address, Map<String, String> environment, Report report) {
+    private ClientSecurity security(String host, Map<String, String> environment, Report report) {
         Map<String, String> variables = new HashMap<>();
         for (String shell :
                 List.of(
@@ -171,7 +185,7 @@ final class EndpointOptions {
             security =
                     ClientSecurity.forOneOfSeveral(
                             given,
-                            address.getHostString(),
+                            host,
                             variables,
                             line -> report.warning(line.replaceFirst("^Warning:", name + ":")));
         } catch (InvalidOptionException e) {

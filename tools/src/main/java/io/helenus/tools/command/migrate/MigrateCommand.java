@@ -232,11 +232,17 @@ public final class MigrateCommand {
     }
 
     /// Without authentication Cassandra still has its default superuser, which must not be copied by accident.
-    private boolean canProcessRoles(Endpoint source, Endpoint target, Report report) {
-        if (source.isAuthenticated() && target.isAuthenticated()) {
+    private boolean canProcessRoles(Endpoint source, Endpoint target, Report report)
+            throws InterruptedException {
+        ManagedService service = source.service();
+        if (service == null && source.isAuthenticated() && target.isAuthenticated()) {
             return true;
         }
-        String message = "roles are skipped, because they need a login on both clusters";
+        String message =
+                service == null
+                        ? "roles are skipped, because they need a login on both clusters"
+                        : "roles are skipped, because %s manages logins outside CQL; create them on the target"
+                                .formatted(service);
         if (only.contains(Part.ROLES)) {
             report.error(message);
         } else if (source.isAuthenticated()) {

@@ -32,6 +32,10 @@ enum Partitioner {
                 return each;
             }
         }
+        if (name.equals("com.amazonaws.cassandra.DefaultPartitioner")) {
+            throw new CommandFailure(
+                    "cannot scan by token with the DefaultPartitioner of Amazon Keyspaces; change the account's partitioner to Murmur3Partitioner");
+        }
         throw new CommandFailure(
                 "cannot split the token ranges of %s; load snapshots with 'helenus bulk load' instead"
                         .formatted(name));

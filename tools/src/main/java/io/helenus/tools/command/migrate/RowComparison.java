@@ -142,10 +142,13 @@ record RowComparison(TableDefinition table, int ttlTolerance, boolean ignoresWri
 
     private @Nullable String timesDifference(
             Cell one, Cell other, RowImage source, RowImage target) {
-        if (!one.hasTimes() || !other.hasTimes()) {
+        if (!one.hasTtl() || !other.hasTtl()) {
             return null;
         }
-        if (!ignoresWriteTimes && one.writeTime() != other.writeTime()) {
+        if (!ignoresWriteTimes
+                && one.hasWriteTime()
+                && other.hasWriteTime()
+                && one.writeTime() != other.writeTime()) {
             return describe(selector("WRITETIME", one), one.writeTime(), other.writeTime());
         }
         boolean matches =

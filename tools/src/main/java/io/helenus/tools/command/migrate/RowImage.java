@@ -42,18 +42,31 @@ record RowImage(
     /// @param field the position in a user-defined type; otherwise 0
     /// @param mapKey null except in a map
     /// @param writeTime in microseconds, or [#UNKNOWN]
-    /// @param ttl the remaining seconds; 0 if the cell does not expire, or if the write time is unknown
+    /// @param ttl the remaining seconds; 0 if the cell does not expire, or without `hasTtl`
+    /// @param hasTtl whether the server has reported if and when the cell expires
     record Cell(
             Column column,
             int field,
             @Nullable ByteBuffer mapKey,
             ByteBuffer value,
             long writeTime,
-            int ttl) {
-        /// The server cannot report the cell's write time and TTL.
+            int ttl,
+            boolean hasTtl) {
+        /// The server cannot report the cell's write time.
         static final long UNKNOWN = Long.MIN_VALUE;
 
-        boolean hasTimes() {
+        /// A cell whose TTL is known if its write time is.
+        Cell(
+                Column column,
+                int field,
+                @Nullable ByteBuffer mapKey,
+                ByteBuffer value,
+                long writeTime,
+                int ttl) {
+            this(column, field, mapKey, value, writeTime, ttl, writeTime != UNKNOWN);
+        }
+
+        boolean hasWriteTime() {
             return writeTime != UNKNOWN;
         }
 

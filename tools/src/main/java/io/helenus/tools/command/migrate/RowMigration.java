@@ -108,7 +108,7 @@ record RowMigration(
                 table,
                 reader,
                 source,
-                "their cells get the time of --assumed-writetime and the row's TTL");
+                "a missing write time is that of --assumed-writetime, and a missing TTL the row's");
         Endpoint writes = target.at(writeLevel(other, !table.isIdempotent()));
         boolean hasWriteIds =
                 (!table.isIdempotent() || other.isTransactional())
@@ -174,8 +174,8 @@ record RowMigration(
                 new RowComparison(table, options.ttlTolerance, options.ignoresWriteTimes);
         TableReader sourceReader = new TableReader(source, table);
         TableReader targetReader = new TableReader(target, table);
-        warnOfUntimedColumns(table, sourceReader, source, "only their values are compared");
-        warnOfUntimedColumns(table, targetReader, target, "only their values are compared");
+        warnOfUntimedColumns(table, sourceReader, source, "these are not compared");
+        warnOfUntimedColumns(table, targetReader, target, "these are not compared");
         Retries retries = new Retries(source.retries().limit(), report::warning);
         TableVerifier verifier =
                 new TableVerifier(
@@ -186,7 +186,9 @@ record RowMigration(
                         options.maxDifferences,
                         report);
         TablePass pass = new TablePass(sourceReader.partitioner(), checkpoint, "verify/" + ids);
-        if (sourceReader.partitioner() == targetReader.partitioner()) {
+        if (sourceReader.isOrdered()
+                && targetReader.isOrdered()
+                && sourceReader.partitioner() == targetReader.partitioner()) {
             pass.run(title, parallel, report, verifier::merge);
         } else {
             pass.run(title, parallel, report, range -> verifier.lookUp(range, true));
@@ -206,14 +208,15 @@ record RowMigration(
 
     private void warnOfUntimedColumns(
             TableDefinition table, TableReader reader, Endpoint cluster, String consequence) {
-        if (!reader.untimedColumns().isEmpty()) {
-            report.warning(
-                    "%s: the %s does not report write times and TTLs of %s; %s"
-                            .formatted(
-                                    table.name(),
-                                    cluster.name(),
-                                    String.join(", ", reader.untimedColumns()),
-                                    consequence));
-        }
+        reader.unreported()
+                .forEach((missing, columns) ->
+                        report.warning(
+                                "%s: the %s does not report %s of %s; %s"
+                                        .formatted(
+                                                table.name(),
+                                                cluster.name(),
+                                                missing,
+                                                String.join(", ", columns),
+                                                consequence)));
     }
 }

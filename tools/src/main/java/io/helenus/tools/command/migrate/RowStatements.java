@@ -179,14 +179,18 @@ final class RowStatements {
         long oldest = Long.MAX_VALUE;
         int longest = -1;
         for (Cell cell : row.cells()) {
-            if (cell.hasTimes()) {
-                oldest = Math.min(oldest, cell.writeTime());
+            if (cell.hasTtl()) {
+                oldest = Math.min(oldest, writeTime(cell));
                 longest = longest == 0 || cell.ttl() == 0 ? 0 : Math.max(longest, cell.ttl());
             }
         }
         return longest < 0
                 ? new Times(assumedWriteTime, table.defaultTtl())
                 : new Times(oldest, longest);
+    }
+
+    private long writeTime(Cell cell) {
+        return cell.hasWriteTime() ? cell.writeTime() : assumedWriteTime;
     }
 
     /// Groups cells by their times. List elements are appended, so an element never joins a group before its predecessor's.
@@ -198,10 +202,7 @@ final class RowStatements {
         Cell previous = null;
         int previousGroup = 0;
         for (Cell cell : cells) {
-            Times times =
-                    cell.hasTimes()
-                            ? new Times(cell.writeTime(), cell.ttl())
-                            : new Times(assumedWriteTime, marker.ttl());
+            Times times = new Times(writeTime(cell), cell.hasTtl() ? cell.ttl() : marker.ttl());
             if (insert != null && times.equals(marker) && !cell.column().type().isMultiCell()) {
                 inserted.add(cell);
                 continue;

@@ -264,7 +264,9 @@ final class SchemaParser {
                 || tableName.endsWith("$paxos")) { // ScyllaDB's LWT state
             return;
         }
-        List<String> flags = row.texts("flags");
+        // Amazon Keyspaces has no compact tables, and its storage options have no effect there.
+        boolean isAmazon = ManagedService.of(all("keyspaces")) == ManagedService.AMAZON_KEYSPACES;
+        List<String> flags = isAmazon ? List.of("compound") : row.texts("flags");
         boolean isDense = flags.contains("dense");
         TableDefinition table =
                 definition(
@@ -283,6 +285,9 @@ final class SchemaParser {
                             .formatted(name));
         }
         Map<String, Object> options = options(row);
+        if (isAmazon) {
+            options.keySet().retainAll(Set.of("comment", "default_time_to_live"));
+        }
         addExtensions(row, name, options);
         tables.put(name, table);
         String body = "CREATE TABLE IF NOT EXISTS %s (\n%s\n)".formatted(name, columnList(table));

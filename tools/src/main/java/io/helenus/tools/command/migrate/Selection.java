@@ -34,7 +34,9 @@ record Selection(Set<String> included, Set<String> excluded) {
     }
 
     static boolean isSystem(String keyspace) {
-        return SchemaNames.isSystem(keyspace) || SCYLLA_KEYSPACES.contains(keyspace);
+        return SchemaNames.isSystem(keyspace)
+                || SCYLLA_KEYSPACES.contains(keyspace)
+                || ManagedService.isInternal(keyspace);
     }
 
     boolean hasKeyspace(String keyspace) {

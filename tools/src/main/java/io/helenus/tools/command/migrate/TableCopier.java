@@ -211,7 +211,7 @@ final class TableCopier {
                 if (other == null || other.writeTime() <= writeTime(cell)) {
                     cells.add(cell);
                 } else {
-                    int ttl = cell.hasTimes() ? cell.ttl() : other.ttl();
+                    int ttl = cell.hasTtl() ? cell.ttl() : other.ttl();
                     cells.add(new Cell(column, 0, null, cell.value(), other.writeTime(), ttl));
                 }
             }
@@ -220,7 +220,7 @@ final class TableCopier {
     }
 
     private long writeTime(Cell cell) {
-        return cell.hasTimes() ? cell.writeTime() : assumedWriteTime;
+        return cell.hasWriteTime() ? cell.writeTime() : assumedWriteTime;
     }
 
     /// Whether the target's list is equal to the source's, or has an element that was written later than the source's

@@ -123,8 +123,13 @@ final class TablePass {
 
         /// The last partition may continue on the next page, so a resumed run repeats it.
         void processed(List<RowImage> page) {
-            rows.addAndGet(page.stream().filter(row -> !row.isStatic()).count());
+            count(page);
             advance(page.getLast().token().subtract(BigInteger.ONE));
+        }
+
+        /// Counts rows without advancing the checkpoint.
+        void count(List<RowImage> page) {
+            rows.addAndGet(page.stream().filter(row -> !row.isStatic()).count());
         }
 
         /// Keeps the checkpoint before a difference, so that a resumed run reports it again.

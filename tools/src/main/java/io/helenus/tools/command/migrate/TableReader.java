@@ -17,25 +17,31 @@ import io.helenus.tools.lib.client.Retries;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the rows of one table from one cluster, with the write time and TTL of each cell where the server reports them.
 /// Any thread.
 final class TableReader {
+    private static final String WRITETIME = "writetime";
+    private static final String TTL = "ttl";
+
     private final Endpoint cluster;
     private final TableDefinition table;
     private final Partitioner partitioner;
 
-    /// The names of the columns that are selected with WRITETIME and TTL.
-    private final Set<String> timedColumns = new HashSet<>();
+    private final boolean isAmazon;
 
-    private final List<String> untimedColumns = new ArrayList<>();
+    /// The functions that are selected after each column, by its name.
+    private final Map<String, List<String>> timeFunctions = new HashMap<>();
+
+    private final Map<String, List<String>> unreported = new TreeMap<>();
     private final PreparedStatement scan;
     private final PreparedStatement regularLookup;
     private final PreparedStatement staticLookup;
@@ -45,6 +51,7 @@ final class TableReader {
         this.cluster = cluster;
         this.table = table;
         partitioner = cluster.partitioner();
+        isAmazon = cluster.service() == ManagedService.AMAZON_KEYSPACES;
         String token = "token(" + Cql.join(table.partitionKey(), ", ", Column::name) + ")";
         StringJoiner selectors =
                 new StringJoiner(", ", "SELECT ", " FROM " + table.name() + " WHERE ");
@@ -52,11 +59,15 @@ final class TableReader {
         for (Column column :
                 Stream.concat(table.statics().stream(), table.regulars().stream()).toList()) {
             selectors.add(column.name());
-            if (reportsTimes(column)) {
-                timedColumns.add(column.name());
-                selectors.add(timeSelectors(column));
-            } else if (!column.type().isCounter()) {
-                untimedColumns.add(column.name());
+            List<String> functions = supportedFunctions(column);
+            timeFunctions.put(column.name(), functions);
+            functions.forEach(function -> selectors.add(function + "(" + column.name() + ")"));
+            if (functions.size() < 2 && !column.type().isCounter()) {
+                String missing =
+                        functions.isEmpty()
+                                ? "write times and TTLs"
+                                : functions.contains(TTL) ? "write times" : "TTLs";
+                unreported.computeIfAbsent(missing, _ -> new ArrayList<>()).add(column.name());
             }
         }
         scan = cluster.prepare(selectors + token + " > ? AND " + token + " <= ?");
@@ -64,8 +75,27 @@ final class TableReader {
         staticLookup = cluster.prepare(selectors + table.keyRestrictions(true) + " LIMIT 1");
     }
 
-    private static String timeSelectors(Column column) {
-        return "writetime(%s), ttl(%s)".formatted(column.name(), column.name());
+    /// Amazon Keyspaces enables each function per table. The probe is executed, in case preparing does not check that.
+    private List<String> supportedFunctions(Column column) throws InterruptedException {
+        if (!isAmazon) {
+            return reportsTimes(column) ? List.of(WRITETIME, TTL) : List.of();
+        }
+        if (column.type().isMultiCell() || column.type().isCounter()) {
+            return List.of();
+        }
+        List<String> supported = new ArrayList<>();
+        for (String function : List.of(WRITETIME, TTL)) {
+            try {
+                var _ =
+                        cluster.execute(
+                                "SELECT %s(%s) FROM %s LIMIT 1"
+                                        .formatted(function, column.name(), table.name()));
+                supported.add(function);
+            } catch (InvalidQueryException _) {
+                // The caller reports the column.
+            }
+        }
+        return supported;
     }
 
     /// Asks the server rather than its version number. Cassandra has the times of elements and fields since 5.0, and some older
@@ -78,7 +108,8 @@ final class TableReader {
         try {
             PreparedStatement probe =
                     cluster.prepare(
-                            "SELECT %s FROM %s".formatted(timeSelectors(column), table.name()));
+                            "SELECT writetime(%1$s), ttl(%1$s) FROM %2$s"
+                                    .formatted(column.name(), table.name()));
             return type.isMultiCell()
                     != probe.getResultSetDefinitions().get(0).getType().equals(DataTypes.BIGINT);
         } catch (InvalidQueryException _) {
@@ -86,9 +117,14 @@ final class TableReader {
         }
     }
 
-    /// The columns, other than counters, whose write times and TTLs the server does not report.
-    List<String> untimedColumns() {
-        return untimedColumns;
+    /// The columns, other than counters, by what the server does not report of them: write times, TTLs or both.
+    Map<String, List<String>> unreported() {
+        return unreported;
+    }
+
+    /// Whether a scan is known to return partitions in token order. Amazon Keyspaces only emulates tokens.
+    boolean isOrdered() {
+        return !isAmazon;
     }
 
     Partitioner partitioner() {
@@ -175,7 +211,11 @@ final class TableReader {
     }
 
     private int width(Column column) {
-        return timedColumns.contains(column.name()) ? 3 : 1;
+        return 1 + functions(column).size();
+    }
+
+    private List<String> functions(Column column) {
+        return Objects.requireNonNull(timeFunctions.get(column.name()));
     }
 
     private void addCells(Row row, int index, Column column, List<Cell> cells) {
@@ -183,14 +223,22 @@ final class TableReader {
         if (value == null) {
             return;
         }
-        boolean isTimed = timedColumns.contains(column.name());
-        ByteBuffer writeTime = isTimed ? row.getBytesUnsafe(index + 1) : null;
-        ByteBuffer ttl = isTimed ? row.getBytesUnsafe(index + 2) : null;
+        List<String> functions = functions(column);
+        ByteBuffer writeTime = functions.contains(WRITETIME) ? row.getBytesUnsafe(index + 1) : null;
+        ByteBuffer ttl =
+                functions.contains(TTL) ? row.getBytesUnsafe(index + functions.size()) : null;
         if (column.type().isMultiCell()) {
             Values.split(column, value, writeTime, ttl, cells);
         } else {
             cells.add(
-                    new Cell(column, 0, null, value, Values.writeTime(writeTime), Values.ttl(ttl)));
+                    new Cell(
+                            column,
+                            0,
+                            null,
+                            value,
+                            Values.writeTime(writeTime),
+                            Values.ttl(ttl),
+                            !functions.isEmpty()));
         }
     }
 
@@ -202,7 +250,11 @@ final class TableReader {
                 !page.isEmpty() && !range.isCancelled();
                 page = pages.nextPage()) {
             task.run(page);
-            range.processed(page);
+            if (isOrdered()) {
+                range.processed(page);
+            } else {
+                range.count(page);
+            }
         }
     }
 

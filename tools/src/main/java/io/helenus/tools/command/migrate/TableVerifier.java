@@ -93,28 +93,27 @@ final class TableVerifier {
         return other;
     }
 
-    /// For clusters with different partitioners, whose scans have different orders: looks up each row of one cluster in the other.
+    /// For clusters whose scans have different orders: looks up each row of one cluster in the other.
     void lookUp(TablePass.Range range, boolean scansSource) throws InterruptedException {
-        TableReader.Scan scan = (scansSource ? source : target).scan(range.start(), range.end());
-        for (List<RowImage> page = scan.nextPage();
-                !page.isEmpty() && !range.isCancelled();
-                page = scan.nextPage()) {
-            Parallel.forEach(
-                    page,
-                    TableCopier.REQUESTS_PER_RANGE,
-                    row -> {
-                        boolean isSuspect =
-                                retries.run(_ ->
-                                        scansSource
-                                                ? comparison.difference(row, target.lookup(row))
-                                                        != null
-                                                : source.lookup(row) == null);
-                        if (isSuspect) {
-                            confirm(row, range);
-                        }
-                    });
-            range.processed(page);
-        }
+        TableReader reader = scansSource ? source : target;
+        reader.forEachPage(
+                range,
+                page ->
+                        Parallel.forEach(
+                                page,
+                                TableCopier.REQUESTS_PER_RANGE,
+                                row -> {
+                                    boolean isSuspect =
+                                            retries.run(_ ->
+                                                    scansSource
+                                                            ? comparison.difference(
+                                                                            row, target.lookup(row))
+                                                                    != null
+                                                            : source.lookup(row) == null);
+                                    if (isSuspect) {
+                                        confirm(row, range);
+                                    }
+                                }));
     }
 
     private void confirm(List<RowImage> suspects, TablePass.Range range)
