@@ -66,7 +66,9 @@ final class LegacySSTableTest {
     }
 
     private void writeHeader(List<String> statics, List<String> regulars) throws IOException {
-        ByteWriter out = new ByteWriter().writeInt(1).writeInt(3).writeInt(12);
+        // As in old ScyllaDB, the table of contents lists the header before an earlier section.
+        ByteWriter out = new ByteWriter().writeInt(2).writeInt(3).writeInt(21);
+        out.writeInt(0).writeInt(20).writeByte(0);
         out.writeBytes(hex("00 00 00")).writeByte(9).writeBytes("Int32Type".getBytes(UTF_8));
         out.writeByte(0);
         for (List<String> columns : List.of(statics, regulars)) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +41,25 @@ public record SchemaFile(Path path, List<Statement> statements, @Nullable Create
     private static final Pattern COMPACT_TABLE =
             Pattern.compile("(?s)/\\*\\s*Warning: Table .*?reproduce this schema\\)(.*?)\\n\\*/");
 
+    private static final Pattern DERIVED =
+            Pattern.compile("(?i)CREATE\\s+(?:(?:CUSTOM\\s+)?INDEX|MATERIALIZED\\s+VIEW)\\b");
+
+    /// ScyllaDB's index, which may have a partition key before its column, and the options of its view after it.
+    private static final Pattern SCYLLA_INDEX =
+            Pattern.compile(
+                    "(?is)(CREATE\\s+INDEX\\s[^(]+\\()(?:\\s*\\([^)]+\\)\\s*,)?((?:[^()]++|\\([^()]*\\))++\\))(?:\\s*WITH\\s+(?!OPTIONS\\b).*|\\s*;?)");
+
     /// @param parsed null if Helenus does not know the syntax
-    public record Statement(String text, @Nullable CqlStatement parsed) {}
+    public record Statement(String text, @Nullable CqlStatement parsed) {
+        /// Null unless it creates an index or a view.
+        @Nullable String baseTable() {
+            return switch (parsed) {
+                case CreateView view -> view.base().name().text();
+                case CreateIndex index -> index.table().name().text();
+                case null, default -> null;
+            };
+        }
+    }
 
     /// @param tableName selects the table if the file creates several
     /// @throws CassandraFileException if the definition of a table or type is not valid CQL
@@ -59,8 +77,10 @@ public record SchemaFile(Path path, List<Statement> statements, @Nullable Create
         List<CreateTable> tables = new ArrayList<>();
         for (StatementSplitter.Statement each :
                 StatementSplitter.split(script + "\n;").statements()) {
-            CqlStatement parsed = parse(path, each.text());
-            statements.add(new Statement(each.text(), parsed));
+            Matcher index = SCYLLA_INDEX.matcher(each.text());
+            String text = index.matches() ? index.group(1) + index.group(2) : each.text();
+            CqlStatement parsed = parse(path, text);
+            statements.add(new Statement(text, parsed));
             if (parsed instanceof CreateTable table) {
                 tables.add(table);
             }
@@ -86,9 +106,9 @@ public record SchemaFile(Path path, List<Statement> statements, @Nullable Create
     boolean isDerived() {
         return table == null
                 && statements.stream()
-                        .map(Statement::parsed)
-                        .anyMatch(parsed ->
-                                parsed instanceof CreateView || parsed instanceof CreateIndex);
+                        .anyMatch(each ->
+                                each.baseTable() != null
+                                        || DERIVED.matcher(each.text()).lookingAt());
     }
 
     /// The names of the primary key's columns; empty if the file creates no table.

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -82,22 +83,25 @@ record SerializationHeader(
             throw in.corrupt("the number of sections is " + count);
         }
         readPart(in, count * Long.BYTES, hasChecksums, crc, part);
-        int[] types = new int[count];
-        int[] offsets = new int[count + 1];
+        record Section(int type, int offset) {}
+        List<Section> sections = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            types[i] = part.readInt();
-            offsets[i] = part.readInt();
+            sections.add(new Section(part.readInt(), part.readInt()));
         }
-        offsets[count] = size;
+        sections.sort(
+                Comparator.comparingInt(Section::offset)); // old ScyllaDB lists them in any order
         SerializationHeader header = null;
         for (int i = 0; i < count; i++) {
-            long length = (long) offsets[i + 1] - offsets[i] - (hasChecksums ? Integer.BYTES : 0);
-            if (offsets[i] != in.position() || length < 0 || length > size) {
-                throw in.corrupt("section %d is not at its stated offset".formatted(types[i]));
+            Section section = sections.get(i);
+            long end = i + 1 < count ? sections.get(i + 1).offset() : size;
+            long length = end - section.offset() - (hasChecksums ? Integer.BYTES : 0);
+            if (section.offset() != in.position() || length < 0 || length > size) {
+                throw in.corrupt(
+                        "section %d is not at its stated offset".formatted(section.type()));
             }
             crc.reset();
             readPart(in, (int) length, hasChecksums, crc, part);
-            if (types[i] == HEADER_SECTION) {
+            if (section.type() == HEADER_SECTION) {
                 header = parse(part);
             }
         }

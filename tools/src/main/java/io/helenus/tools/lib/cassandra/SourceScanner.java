@@ -2,7 +2,6 @@ package io.helenus.tools.lib.cassandra;
 
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.SchemaStatement.CreateTable;
-import io.helenus.cql.ast.SchemaStatement.CreateView;
 import io.helenus.engine.schema.SchemaNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -272,11 +271,14 @@ public final class SourceScanner {
             SchemaFile schema = Objects.requireNonNull(view.schema());
             notices.add(derivedNotice(view.name()));
             for (SchemaFile.Statement statement : schema.statements()) {
-                if (statement.parsed() instanceof CreateView create) {
+                String baseTable = statement.baseTable();
+                if (statement.parsed() == null) {
+                    notices.add(
+                            "Leaving out the index or view in %s (unknown syntax)"
+                                    .formatted(schema.path()));
+                } else if (baseTable != null) {
                     SourceTable base =
-                            bySourceName.get(
-                                    new TableName(
-                                            view.name().keyspace(), create.base().name().text()));
+                            bySourceName.get(new TableName(view.name().keyspace(), baseTable));
                     if (base != null) {
                         base.views.add(schema);
                     }

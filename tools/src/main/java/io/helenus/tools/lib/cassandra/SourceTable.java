@@ -21,7 +21,7 @@ public final class SourceTable {
     final SortedSet<Path> dataFiles = new TreeSet<>();
     final List<SchemaFile> schemas = new ArrayList<>();
 
-    /// The schema files of its materialized views.
+    /// The schema files of its materialized views, and of ScyllaDB's indexes.
     final List<SchemaFile> views = new ArrayList<>();
 
     SourceTable(TableName target) {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// | path                                  | content                                                    |
 /// |---------------------------------------|------------------------------------------------------------|
 /// | `KEYSPACE/TABLE-ID`, `KEYSPACE/TABLE` | the live SSTables                                          |
+/// | `KEYSPACE/table/TABLE/ID`             | a backup of Scylla Manager                                 |
 /// | `…/snapshots/TAG`                     | a snapshot                                                 |
 /// | `…/.INDEX`                            | a secondary index; never listed                            |
 /// | `…/staging`                           | live SSTables of ScyllaDB that wait for view updates       |
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// @param path absolute
 record TableDirectory(Path path, SortedSet<Path> dataFiles) {
     private static final Pattern WITH_ID = Pattern.compile("(.+)-[0-9a-f]{32}");
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
     private static final Set<String> NOT_LIVE = Set.of("backups", "upload", "quarantine");
 
     /// Lists the directories at and below a source. A source that is a file stands for its SSTable, if it has one.
@@ -103,16 +105,23 @@ record TableDirectory(Path path, SortedSet<Path> dataFiles) {
         return hasId(parent(path)) && !hasId(path) ? parent(path) : path;
     }
 
+    private boolean isManagerBackup() {
+        return ID.matcher(name(path)).matches() && name(parent(parent(path))).equals("table");
+    }
+
     Path keyspacePath() {
-        return parent(tablePath());
+        return parent(isManagerBackup() ? parent(parent(path)) : tablePath());
     }
 
     /// Whether Cassandra has named the table's directory, so that [#tableName] can be trusted.
     boolean hasTableId() {
-        return hasId(tablePath());
+        return hasId(tablePath()) || isManagerBackup();
     }
 
     TableName tableName() {
+        if (isManagerBackup()) {
+            return new TableName(name(keyspacePath()), name(parent(path)));
+        }
         Matcher withId = WITH_ID.matcher(name(tablePath()));
         return new TableName(
                 name(keyspacePath()), withId.matches() ? withId.group(1) : name(tablePath()));

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The scanner judges by names, so the files are empty.
 @SuppressWarnings("NullAway.Init")
@@ -66,5 +68,49 @@ class SourceScannerTest {
                 .singleElement()
                 .satisfies(table -> assertThat(table.dataFiles()).hasSize(2));
         assertThat(notices).singleElement().asString().startsWith("Skipping " + empty);
+    }
+
+    @Test
+    void aBackupOfScyllaManagerNamesItsTables() throws IOException {
+        withSSTable("node/a/keyspace/shop/table/users/" + ID.substring(1));
+        withSSTable("node/b/keyspace/shop/table/users/" + ID.substring(1));
+        withSSTable("node/b/keyspace/system_schema/table/tables/" + ID.substring(1));
+
+        assertThat(scan(EVERYTHING, root))
+                .singleElement()
+                .satisfies(table -> {
+                    assertThat(table.target()).isEqualTo(new TableName("shop", "users"));
+                    assertThat(table.dataFiles()).hasSize(2);
+                });
+    }
+
+    private SourceTable withIndex(String statement) throws IOException {
+        withSSTable("shop/t" + ID);
+        Files.writeString(
+                withSSTable("shop/i_index" + ID).resolve(SchemaFile.NAME), statement + ";");
+        List<SourceTable> tables = scan(EVERYTHING, root);
+        assertThat(tables).hasSize(1);
+        return tables.getFirst();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "(v) | (v)",
+                "((k, l),v) | (v)",
+                "(keys(m)) WITH comment = '(x)' AND gc_grace_seconds = 1 | (keys(m))"
+            })
+    void anIndexOfScyllaDbBelongsToItsTable(String written, String created) throws IOException {
+        assertThat(withIndex("CREATE INDEX i ON shop.t" + written).views)
+                .flatExtracting(SchemaFile::statements)
+                .extracting(SchemaFile.Statement::text)
+                .containsExactly("CREATE INDEX i ON shop.t" + created);
+    }
+
+    @Test
+    void anIndexWithUnknownSyntaxIsReported() throws IOException {
+        assertThat(withIndex("CREATE INDEX i ON shop.t(v) INCLUDE w").views).isEmpty();
+        assertThat(notices).last().asString().startsWith("Leaving out the index");
     }
 }
