@@ -471,4 +471,20 @@ class NodeToolTest {
         assertThat(console.run("node")).isEqualTo(2);
         assertThat(console.err()).contains("a command is missing");
     }
+
+    @Test
+    void cassandrasSSTablesAreRefusedWithTheCommandThatLoadsThem(@TempDir Path other)
+            throws IOException {
+        session.execute("INSERT INTO ks.t (k, v) VALUES (1, 'a')");
+        succeed("flush", "ks", "t");
+        Path copied = Files.createFile(sstable().resolveSibling("nb-1-big-Data.db"));
+
+        assertThat(run("refresh", "ks", "t")).isOne();
+        assertThat(console.out())
+                .contains("helenus bulk load --table ks.t --source " + copied.getParent());
+        for (Path source : List.of(other, Files.move(copied, other.resolve("nb-1-big-Data.db")))) {
+            assertThat(run("import", "ks", "t", source.toString())).isOne();
+            assertThat(console.err()).contains("helenus bulk load --table ks.t --source " + source);
+        }
+    }
 }

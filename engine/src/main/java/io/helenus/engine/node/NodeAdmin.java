@@ -130,7 +130,10 @@ final class NodeAdmin implements NodeService {
         return Stream.of(
                         new NodeRoutes(control, node.storage(), tables).routes(),
                         new RingRoutes(control, notices).routes(),
-                        new GossipRoutes(control).routes(),
+                        new GossipRoutes(
+                                        control,
+                                        node.coordinator().replicaClient().readRepairs()::sum)
+                                .routes(),
                         new MembershipRoutes(control).routes(),
                         new SnapshotRoutes(control, node.storage(), tables, wallMillis).routes(),
                         new TableRoutes(node.storage(), tables, metrics, wallMillis).routes(),

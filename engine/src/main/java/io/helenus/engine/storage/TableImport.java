@@ -23,8 +23,10 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Imports SSTables that were written elsewhere into a table: from a snapshot, from a backup, or files that an operator
 /// put into the table's directory. Each file is verified in full and gets a new generation. It is hard-linked, or
@@ -85,6 +87,16 @@ public final class TableImport {
         return files.entries(directory).stream()
                 .filter(path -> OrphanFiles.generation(path) > 0)
                 .toList();
+    }
+
+    /// Why a file, or the files in a directory, cannot be imported if they are Cassandra's SSTables; otherwise empty.
+    public Optional<String> cassandraRefusal(Path path) throws IOException {
+        return Stream.concat(Stream.of(path), files.entries(path).stream())
+                .filter(file -> file.toString().endsWith("-Data.db"))
+                .findFirst()
+                .map(file ->
+                        "%s is an SSTable of Cassandra or ScyllaDB; load it with 'helenus bulk load --table %s --source %s'"
+                                .formatted(file, table.name(), path));
     }
 
     /// Whether nothing is found there because it is a snapshot of a table that had no rows.

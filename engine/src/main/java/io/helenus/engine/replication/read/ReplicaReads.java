@@ -187,6 +187,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
             again.begin();
             return await(again);
         }
+        calls.readRepairs().increment();
         if (profile != null) {
             profile.onReadRepair();
         }

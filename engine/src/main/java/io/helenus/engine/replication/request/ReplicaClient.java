@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,7 @@ public final class ReplicaClient {
     private final SpeculativeRetryTimer lateAnswers;
     private final RandomGenerator random;
     private final LogLimiter logged;
+    private final LongAdder readRepairs = new LongAdder();
     private volatile @Nullable Messenger messenger;
 
     public ReplicaClient(
@@ -78,6 +80,11 @@ public final class ReplicaClient {
         this.lateAnswers = lateAnswers;
         this.random = random;
         logged = new LogLimiter(lateAnswers::nanoTime);
+    }
+
+    /// Counts the read repairs that this node has coordinated.
+    public LongAdder readRepairs() {
+        return readRepairs;
     }
 
     /// From now on there are others.

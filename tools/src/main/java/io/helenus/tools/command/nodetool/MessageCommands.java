@@ -24,8 +24,13 @@ final class MessageCommands {
     ///
     /// @param messages response of `/v1/messages`
     static void printDropped(Json.Members messages, PrintWriter out) {
-        TextTable table = new TextTable(" ").row("Message type", "Dropped");
-        dropped(messages).values().forEach((name, count) -> table.row(name, count.text()));
+        out.println("Latencies waiting in queue (micros) per dropped message types");
+        TextTable table =
+                new TextTable(" ").row("Message type", "Dropped", "50%", "95%", "99%", "Max");
+        dropped(messages)
+                .values()
+                .forEach(
+                        (name, count) -> table.row(name, count.text(), "N/A", "N/A", "N/A", "N/A"));
         table.print(out);
     }
 
@@ -62,6 +67,12 @@ final class MessageCommands {
         void print(Json.Members response, PrintWriter out) {
             out.println("Mode: " + response.text("mode"));
             StreamReport.printLocal(response, out);
+            if (response.get("read_repairs") instanceof Json.Whole(long repairs)) {
+                out.println("Read Repair Statistics:");
+                out.println("Attempted: " + repairs);
+                out.println("Mismatch (Blocking): " + repairs);
+                out.println("Mismatch (Background): 0");
+            }
             out.println(LINE.formatted("Pool Name", "Active", "Pending", "Completed", "Dropped"));
             for (String lane : new String[] {"large", "small", "urgent"}) {
                 long pending = 0;

@@ -36,6 +36,9 @@ final class StreamReport {
         if (!(response.get(MEMBER) instanceof Json.Members streams)) {
             return;
         }
+        if (streams.objects("receiving").isEmpty() && streams.objects("sending").isEmpty()) {
+            out.println("Not sending any streams.");
+        }
         streams.objects("receiving").forEach(each -> print(each, "", out));
         for (Json.Members each : streams.objects("sending")) {
             out.println(

@@ -204,6 +204,7 @@ final class TableCommands {
             }
             lines.line("Max SSTable size", bytes(table, "max_sstable_size"));
             lines.line("Space used (live)", bytes(table, "space_used_live"));
+            lines.line("Space used (total)", bytes(table, "space_used_live"));
             lines.line("Space used by snapshots (total)", bytes(table, "space_used_by_snapshots"));
             lines.line(
                     "SSTable Compression Ratio", "%.5f".formatted(table.real("compression_ratio")));

@@ -54,6 +54,7 @@ final class TableStatsReport {
                         "maximum_tombstones_per_slice_last_five_minutes",
                         "droppable_tombstone_ratio")
                 .forEach(name -> fields.put(name, name));
+        fields.put("space_used_total", "space_used_live");
         fields.put("space_used_by_snapshots_total", "space_used_by_snapshots");
         fields.put("sstable_compression_ratio", "compression_ratio");
         fields.put("number_of_partitions_estimate", "partitions_estimate");

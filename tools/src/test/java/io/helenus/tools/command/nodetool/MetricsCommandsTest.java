@@ -112,11 +112,16 @@ final class MetricsCommandsTest {
         assertThat(node.run(0, "tpstats"))
                 .containsPattern("Pool Name +Active Pending Completed Blocked All time blocked")
                 .containsPattern("(?m)^MutationStage +0 +0 +1 +0 +0 +$")
-                .containsPattern("(?m)^Message type +Dropped *$");
+                .containsPattern("(?m)^Message type +Dropped +50% +95% +99% +Max *$");
         assertThat(node.run(0, "netstats"))
                 .isEqualTo(
                         """
                         Mode: NORMAL
+                        Not sending any streams.
+                        Read Repair Statistics:
+                        Attempted: 0
+                        Mismatch (Blocking): 0
+                        Mismatch (Background): 0
                         Pool Name                    Active   Pending      Completed   Dropped
                         Large messages                  n/a         0              0         0
                         Small messages                  n/a         0              0         0
@@ -128,6 +133,7 @@ final class MetricsCommandsTest {
     void tablestatsCountsRequests() {
         writeAndRead();
         assertThat(node.run(0, "tablestats", "ks.t"))
+                .contains("Space used (total): ")
                 .contains("\tRead Count: 40\n", "\tWrite Count: 1\n")
                 .contains("\t\tLocal read count: 40\n", "\t\tLocal read/write ratio: 40.00000\n")
                 .containsPattern("\t\tLocal write latency: [0-9.]+ ms\n")

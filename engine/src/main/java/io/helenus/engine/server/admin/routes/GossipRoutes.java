@@ -13,9 +13,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 
 /// The routes that show each node's gossip state and internode message statistics, and enable or disable gossip.
-public record GossipRoutes(NodeControl node) {
+public record GossipRoutes(NodeControl node, LongSupplier readRepairs) {
 
     public List<AdminRoute> routes() {
         return List.of(
@@ -35,6 +36,7 @@ public record GossipRoutes(NodeControl node) {
         List<Json> verbs = node.verbs().stream().map(GossipRoutes::of).toList();
         return Json.object()
                 .put("mode", node.mode())
+                .put("read_repairs", readRepairs.getAsLong())
                 .put("peers", new Json.Items(peers))
                 .put("verbs", new Json.Items(verbs));
     }

@@ -31,6 +31,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -309,6 +310,11 @@ public final class SnapshotRoutes {
             List<SSTable> added = importer.moveFit(importer.foundInPlace(), refused);
             noteImported(table, added);
             recordLoad(table);
+            Path directory = table.store().directory();
+            // ScyllaDB's refresh reads "upload".
+            for (Path each : List.of(directory, directory.resolve("upload"))) {
+                importer.cassandraRefusal(each).ifPresent(why -> refused.put(each, why));
+            }
             Json.Members failures = Json.object();
             refused.forEach((path, why) -> failures.put(path.toString(), why));
             return Json.object().putTexts("imported", names(added)).put("failed", failures);
@@ -375,6 +381,10 @@ public final class SnapshotRoutes {
         if (!path.isAbsolute()) {
             throw AdminException.invalid(
                     "Directory %s is not an absolute path".formatted(directory));
+        }
+        Optional<String> refusal = importer.cassandraRefusal(path);
+        if (refusal.isPresent()) {
+            throw AdminException.invalid(refusal.get());
         }
         Path parent = path.getParent();
         if (parent != null && Files.isRegularFile(path)) {
