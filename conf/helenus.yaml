@@ -144,6 +144,10 @@
 # A host name stands for all of its addresses and is looked up repeatedly.
 # seeds: []
 
+# Whether the first of the seeds creates the cluster when it is new and the other seeds are not running, so
+# that nodes can start one after another. With false, it waits for all of them (tools/CLUSTERS.md).
+# first_seed_starts_alone: true
+
 # The failure detector's threshold for marking a node down, from 5 (fast, with more false positives) to
 # 16. Raise it if network or host pauses last for seconds.
 # phi_convict_threshold: 8

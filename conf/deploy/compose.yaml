@@ -2,7 +2,7 @@
 #
 #   docker compose up --wait
 #
-# The nodes start together, because the seeds found the cluster once all of them respond.
+# The nodes start together. With depends_on they can also start one after another, beginning with the first seed.
 name: helenus
 
 x-node: &node

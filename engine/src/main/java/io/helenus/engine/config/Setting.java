@@ -172,6 +172,8 @@ public final class Setting<T> {
             derived("broadcast_address", addresses(false), values -> values.get(LISTEN_ADDRESS));
     public static final Setting<List<InetSocketAddress>> SEEDS =
             of("seeds", ValueKind.nodes(), List.of());
+    public static final Setting<Boolean> FIRST_SEED_STARTS_ALONE =
+            of("first_seed_starts_alone", booleans(), true);
     public static final Setting<Double> PHI_CONVICT_THRESHOLD =
             of(
                     "phi_convict_threshold",

@@ -410,9 +410,8 @@ final class NodeInternode implements Internode, AutoCloseable {
                                         transport()::lastFailure,
                                         timer,
                                         nanoTime),
-                                options.gossip(),
+                                options,
                                 identity.self(),
-                                !options.seedNames().isEmpty(),
                                 known)
                         .run();
         service.setSeeds(contacts());

@@ -6,10 +6,12 @@ import io.helenus.engine.cluster.identity.SeedResolver;
 import io.helenus.engine.cluster.identity.SeedResolver.Seeds;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.maintenance.topology.TopologyChangeDriver;
+import io.helenus.engine.node.options.ClusterOptions;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.DiscoveryOutcome;
 import io.helenus.gossip.exchange.GossipSettings;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +22,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +45,14 @@ final class SeedDiscovery {
     /// A new node waits this many times longer for a name than for a seed: DNS caches failures.
     private static final int UNRESOLVED_FACTOR = 4;
 
+    /// The failures of a connection to a host or port where nothing runs. After a timeout or a failed handshake, a
+    /// cluster may be running there.
+    private static final Pattern NOT_RUNNING =
+            Pattern.compile("(?i)connection refused|no route to host");
+
+    private static final String ADVICE =
+            "To create a new cluster, start all seeds together, or start the first node with only itself in 'seeds' (CASSANDRA_SEEDS)";
+
     /// What the discovery needs of the node.
     ///
     /// @param contacts the latest seed addresses and the registered addresses of all nodes
@@ -57,24 +69,24 @@ final class SeedDiscovery {
     private final GossipSettings settings;
     private final Endpoint self;
     private final boolean hasNames;
+    private final @Nullable InetSocketAddress foundingSeed;
     private final @Nullable ClusterState known;
     private final long startNanos;
     private final List<Endpoint> foreign = new ArrayList<>();
     private @Nullable Seeds listenedWith;
     private DiscoveryOutcome.@Nullable Conflict firstConflict;
 
-    /// @param hasNames whether any seed is given by name
     /// @param known null for a new node
     SeedDiscovery(
             Environment environment,
-            GossipSettings settings,
+            ClusterOptions options,
             Endpoint self,
-            boolean hasNames,
             @Nullable ClusterState known) {
         this.environment = environment;
-        this.settings = settings;
+        settings = options.gossip();
         this.self = self;
-        this.hasNames = hasNames;
+        hasNames = !options.seedNames().isEmpty();
+        foundingSeed = options.foundingSeed();
         this.known = known;
         startNanos = environment.nanoTime().getAsLong();
     }
@@ -113,7 +125,10 @@ final class SeedDiscovery {
                                 describe(late));
                         return null;
                     }
-                    giveUpIfLate(seeds, describe(late) + " (seeds)");
+                    if (mayFoundWithout(late.silent(), seeds)) {
+                        return null;
+                    }
+                    giveUpIfLate(seeds, describe(late) + ". " + ADVICE);
                 }
                 case DiscoveryOutcome.Conflict conflict -> onConflict(conflict);
                 case DiscoveryOutcome.Refused refused -> onRefused(refused);
@@ -140,8 +155,10 @@ final class SeedDiscovery {
             return false;
         }
         if (!seeds.unresolved().isEmpty()) {
-            giveUpIfLate(
-                    seeds, "This node does not found a cluster while a seed is unknown (seeds)");
+            if (mayFoundWithout(List.of(), seeds)) {
+                return true;
+            }
+            giveUpIfLate(seeds, ADVICE);
             return false;
         }
         // No other seed has confirmed that the cluster is new, or a name may still gain addresses.
@@ -154,6 +171,28 @@ final class SeedDiscovery {
         }
         LOG.info("No seed is in a cluster; this node has the lowest address and founds one");
         return true;
+    }
+
+    /// Lets seeds start one after another: the first one founds the cluster if, for a whole round, the missing seeds
+    /// were not running and no member of a cluster has contacted it.
+    private boolean mayFoundWithout(List<Endpoint> silent, Seeds seeds) throws IOException {
+        if (foundingSeed == null
+                || (silent.isEmpty() && seeds.unresolved().isEmpty())
+                || elapsedNanos() < ofOneRound(settings).discoveryNanos()
+                || !silent.stream().allMatch(this::isNotRunning)
+                || !environment.seeds().isSelf(foundingSeed)
+                || !await(environment.gossip().claimFounding())) {
+            return false;
+        }
+        LOG.warn(
+                "Founding a new cluster: this node is the first seed and has no data, and seeds {} are not running",
+                Stream.concat(silent.stream(), seeds.unresolved().stream()).toList());
+        return true;
+    }
+
+    private boolean isNotRunning(Endpoint seed) {
+        String failure = environment.lastFailure().apply(seed);
+        return failure != null && NOT_RUNNING.matcher(failure).find();
     }
 
     /// A node that has vanished counts as up until the failure detector convicts it, so a conflict with

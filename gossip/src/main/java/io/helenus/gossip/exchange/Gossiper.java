@@ -39,6 +39,8 @@ public final class Gossiper {
     private Phase phase = Phase.STARTING;
     private @Nullable Discovery discovery;
     private @Nullable Endpoint establishedPeer;
+    private boolean hasDeferredToLowerAddress;
+    private boolean isFounding;
     private long lastVersion;
 
     /// @param generation larger than at each earlier start; [Generations#next]
@@ -235,6 +237,15 @@ public final class Gossiper {
         return establishedPeer;
     }
 
+    /// Reserves the founding of the cluster for this new node, although some seeds have not responded. The node then
+    /// stops responding "starting", which a seed with a lower address needs to found a cluster itself.
+    ///
+    /// @return false if such a seed may have that response already, or if a cluster exists
+    public boolean claimFounding() {
+        isFounding = establishedPeer == null && !hasDeferredToLowerAddress;
+        return isFounding;
+    }
+
     /// Whether others are told of this node.
     public boolean isMember() {
         return phase == Phase.MEMBER;
@@ -424,7 +435,8 @@ public final class Gossiper {
             noteEstablished(from, syn.cluster());
             // A new node would take "starting" from a restarting member as leave to create a
             // cluster.
-            if (cluster.clusterId() == null || syn.cluster().clusterId() != null) {
+            if (!isFounding && (cluster.clusterId() == null || syn.cluster().clusterId() != null)) {
+                hasDeferredToLowerAddress |= from.compareTo(own.endpoint) < 0;
                 call.send(from, new GossipMessage.ShadowAck(false, List.of()));
             }
             return;

@@ -10,6 +10,7 @@ import io.helenus.gossip.exchange.GossipEffect.Warning;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -329,6 +330,26 @@ final class GossiperTest {
         rounds(4);
         assertThat(seen).isEmpty();
         assertThat(wiped.establishedPeer()).isEqualTo(B);
+        assertThat(wiped.claimFounding()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void eitherTheFirstSeedOrTheLowestFoundsTheCluster(boolean claimsEarly) {
+        ClusterIdentity fresh = new ClusterIdentity("Test", "Murmur3", null);
+        Gossiper lowest = make(A, 1, GENERATION, fresh);
+        Gossiper first = make(B, 2, GENERATION, fresh);
+        lowest.setSeeds(List.of(A, B));
+        running.putAll(Map.of(A, lowest, B, first));
+        if (claimsEarly) {
+            assertThat(first.claimFounding()).isTrue();
+        }
+
+        perform(A, lowest.discover(now, WALL));
+        rounds(4);
+
+        assertThat(first.claimFounding()).isEqualTo(claimsEarly);
+        assertThat(seen.toString().contains("MayCreate")).isEqualTo(!claimsEarly);
     }
 
     @Test

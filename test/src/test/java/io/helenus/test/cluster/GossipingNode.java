@@ -45,6 +45,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A node that is one of several, and what it hears of the others. Gossips twenty times a second, and
@@ -173,6 +174,11 @@ final class GossipingNode implements AutoCloseable {
                 new ClusterOptions(
                         seeds,
                         extras.seedNames(),
+                        Stream.concat(
+                                        seeds.stream().map(Endpoint::socketAddress),
+                                        extras.seedNames().names().stream())
+                                .findFirst()
+                                .orElse(null),
                         gossip(extras.gossipInterval(), 3_000 * MILLI),
                         MessagingOptions.of(32 << 20),
                         new AgreementSettings(

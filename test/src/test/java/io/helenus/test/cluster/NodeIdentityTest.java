@@ -19,6 +19,7 @@ import io.helenus.test.node.Waiting;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -330,5 +331,37 @@ final class NodeIdentityTest {
                         "the new addresses",
                         state ->
                                 state.node(address(11)) != null && state.node(address(12)) != null);
+    }
+
+    @Test
+    void seedsStartOneAfterAnotherBeginningWithTheFirst() throws Exception {
+        Future<GossipingNode> notFirst = starters.submit(() -> start("early", 11, 12, 11));
+        Future<GossipingNode> byName =
+                starters.submit(() ->
+                        start(
+                                "named",
+                                21,
+                                "rack1",
+                                new SeedNames(
+                                        List.of(
+                                                InetSocketAddress.createUnresolved("db1", port),
+                                                InetSocketAddress.createUnresolved("db2", port)),
+                                        host ->
+                                                host.equals("db1")
+                                                        ? List.of(address(21).address())
+                                                        : List.of())));
+        try (ServerSocket _ = new ServerSocket(port, 8, address(32).address())) {
+            Future<GossipingNode> besideHungSeed =
+                    starters.submit(() -> start("unsure", 31, 31, 32));
+
+            start("a", 2, 2, 1, 3);
+            start("b", 1, 2, 1, 3);
+
+            assertThat(start("c", 3, 2, 1, 3).state().nodes()).hasSize(3);
+            assertThat(byName.get().state().nodes()).hasSize(1);
+            assertThatThrownBy(notFirst::get).hasMessageContaining("only itself in 'seeds'");
+            assertThatThrownBy(besideHungSeed::get)
+                    .hasMessageContaining("No seed of the cluster answered");
+        }
     }
 }

@@ -109,6 +109,7 @@ public final class TestNode implements AutoCloseable {
         return new ClusterOptions(
                 seeds,
                 SeedNames.NONE,
+                null,
                 gossip,
                 MessagingOptions.of(messageBytes),
                 AgreementSettings.DEFAULT,

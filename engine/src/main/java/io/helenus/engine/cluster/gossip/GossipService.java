@@ -115,6 +115,11 @@ public final class GossipService {
         post(() -> perform(gossiper.exchangeWith(endpoint, nanoTime(), wallMicros())));
     }
 
+    /// See [Gossiper#claimFounding].
+    public CompletionStage<Boolean> claimFounding() {
+        return ask(() -> gossiper.claimFounding());
+    }
+
     /// See [Gossiper#establishedPeer].
     public CompletionStage<Optional<Endpoint>> establishedPeer() {
         return ask(() -> Optional.ofNullable(gossiper.establishedPeer()));

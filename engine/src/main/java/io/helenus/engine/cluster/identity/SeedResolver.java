@@ -61,6 +61,13 @@ public final class SeedResolver {
         return result;
     }
 
+    /// Whether a seed stands for this node and no other. May block.
+    public boolean isSelf(InetSocketAddress seed) {
+        return seed.isUnresolved()
+                ? lookUp(seed.getHostString(), seed.getPort()).equals(List.of(self))
+                : Endpoint.of(seed).equals(self);
+    }
+
     /// A dual-stack host has an address of each family but is one node, so the addresses of this node's
     /// family are preferred: the others would count as seeds that never respond.
     private List<Endpoint> lookUp(String name, int port) {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param seeds the contact points for discovering the cluster; the node itself may be one
 /// @param seedNames further seeds, given by host name
+/// @param foundingSeed the seed that may found the cluster while the others are not running; null if none may
 /// @param messaging limits of what nodes send each other
 /// @param agreement times and limits of how nodes agree on metadata
 /// @param broadcast the addresses that the node advertises
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public record ClusterOptions(
         List<Endpoint> seeds,
         SeedNames seedNames,
+        @Nullable InetSocketAddress foundingSeed,
         GossipSettings gossip,
         MessagingOptions messaging,
         AgreementSettings agreement,
@@ -70,6 +72,9 @@ public record ClusterOptions(
                 new SeedNames(
                         settings.seeds().stream().filter(InetSocketAddress::isUnresolved).toList(),
                         name -> List.of(InetAddress.getAllByName(name))),
+                settings.get(Setting.FIRST_SEED_STARTS_ALONE) && !settings.seeds().isEmpty()
+                        ? settings.seeds().getFirst()
+                        : null,
                 GossipSettings.DEFAULT.withDetector(
                         DetectorSettings.DEFAULT.withConvictThreshold(
                                 settings.get(Setting.PHI_CONVICT_THRESHOLD))),
