@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -241,11 +242,7 @@ class LauncherTest {
         List<String> flags = new ArrayList<>(file.lines().toList());
         flags.addAll(run(launcher("helenus"), onFakeHost(options), "server").out());
 
-        assertThat(List.of("Serial", "Parallel", "G1", "Z"))
-                .filteredOn(name ->
-                        flags.lastIndexOf("-XX:+Use" + name + "GC")
-                                > flags.lastIndexOf("-XX:-Use" + name + "GC"))
-                .containsExactly(collector);
+        assertThat(collectors(flags)).containsExactly(collector);
         assertThat(flags)
                 .filteredOn(flag -> flag.startsWith("-XX:MaxNewSize"))
                 .endsWith("-XX:MaxNewSize=" + young);
@@ -507,5 +504,33 @@ class LauncherTest {
                 Files.writeString(
                         installed.resolve("lib").resolve("build"), "8\n", StandardCharsets.UTF_8);
         assertThat(run(cqlsh, updated).err()).startsWith("Preparing quick starts with this Java");
+    }
+
+    private static Stream<String> collectors(List<String> flags) {
+        return Stream.of("Serial", "Parallel", "G1", "Z")
+                .filter(name ->
+                        flags.lastIndexOf("-XX:+Use" + name + "GC")
+                                > flags.lastIndexOf("-XX:-Use" + name + "GC"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "version, Z",
+        "node, Parallel",
+        "changes, G1",
+        "quickstart, Z",
+        "bulk, G1",
+        "migrate, Serial",
+        "bench, Z"
+    })
+    void everyCommandTakesTheOperatorsCollector(String command, String collector) throws Exception {
+        String file = Files.readString(ROOT.resolve("conf/jvm.options"));
+        write(home.resolve("conf/jvm.options"), file);
+
+        List<String> flags = new ArrayList<>(file.lines().toList());
+        flags.addAll(
+                run(launcher("helenus"), onFakeHost("-XX:+Use" + collector + "GC"), command).out());
+
+        assertThat(collectors(flags)).containsExactly(collector);
     }
 }
