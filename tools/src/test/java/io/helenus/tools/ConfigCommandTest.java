@@ -3,11 +3,14 @@ package io.helenus.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
+import io.helenus.testing.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigCommandTest {
     private final Console console = new Console();
@@ -84,5 +87,44 @@ class ConfigCommandTest {
         writeSstable("import/shop/items-1a");
 
         assertThat(check("")).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "client_encryption_options: {enabled: true, keystore: KEY, cipher_suites: [TLS_RSA_WITH_AES_128_CBC_SHA]} | none of the cipher_suites",
+                "client_encryption_options: {enabled: true, keystore: cassandra.yaml} | client_encryption_options: ",
+                "transparent_data_encryption_options: {enabled: true, key_file: none} | the file does not exist",
+                "admin_port: 9042 | native_transport_port and admin_port are both 9042",
+                "commitlog_directory: KEY/log | is not a directory"
+            })
+    void failsWhatWouldNotStart(String yaml, String error) throws IOException {
+        Path key = TestAuthority.create(directory, "ca").host("n", "127.0.0.1").keyAndCertificate();
+
+        assertThat(check(yaml.replace("KEY", key.toString()))).isEqualTo(2);
+        assertThat(console.out()).containsSubsequence("Errors:", error, "is not valid");
+    }
+
+    @Test
+    void namesTheDefaultThatRejectsASharedCertificate() throws IOException {
+        Path key =
+                TestAuthority.create(directory, "ca")
+                        .host("shared", "127.0.73.9")
+                        .keyAndCertificate();
+        String tls =
+                "server_encryption_options:\n  internode_encryption: all\n  truststore: ca.pem\n  keystore: "
+                        + key;
+
+        assertThat(check("seeds: 127.0.73.2\n" + tls + "\n  require_endpoint_verification: false"))
+                .isZero();
+        assertThat(console.out()).doesNotContain("verification: false (Cassandra", "will reject");
+        assertThat(check("seeds: 127.0.0.1\n" + tls)).isZero();
+        assertThat(console.out())
+                .containsSubsequence(
+                        "require_endpoint_verification: true (Cassandra: false)",
+                        "Warnings:",
+                        "will reject");
+        assertThat(check("seeds: 127.0.73.2\n" + tls)).isEqualTo(2);
     }
 }

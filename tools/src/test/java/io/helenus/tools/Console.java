@@ -7,9 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /// Runs commands and keeps what they print.
 final class Console {
+    static {
+        // Before a command turns logging off for the JVM, which other tests share.
+        var _ = LoggerFactory.getILoggerFactory();
+    }
+
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 

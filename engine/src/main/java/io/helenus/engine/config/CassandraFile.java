@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Translates the entries of a `cassandra.yaml` into entries with Helenus's names. Values are validated afterwards,
@@ -147,39 +145,47 @@ final class CassandraFile {
 
     private void rename(Entry entry, Rule rule) {
         String unit = rule.description();
+        String number = ValueKind.withoutDigitSeparators(entry.text());
         if (entry.isEmpty() || (unit.equals("B") && entry.text().equals("-1"))) {
             return; // the default
         }
         if (unit.isEmpty()) {
             replace(entry, rule.argument(), booleanOrText(entry.text()));
-        } else if (!entry.text().matches("\\d{1,15}(\\.\\d{1,9})?")) {
+        } else if (!number.matches("\\d{1,15}(\\.\\d{1,9})?")) {
             refuse(entry, "must be a number of %s, without the unit".formatted(unit));
         } else if (unit.equals(MEGABITS)) {
             // Rounded up, because 0 would mean no limit.
-            double rate = Math.ceil(Double.parseDouble(entry.text()) * MEBIBYTES_PER_MEGABIT);
+            double rate = Math.ceil(Double.parseDouble(number) * MEBIBYTES_PER_MEGABIT);
             replace(entry, rule.argument(), (long) rate + "MiB/s");
         } else {
-            replace(entry, rule.argument(), entry.text() + unit);
+            replace(entry, rule.argument(), number + unit);
         }
     }
 
     private void compute(Entry entry) {
         switch (entry.name()) {
-            case SEEDS ->
-                    replace(
-                            entry,
-                            Setting.SEEDS.name(),
-                            Arrays.stream(entry.text().split(","))
-                                    .map(String::strip)
-                                    .filter(seed -> !seed.isEmpty())
-                                    .distinct()
-                                    .collect(Collectors.joining(",")));
+            case SEEDS -> replace(entry, Setting.SEEDS.name(), entry.text());
+            case "initial_location_provider" -> useLocationProvider(entry);
             case "listen_interface", "rpc_interface" -> useInterface(entry);
             default -> { // a flag that modifies another setting
                 if (!entry.isEmpty() && !booleanOrText(entry.text()).matches("true|false")) {
                     refuse(entry, "must be true or false");
                 }
             }
+        }
+    }
+
+    /// Cassandra 6 replaces the snitch with a location provider.
+    private void useLocationProvider(Entry entry) {
+        String snitch = Setting.ENDPOINT_SNITCH.name();
+        switch (simpleName(entry.text())) {
+            case "" -> {}
+            case "SimpleLocationProvider" ->
+                    replace(entry, snitch, EndpointSnitch.SIMPLE.className());
+            case "RackDCFileLocationProvider" ->
+                    replace(entry, snitch, EndpointSnitch.GOSSIPING_PROPERTY_FILE.className());
+            default ->
+                    refuse(entry, "must be SimpleLocationProvider or RackDCFileLocationProvider");
         }
     }
 

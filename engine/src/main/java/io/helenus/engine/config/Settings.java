@@ -140,7 +140,13 @@ public final class Settings {
                         NearestName.of(entry.name())
                                 .map("; did you mean '%s'?"::formatted)
                                 .orElse("");
-                problems.add("unknown setting '%s'%s%s".formatted(entry.name(), meant, where));
+                problems.add(
+                        "unknown setting '%s'%s%s%s"
+                                .formatted(
+                                        entry.name(),
+                                        SettingsText.characterHint(entry.name()),
+                                        meant,
+                                        where));
                 return;
             }
             try {
@@ -153,8 +159,13 @@ public final class Settings {
                 boolean isSecret = setting.kind().trait() == ValueKind.Trait.SECRET;
                 String shown = isSecret ? ValueKind.REDACTED : entry.text();
                 problems.add(
-                        "%s is '%s', must be %s%s"
-                                .formatted(entry.name(), shown, e.wanted(), where));
+                        "%s is '%s', must be %s%s%s"
+                                .formatted(
+                                        entry.name(),
+                                        shown,
+                                        e.wanted(),
+                                        SettingsText.characterHint(shown),
+                                        where));
             }
         }
 
@@ -203,6 +214,11 @@ public final class Settings {
     /// Cassandra's settings that were translated or ignored.
     public List<SettingNote> notes() {
         return notes;
+    }
+
+    /// Cassandra's defaults, by name, of the settings that were not given and have another default here.
+    public Map<String, String> differingCassandraDefaults() {
+        return CassandraDefaults.differing(values);
     }
 
     public String clusterName() {

@@ -1,8 +1,6 @@
 package io.helenus.engine.config;
 
 import java.io.IOException;
-import java.nio.charset.MalformedInputException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -66,11 +64,9 @@ final class SettingsFile {
     static List<Entry> read(Path file, List<String> problems, List<SettingNote> notes) {
         String text;
         try {
-            text = Files.readString(file, StandardCharsets.UTF_8);
+            text = SettingsText.decode(Files.readAllBytes(file));
         } catch (NoSuchFileException e) {
             throw new SettingsException(file + ": there is no such file");
-        } catch (MalformedInputException e) {
-            throw new SettingsException(file + ": is not UTF-8 text");
         } catch (IOException e) {
             throw new SettingsException("%s: cannot be read: %s".formatted(file, e.getMessage()));
         }
@@ -93,19 +89,33 @@ final class SettingsFile {
             root = new Compose(settings).composeString(text);
         } catch (MarkedYamlEngineException e) {
             throw new SettingsException(
-                    "%s: %s".formatted(origin(e.getProblemMark()), e.getProblem()));
+                    "%s: %s%s"
+                            .formatted(
+                                    origin(e.getProblemMark()),
+                                    e.getProblem(),
+                                    SettingsText.syntaxHint(text)));
         } catch (YamlEngineException e) {
-            throw new SettingsException("%s: %s".formatted(file, e.getMessage()));
+            throw new SettingsException(
+                    "%s: %s%s".formatted(file, e.getMessage(), SettingsText.syntaxHint(text)));
         }
-        if (root.isEmpty()) {
+        if (root.isEmpty() || root.get().getTag().equals(Tag.NULL)) {
             return List.of();
         }
         if (!(root.get() instanceof MappingNode mapping)) {
-            throw new SettingsException(file + ": must consist of lines like \"name: value\"");
+            throw new SettingsException(
+                    file
+                            + ": must consist of lines like \"name: value\""
+                            + SettingsText.syntaxHint(text));
         }
         List<Entry> entries = new ArrayList<>();
         isCassandra = mapping.getValue().stream().anyMatch(tuple -> isOnlyInCassandra(key(tuple)));
         section("", mapping, entries);
+        for (Entry entry : entries) {
+            if (SettingsText.isUndecodable(entry.name() + entry.text())) {
+                throw new SettingsException(
+                        entry.origin() + ": is not UTF-8 text; save the file as UTF-8");
+            }
+        }
         return isCassandra ? CassandraFile.translate(file, entries, problems, notes) : entries;
     }
 
@@ -166,6 +176,8 @@ final class SettingsFile {
             case SequenceNode list
                     when list.getValue().stream().allMatch(ScalarNode.class::isInstance) ->
                     entries.add(new Entry(name, joined(list), true, origin));
+            case MappingNode mapping when isCassandra && mapping.getValue().isEmpty() ->
+                    entries.add(new Entry(name, "", true, origin));
             default -> entries.add(new Entry(name, "a nested value", true, origin));
         }
     }

@@ -12,10 +12,12 @@ import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -37,6 +39,7 @@ public record ValueKind<T>(
     private static final String SNITCH_PACKAGE = "org.apache.cassandra.locator.";
     private static final String COMPRESS_PACKAGE = "org.apache.cassandra.io.compress.";
     private static final int PORT_MAX = 65_535;
+    private static final Pattern DIGIT_SEPARATOR = Pattern.compile("(?<=\\d)_(?=\\d)");
     private static final Pattern NUMBER_AND_UNIT = Pattern.compile("(-?\\d+(?:\\.\\d+)?)(\\D*)");
     private static final Map<String, Long> SIZE_UNITS =
             Map.of("B", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30, "TiB", 1L << 40);
@@ -50,7 +53,7 @@ public record ValueKind<T>(
                     "h", ChronoUnit.HOURS,
                     "d", ChronoUnit.DAYS);
     private static final String NODES =
-            "different IP addresses or host names of nodes, separated by commas, each with :port if"
+            "IP addresses or host names of nodes, separated by commas, each with :port if"
                     + " that is not storage_port";
 
     /// Digits and dots alone are an IPv4 address, or a mistyped one.
@@ -137,7 +140,7 @@ public record ValueKind<T>(
                 (text, _) -> {
                     int value;
                     try {
-                        value = Integer.parseInt(text);
+                        value = Integer.parseInt(withoutDigitSeparators(text));
                     } catch (NumberFormatException e) {
                         throw new InvalidValueException(wanted);
                     }
@@ -146,6 +149,11 @@ public record ValueKind<T>(
                 },
                 String::valueOf,
                 false);
+    }
+
+    /// YAML 1.1 allows `1_000_000`.
+    static String withoutDigitSeparators(String text) {
+        return DIGIT_SEPARATOR.matcher(text).replaceAll("");
     }
 
     static ValueKind<Double> reals(double min, double max) {
@@ -260,7 +268,7 @@ public record ValueKind<T>(
     }
 
     private static Matcher matcher(String text, String wanted) throws InvalidValueException {
-        Matcher matcher = NUMBER_AND_UNIT.matcher(text);
+        Matcher matcher = NUMBER_AND_UNIT.matcher(withoutDigitSeparators(text));
         check(matcher.matches(), wanted);
         return matcher;
     }
@@ -449,11 +457,11 @@ public record ValueKind<T>(
     static ValueKind<List<InetSocketAddress>> nodes() {
         return new ValueKind<>(
                 (text, _) -> {
-                    List<InetSocketAddress> nodes = new ArrayList<>();
-                    for (String part : text.isBlank() ? new String[0] : text.split(",", -1)) {
-                        InetSocketAddress node = node(part.strip());
-                        check(!nodes.contains(node), NODES);
-                        nodes.add(node);
+                    Set<InetSocketAddress> nodes = new LinkedHashSet<>();
+                    for (String part : text.split("[,\\s]", -1)) {
+                        if (!part.isEmpty()) {
+                            nodes.add(node(part));
+                        }
                     }
                     return List.copyOf(nodes);
                 },

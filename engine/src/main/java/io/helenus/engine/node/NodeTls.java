@@ -18,12 +18,12 @@ import io.helenus.gossip.Location;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +35,7 @@ final class NodeTls implements AutoCloseable {
 
     private final LongSupplier nanoTime;
     private final ExecutorFactory executors;
-    private final List<TlsContexts> enabled = new ArrayList<>();
+    private final List<TlsContexts> enabled;
     private final @Nullable TlsContexts clients;
     private final @Nullable TlsContexts nodes;
     private final @Nullable ScheduledExecutorService poller;
@@ -47,6 +47,7 @@ final class NodeTls implements AutoCloseable {
         executors = environment.executors();
         clients = load(forClients);
         nodes = load(forNodes);
+        enabled = Stream.concat(Stream.ofNullable(clients), Stream.ofNullable(nodes)).toList();
         poller = enabled.isEmpty() ? null : executors.scheduler("helenus-tls");
         if (poller != null) {
             var _ =
@@ -58,7 +59,8 @@ final class NodeTls implements AutoCloseable {
         }
     }
 
-    private @Nullable TlsContexts load(TlsOptions options) throws TlsException {
+    /// @return null if the section has no TLS
+    static @Nullable TlsContexts load(TlsOptions options) throws TlsException {
         KeyStoreSource identity = options.identity();
         if (identity == null || !options.isEnabled()) {
             return null;
@@ -69,9 +71,7 @@ final class NodeTls implements AutoCloseable {
             LOG.warn("TLS is off: {}.keystore {} does not exist", options.section(), file);
             return null;
         }
-        TlsContexts contexts = new TlsContexts(options, System::currentTimeMillis);
-        enabled.add(contexts);
-        return contexts;
+        return new TlsContexts(options, System::currentTimeMillis);
     }
 
     /// The policy of `client_encryption_options` for one port.
@@ -128,7 +128,7 @@ final class NodeTls implements AutoCloseable {
 
     /// The sections that have TLS.
     List<TlsContexts> contexts() {
-        return List.copyOf(enabled);
+        return enabled;
     }
 
     @Override

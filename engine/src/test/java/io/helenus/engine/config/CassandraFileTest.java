@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Settings files in Cassandra's format. YAML that fits a CSV row is in flow style, or has `\n` for line breaks.
 class CassandraFileTest {
@@ -113,6 +114,9 @@ class CassandraFileTest {
                     broadcast_address: "" | broadcast_address | 127.0.0.1
                     audit_logging_options: {excluded_keyspaces: ""} | audit_logging_options.excluded_keyspaces | ''
                     initial_token: 42 | num_tokens | 1
+                    tombstone_failure_threshold: 1_000_000 | tombstone_failure_threshold | 1000000
+                    request_timeout_in_ms: 20_000 | request_timeout | 20s
+                    initial_location_provider: RackDCFileLocationProvider\\nrack: rack1 | endpoint_snitch | GossipingPropertyFileSnitch
                     num_tokens: 4\\nnum_tokens: 8 | num_tokens | 8
                     hints_compression: [{class_name: SnappyCompressor, parameters: [~]}] | hints_compression | LZ4Compressor
                     local_read_size_fail_threshold: 1MiB | local_read_size_fail_threshold | 0
@@ -223,5 +227,53 @@ class CassandraFileTest {
                 .asString()
                 .startsWith(name)
                 .contains("Helenus never writes there", file);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "start_rpc: false",
+                "rpc_port: 9160",
+                "rpc_server_type: sync",
+                "thrift_framed_transport_size_in_mb: 15",
+                "thrift_prepared_statements_cache_size_mb:",
+                "request_scheduler: org.apache.cassandra.scheduler.NoScheduler",
+                "triggers_policy: enabled",
+                "accord: {enabled: true}",
+                "password_policy: {}"
+            })
+    void settingsOfCassandra3And6AreListedAsIgnored(String line) throws IOException {
+        assertThat(SettingNote.notice(read(line).notes()).orElseThrow())
+                .endsWith(line.substring(0, line.indexOf(':')));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8, \uFEFF", "UTF-16LE, \uFEFF", "UTF-16BE, \uFEFF", "windows-1252, ''"})
+    void theFileMayHaveOtherEncodings(Charset charset, String mark) throws IOException {
+        Path file =
+                Files.writeString(
+                        home.resolve("saved.yaml"),
+                        mark + "# Z\u00fcrich\r\nrack: r2\r\n",
+                        charset);
+
+        assertThat(Settings.builder(new Machine(1L << 30, 2, home)).file(file).build().rack())
+                .isEqualTo("r2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "num_tokens: 4\u00a0 | U+00A0 (NO-BREAK SPACE)",
+                "num_tokens:\u00a04 | line 2; it has the character U+00A0",
+                "\u200bnum_tokens: 4 | U+200B (ZERO WIDTH SPACE)",
+                "rack: \u201cr2\u201d | U+201C (LEFT DOUBLE QUOTATION MARK)",
+                "rack: r\u001a2 | line 2; it has the character U+001A",
+                "audit_logging_options:\\n\tenabled: true | line 3; it has a tab",
+                "num_tokens=4 | line 2; a colon and a space",
+                "num_tokens:4 | line 2; a colon and a space"
+            })
+    void anErrorNamesATypingMistakeThatIsHardToSee(String yaml, String message) {
+        assertThat(problems(yaml)).singleElement().asString().contains(message);
     }
 }

@@ -284,7 +284,7 @@ class SettingsTest {
                         "10000",
                         "unknown setting 'commitlog_sync_period_in_ms'; did you mean"
                                 + " 'commitlog_sync_period'?"),
-                new Rejected("rpc_server_type", "x", "unknown setting 'rpc_server_type'"));
+                new Rejected("colour_of_the_rack", "x", "unknown setting 'colour_of_the_rack'"));
     }
 
     private static Stream<Rejected> rejectedBesideOthers() {

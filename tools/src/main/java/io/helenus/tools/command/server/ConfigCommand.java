@@ -3,6 +3,7 @@ package io.helenus.tools.command.server;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.config.SettingsException;
+import io.helenus.engine.node.StartupCheck;
 import io.helenus.tools.lib.cli.ArgumentParser;
 import io.helenus.tools.lib.cli.ArgumentParser.Parsed;
 import io.helenus.tools.lib.cli.Command;
@@ -49,14 +50,23 @@ public final class ConfigCommand implements Command {
                 new EscapingWriter(new PrintWriter(context.out(), true, StandardCharsets.UTF_8));
         CheckReport report = new CheckReport(out);
         report.notes(builder.notes());
+        List<String> errors;
         try {
-            report.effective(builder.build(), Settings.defaults(machine));
-            out.println(file + " is valid.");
-            return DONE;
+            Settings settings = builder.build();
+            report.effective(settings, Settings.defaults(machine));
+            report.differingDefaults(settings);
+            StartupCheck.Result startup = StartupCheck.run(settings);
+            report.warnings(startup.warnings());
+            errors = startup.errors();
         } catch (SettingsException e) {
-            report.errors(e.problems());
-            out.println(file + " is not valid: a node would not start.");
-            return WRONG_USAGE;
+            errors = e.problems();
         }
+        report.errors(errors);
+        out.println(
+                file
+                        + (errors.isEmpty()
+                                ? " is valid."
+                                : " is not valid: a node would not start."));
+        return errors.isEmpty() ? DONE : WRONG_USAGE;
     }
 }

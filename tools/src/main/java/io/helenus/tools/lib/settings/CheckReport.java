@@ -52,6 +52,23 @@ public final class CheckReport {
         section("In effect (all other settings have their defaults)", lines);
     }
 
+    public void differingDefaults(Settings settings) {
+        Map<String, String> texts = settings.texts();
+        List<String> lines = new ArrayList<>();
+        settings.differingCassandraDefaults()
+                .forEach((name, cassandra) -> {
+                    String text = texts.getOrDefault(name, "");
+                    lines.add(
+                            "%s: %s (Cassandra: %s)"
+                                    .formatted(name, text.isEmpty() ? "none" : text, cassandra));
+                });
+        section("Not set, with a default that differs from Cassandra's", lines);
+    }
+
+    public void warnings(List<String> warnings) {
+        section("Warnings", warnings);
+    }
+
     public void errors(List<String> problems) {
         section("Errors", problems);
     }

@@ -23,6 +23,7 @@ public final class ContainerVariables {
     private static final String LISTEN_ADDRESS = "listen_address";
     private static final String RPC_ADDRESS = "rpc_address";
     private static final String DATA_CENTER = "data_center";
+    private static final Set<String> LOCATION = Set.of(PREFIX + "DC", PREFIX + "RACK");
     private static final Set<String> STOCK_SEEDS = Set.of("127.0.0.1", "127.0.0.1:7000");
 
     /// Setting names, by the name of the variable without its prefix and in lower case.
@@ -60,21 +61,43 @@ public final class ContainerVariables {
         if (isStock(builder, RPC_ADDRESS)) {
             builder.set(RPC_ADDRESS, "0.0.0.0");
         }
-        new TreeMap<>(variables)
-                .forEach((variable, value) -> {
-                    if (variable.startsWith(PREFIX) && !value.isBlank()) {
-                        apply(builder, variable, value.strip(), ownAddress);
-                    }
-                });
+        Map<String, String> given = given(variables);
+        String snitch =
+                given.getOrDefault(
+                        PREFIX + "ENDPOINT_SNITCH", builder.given("endpoint_snitch").orElse(""));
+        given.forEach((variable, value) -> {
+            if (snitch.endsWith("SimpleSnitch") && LOCATION.contains(variable)) {
+                builder.note(
+                        SettingNote.ignored(
+                                variable, "SimpleSnitch puts all nodes in datacenter1, rack1"));
+            } else {
+                apply(builder, variable, value, ownAddress);
+            }
+        });
         // The official image has a cassandra-rackdc.properties with dc1 and rack1.
-        boolean readsRackDc =
-                builder.given("endpoint_snitch").orElse("").endsWith("GossipingPropertyFileSnitch");
+        boolean readsRackDc = snitch.endsWith("GossipingPropertyFileSnitch");
         boolean hasRackDc =
                 file.map(path -> Files.exists(path.resolveSibling("cassandra-rackdc.properties")))
                         .orElse(false);
         if (readsRackDc && !hasRackDc && !builder.isSet(DATA_CENTER)) {
             builder.set(DATA_CENTER, "dc1");
         }
+    }
+
+    /// The `CASSANDRA_*` variables that have a value. Compose's list syntax and `--env-file` pass quotes on, and the
+    /// official image loses them by pasting the value into YAML. A cluster name keeps them, because nodes have stored it.
+    private static Map<String, String> given(Map<String, String> variables) {
+        Map<String, String> given = new TreeMap<>();
+        variables.forEach((variable, written) -> {
+            String value =
+                    variable.equals(PREFIX + "CLUSTER_NAME")
+                            ? written
+                            : written.strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
+            if (variable.startsWith(PREFIX) && !value.isBlank()) {
+                given.put(variable, value.strip());
+            }
+        });
+        return given;
     }
 
     /// Whether the address is unset, or as in the stock `cassandra.yaml`, where nothing outside could connect.

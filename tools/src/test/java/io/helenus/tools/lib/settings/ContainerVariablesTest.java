@@ -49,6 +49,8 @@ class ContainerVariablesTest {
                     CASSANDRA_RPC_ADDRESS=10.0.0.2 CASSANDRA_BROADCAST_RPC_ADDRESS=10.0.0.3 | rpc_address=10.0.0.2 broadcast_rpc_address=10.0.0.3
                     CASSANDRA_ENDPOINT_SNITCH=GossipingPropertyFileSnitch | data_center=dc1 rack=rack1
                     CASSANDRA_DC=east CASSANDRA_RACK=r2 | data_center=east rack=r2
+                    CASSANDRA_ENDPOINT_SNITCH=SimpleSnitch CASSANDRA_DC=dc1 CASSANDRA_RACK=r2 | data_center=datacenter1 rack=rack1
+                    CASSANDRA_SEEDS="a,b,a," CASSANDRA_NUM_TOKENS='4' CASSANDRA_DC="" | seeds=a,b num_tokens=4 data_center=datacenter1
                     """)
     void variablesAreThoseOfTheOfficialImage(String variables, String settings) {
         assertThat(with(IMAGE + variables).texts()).containsAllEntriesOf(pairs(settings));

@@ -124,8 +124,8 @@ class NodeArgumentsTest {
     static Stream<Rejected> rejected() {
         return Stream.of(
                 new Rejected(
-                        "--seeds=127.0.0.1,127.0.0.1",
-                        "seeds is '127.0.0.1,127.0.0.1', must be different IP addresses or host names"
+                        "--seeds=127.0.0.1;127.0.0.2",
+                        "seeds is '127.0.0.1;127.0.0.2', must be IP addresses or host names"
                                 + " of nodes, separated by commas, each with :port if that is not"
                                 + " storage_port"),
                 new Rejected(
