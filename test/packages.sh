@@ -139,7 +139,7 @@ try_container() {
   read -r -a command <<<"$(sed -n 's/^CMD \[\(.*\)\]$/\1/p' /packages/Dockerfile | tr -d '",')"
   [ -n "$steps" ] || fail 'the container file has no steps'
   bash -euc "$steps" >/tmp/out 2>&1 || fail "$steps: $(cat /tmp/out)"
-  start "$user" env "$(sed -n 's/^ENV //p' /packages/Dockerfile)" MAX_HEAP_SIZE=512M "${command[@]}"
+  start "$(id -un "$user")" env "$(sed -n 's/^ENV //p' /packages/Dockerfile)" MAX_HEAP_SIZE=512M "${command[@]}"
   has '0.0.0.0' cqlsh -e "SELECT value FROM system_views.settings WHERE name = 'rpc_address'"
   has ' 20000' cqlsh -e 'SELECT count(*) FROM shop.people'
   stop

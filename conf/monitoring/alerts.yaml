@@ -1,10 +1,13 @@
-# Prometheus alert rules for Helenus. They expect one scrape job per cluster, whose name starts with "helenus".
+# Prometheus alert rules for Helenus. They tell clusters apart by the labels job and namespace.
 # tools/MONITORING.md says what to do about each alert.
 groups:
   - name: helenus
     rules:
+      # A target is a node by the name of its job, by the label of its pod, or by what it has exported.
       - alert: HelenusNodeDown
-        expr: up{job=~"helenus.*"} == 0
+        expr: >-
+          up == 0 and on (job, instance)
+          (up{job=~"helenus.*"} or up{app_kubernetes_io_name="helenus"} or last_over_time(helenus_info[1d]))
         for: 2m
         labels: {severity: critical}
         annotations:
@@ -12,7 +15,7 @@ groups:
 
       # Unlike the rule above, this also fires for a node that service discovery has dropped, and for a network partition.
       - alert: HelenusPeerDown
-        expr: count by (job, peer) (helenus_peer_up == 0)
+        expr: count by (job, namespace, peer) (helenus_peer_up == 0)
         for: 2m
         labels: {severity: critical}
         annotations:
@@ -52,7 +55,7 @@ groups:
 
       # Automatic repair verifies each range within a third of gc_grace_seconds.
       - alert: HelenusRepairOverdue
-        expr: max by (job, keyspace, table) (helenus_table_repair_age_ratio) > 0.5
+        expr: max by (job, namespace, keyspace, table) (helenus_table_repair_age_ratio) > 0.5
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -103,8 +106,64 @@ groups:
           summary: "{{ $labels.keyspace }}.{{ $labels.table }} has a corrupt SSTable on {{ $labels.instance }}"
 
       - alert: HelenusGarbageCollectionHigh
-        expr: sum by (job, instance) (rate(jvm_gc_collection_seconds_total{job=~"helenus.*", gc!~".*(Concurrent|Cycles).*"}[5m])) > 0.2
+        expr: >-
+          sum by (job, instance) (rate(jvm_gc_collection_seconds_total{gc!~".*(Concurrent|Cycles).*"}[5m])) > 0.2
+          and on (job, instance) helenus_info
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time in garbage collection pauses"
+
+      - alert: HelenusBackupFailed
+        expr: increase(helenus_backups_total{outcome="failed"}[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A backup that {{ $labels.instance }} coordinated has failed"
+
+      - alert: HelenusBackupOverdue
+        expr: time() - max by (job, namespace) (helenus_backup_last_success_timestamp_seconds > 0) > 2 * 86400
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "The latest complete backup is {{ $value | humanizeDuration }} old"
+
+      - alert: HelenusBackupLocationDown
+        expr: helenus_backup_location_mounted == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The directory of backup_location is not mounted on {{ $labels.instance }}"
+
+      - alert: HelenusArchiveLagging
+        expr: helenus_archive_lag_seconds > 600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The archive of {{ $labels.instance }} is {{ $value | humanizeDuration }} behind"
+
+      - alert: HelenusArchiveGap
+        expr: increase(helenus_archive_gaps_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The archive of {{ $labels.instance }} has a new gap"
+
+      - alert: HelenusArchiveKeyMissing
+        expr: max by (job, namespace) (helenus_archive_missing_keys) > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "The archive needs {{ $value }} encryption keys that no live node has"
+
+      - alert: HelenusColdReadsFailing
+        expr: increase(helenus_cold_read_failures_total[5m]) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot read cold SSTables from the object store"
+
+      - alert: HelenusColdMovesFailing
+        expr: increase(helenus_cold_move_failures_total[30m]) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot move SSTables to or from cold storage"

@@ -2,8 +2,9 @@
 """Checks the metrics, alert rules and dashboard with Prometheus, on a loaded secure cluster of three at RF 2.
 
 promtool must accept the rules and each node's metrics, every dashboard expression must return data, and
-MONITORING.md must list every metric. Then a node is killed: the alerts for a dead node and for overdue repair
-must fire, and must resolve after its restart. Needs Debian's prometheus and python3-cassandra.
+the manual must list every metric. Then a node is killed: the alerts for a dead node, for overdue repair
+and for a lost backup location must fire, and must resolve afterwards.
+Needs Debian's prometheus and python3-cassandra.
 
     test/cluster/monitoring.py [ADDRESS_PREFIX]      (default: 127.0.36.)
 """
@@ -32,6 +33,7 @@ RULES = ROOT / "conf/monitoring/alerts.yaml"
 PREFIX = sys.argv[1] if len(sys.argv) > 1 else "127.0.36."
 NODES = [f"{PREFIX}{number}" for number in (1, 2, 3)]
 PROMETHEUS = f"{PREFIX}100:9090"
+JOB = "kubernetes-pods"  # the rules must not depend on the name
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
@@ -68,7 +70,7 @@ def start_prometheus(work: Path) -> "subprocess.Popen[bytes]":
     configuration = {
         "global": {"scrape_interval": "1s", "evaluation_interval": "1s"},
         "rule_files": ["alerts.yaml"],
-        "scrape_configs": [{"job_name": "helenus", "static_configs": targets}],
+        "scrape_configs": [{"job_name": JOB, "static_configs": targets}],
     }
     (work / "prometheus.yaml").write_text(json.dumps(configuration))
     options = [f"--config.file={work}/prometheus.yaml", f"--storage.tsdb.path={work}/tsdb"]
@@ -102,7 +104,7 @@ def load(session: Any, stop: threading.Event) -> None:
 def check_dashboard() -> None:
     dashboard = json.loads((ROOT / "conf/monitoring/dashboard.json").read_text())
     expressions = [target["expr"] for panel in dashboard["panels"] for target in panel.get("targets", [])]
-    for name, value in {"$job": "helenus", "$instance": ".*", "$__rate_interval": "1m"}.items():
+    for name, value in {"$job": JOB, "$instance": ".*", "$__rate_interval": "1m"}.items():
         expressions = [expression.replace(name, value) for expression in expressions]
     empty = set(expressions)
 
@@ -120,9 +122,10 @@ def check_metrics() -> None:
         run("promtool", "check", "metrics", stdin=text)
         assert "\nhelenus_failed_metric_sources 0.0\n" in text, node
         names.update(re.findall(r"(?m)^# TYPE (\S+)", text))
-    manual = (ROOT / "tools/MONITORING.md").read_text()
-    unlisted = {name for name in names if f"`{name.removeprefix('helenus_')}`" not in manual}
-    assert not unlisted, f"MONITORING.md does not list {unlisted}"
+    pages = ("MONITORING", "BACKUP", "RESTORE", "COLD_STORAGE", "OBJECT_STORES", "ENCRYPTION")
+    listed = re.findall(r"`(\w+)", "".join((ROOT / f"tools/{page}.md").read_text() for page in pages))
+    unlisted = names - {prefix + name for name in listed for prefix in ("", "helenus_", "helenus_archive_")}
+    assert not unlisted, f"the manual does not list {unlisted}"
     used = set(re.findall(r"\b((?:helenus|jvm)_\w+?)(?:_bucket)?\b", RULES.read_text()))
     assert used <= names, f"the rules use unknown metrics: {used - names}"
     print(f"         promtool accepts {len(names)} metrics")
@@ -134,11 +137,15 @@ def check_alerts(cluster: SecureCluster) -> None:
         f'ALERTS{{alertname="HelenusNodeDown", instance="{dead}:9180", alertstate="firing"}}',
         f'ALERTS{{alertname="HelenusPeerDown", peer="{dead}:7000", alertstate="firing"}}',
         'ALERTS{alertname="HelenusRepairOverdue", table="brief", alertstate="firing"}',
+        f'ALERTS{{alertname="HelenusBackupLocationDown", instance="{NODES[0]}:9180", alertstate="firing"}}',
     ]
+    marker = cluster.directory.parent / "backups/.helenus-location"
+    hidden = marker.rename(marker.with_name("hidden"))
     cluster.command("kill", dead)
     wait_for("the alerts fire", lambda: [alert for alert in alerts if not query(alert)])
     wait_for("hints are pending", lambda: not query(f'helenus_hints_pending_bytes{{peer="{dead}:7000"}} > 0'))
     assert not query('ALERTS{alertname="HelenusRepairOverdue", table="items"}')
+    hidden.rename(marker)
     cluster.command("restart", dead)
     wait_for("the node is ready again", lambda: get(f"{dead}:9180", "/health/ready") != "ready\n")
     wait_for("the alerts resolve", lambda: [alert for alert in alerts if query(alert)])
@@ -151,7 +158,8 @@ def main() -> None:
     with workspace() as (work, cleanup):
         prometheus = cleanup.enter_context(start_prometheus(work))
         cleanup.callback(prometheus.kill)
-        cluster = SecureCluster(cleanup, work / "cluster", NODES)
+        cluster = SecureCluster(cleanup, work / "cluster", NODES, f"backup_location=file://{work}/backups",
+                                "archive_upload_interval=1s")
         session = cluster.connect()
         session.default_fetch_size = 20
         create_schema(session)
@@ -160,7 +168,7 @@ def main() -> None:
         cleanup.callback(stop.set)
         loaded = 'count(sum by (instance) (helenus_requests_total{operation="write"}) > 20) == 3'
         wait_for("Prometheus sees writes on three nodes", lambda: not query(loaded))
-        cluster.helenus("node", "-h", NODES[0], "flush")
+        cluster.helenus("backup", "create", "--host", NODES[0])  # which also flushes
         check_dashboard()
         check_metrics()
         check_alerts(cluster)

@@ -5,8 +5,9 @@
 #
 # There are no passwords yet: publish the port only where everybody may do everything.
 FROM debian:stable-slim
-RUN --mount=type=bind,target=/packages dpkg --install /packages/helenus_*.deb
-USER helenus
+RUN --mount=type=bind,target=/packages dpkg --install /packages/helenus_*.deb && [ "$(id -u helenus)" = 999 ]
+# By number, so that Kubernetes can verify runAsNonRoot.
+USER 999
 VOLUME /var/lib/helenus
 EXPOSE 9042 7000 9180
 # The node reads the CASSANDRA_* variables, and by default listens on the container's addresses.

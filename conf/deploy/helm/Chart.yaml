@@ -1,0 +1,5 @@
+apiVersion: v2
+name: helenus
+description: A cluster of Helenus, a Cassandra-compatible database
+type: application
+version: 0.1.0
