@@ -481,10 +481,15 @@ class NodeToolTest {
 
         assertThat(run("refresh", "ks", "t")).isOne();
         assertThat(console.out())
-                .contains("helenus bulk load --table ks.t --source " + copied.getParent());
+                .contains(
+                        "helenus bulk load --table ks.t --source "
+                                + copied.resolveSibling("*-Data.db"));
         for (Path source : List.of(other, Files.move(copied, other.resolve("nb-1-big-Data.db")))) {
             assertThat(run("import", "ks", "t", source.toString())).isOne();
-            assertThat(console.err()).contains("helenus bulk load --table ks.t --source " + source);
+            assertThat(console.err())
+                    .contains(
+                            "helenus bulk load --table ks.t --source "
+                                    + other.resolve("*-Data.db"));
         }
     }
 }

@@ -96,7 +96,7 @@ public final class TableImport {
                 .findFirst()
                 .map(file ->
                         "%s is an SSTable of Cassandra or ScyllaDB; load it with 'helenus bulk load --table %s --source %s'"
-                                .formatted(file, table.name(), path));
+                                .formatted(file, table.name(), file.resolveSibling("*-Data.db")));
     }
 
     /// Whether nothing is found there because it is a snapshot of a table that had no rows.
