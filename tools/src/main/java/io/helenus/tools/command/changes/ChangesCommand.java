@@ -5,9 +5,6 @@ import static io.helenus.tools.lib.cli.Command.WRONG_USAGE;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
-import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
-import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBuilder;
-import com.datastax.oss.driver.internal.core.specex.ConstantSpeculativeExecutionPolicy;
 import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.format.ControlCharacters;
 import io.helenus.shell.options.ShellOptions.InvalidOptionException;
@@ -19,6 +16,10 @@ import io.helenus.tools.lib.client.DriverSessions;
 import io.helenus.tools.lib.client.HostAddress;
 import io.helenus.tools.lib.client.LoginOptions;
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.feed.FeedClient;
+import io.helenus.tools.lib.feed.FeedCursor;
+import io.helenus.tools.lib.feed.FeedException;
+import io.helenus.tools.lib.feed.TableName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -41,7 +42,6 @@ import picocli.CommandLine.ParameterException;
                 "Follows the change feed of a table WITH cdc = {'enabled': true}, and prints each change as a JSON line in Debezium's envelope.",
         footer = "%nExit codes: 0 --until was reached, 1 failure, 2 invalid command line.")
 public final class ChangesCommand {
-    private static final Duration SPECULATION_DELAY = Duration.ofSeconds(1);
 
     @Mixin private FollowOptions options = new FollowOptions();
 
@@ -111,12 +111,11 @@ public final class ChangesCommand {
             log.accept(String.valueOf(e.getMessage()));
             err.println("Try 'helenus changes --help'.");
             return WRONG_USAGE;
-        } catch (CommandFailure e) {
+        } catch (CommandFailure | FeedException e) {
             log.accept(String.valueOf(e.getMessage()));
         } catch (DriverException e) {
-            String cause = DriverFailures.describe(e);
-            log.accept(cause);
-            if (cause.startsWith("Change feed position")) {
+            log.accept(DriverFailures.describe(e));
+            if (FeedCursor.isPositionLost(e)) {
                 err.println(
                         "To start again, delete any checkpoint and omit --since; add --snapshot for the existing rows.");
             }
@@ -158,10 +157,7 @@ public final class ChangesCommand {
         for (InetSocketAddress node : nodes) {
             try {
                 return DriverSessions.connect(
-                        node,
-                        security,
-                        Duration.ofSeconds(timeoutSeconds),
-                        ChangesCommand::speculate);
+                        node, security, Duration.ofSeconds(timeoutSeconds), FeedClient::speculate);
             } catch (IOException e) {
                 failures.add(String.valueOf(e.getMessage()));
             }
@@ -169,20 +165,20 @@ public final class ChangesCommand {
         throw new CommandFailure(String.join(" ", failures));
     }
 
-    /// A coordinator that hangs would otherwise stop the output for the whole request timeout.
-    private static void speculate(ProgrammaticDriverConfigLoaderBuilder config) {
-        config.withClass(
-                        DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS,
-                        ConstantSpeculativeExecutionPolicy.class)
-                .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 2)
-                .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, SPECULATION_DELAY);
-    }
-
     private void follow(CqlSession session, String version, LineOutput lines, Consumer<String> log)
             throws InterruptedException {
-        FeedClient client = new FeedClient(session, new Retries(retries, log), options);
-        EnvelopePrinter printer =
-                new EnvelopePrinter(version, client.clusterName(), client::table, lines);
+        TableName table =
+                new TableName(
+                        options.table.keyspace(), options.table.name(), options.table.toString());
+        FeedClient client =
+                new FeedClient(
+                        session,
+                        new Retries(retries, log),
+                        table,
+                        options.shard,
+                        options.consistency,
+                        options.pageSize);
+        EnvelopePrinter printer = new EnvelopePrinter(version, client.clusterName(), table, lines);
         try (FeedCheckpoint checkpoint =
                 options.checkpoint == null
                         ? null

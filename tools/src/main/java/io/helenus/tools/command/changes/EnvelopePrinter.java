@@ -1,156 +1,87 @@
 package io.helenus.tools.command.changes;
 
-import io.helenus.tools.command.changes.FeedTable.Kind;
+import com.datastax.oss.driver.api.core.type.DataType;
+import com.datastax.oss.protocol.internal.util.Bytes;
+import io.helenus.engine.types.CqlType;
+import io.helenus.tools.lib.feed.ChangeEvent;
+import io.helenus.tools.lib.feed.ColumnValues;
+import io.helenus.tools.lib.feed.FeedRow;
+import io.helenus.tools.lib.feed.TableName;
 import io.helenus.tools.lib.output.JsonLine;
+import io.helenus.tools.lib.values.LiteralStyle;
+import io.helenus.tools.lib.values.ValueWriter;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.IntPredicate;
-import java.util.function.IntUnaryOperator;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Prints changes, snapshot rows and heartbeats in Debezium's envelope. `tools/CHANGES.md` describes the members.
 final class EnvelopePrinter {
+    private static final ValueWriter JSON = new ValueWriter(LiteralStyle.JSON);
+
     private final String version;
     private final String cluster;
-    private final Supplier<FeedTable> table;
-    private final int keyLength;
+    private final TableName table;
     private final LineOutput out;
     private final JsonLine line = new JsonLine();
+    private final Map<DataType, CqlType> types = new HashMap<>();
 
-    /// A row of the feed, with the images of the table row that it changes.
-    private record Delta(FeedRow row, @Nullable FeedRow preimage, @Nullable FeedRow postimage) {}
-
-    EnvelopePrinter(String version, String cluster, Supplier<FeedTable> table, LineOutput out) {
+    EnvelopePrinter(String version, String cluster, TableName table, LineOutput out) {
         this.version = version;
         this.cluster = cluster;
         this.table = table;
-        this.keyLength = table.get().keyLength();
         this.out = out;
     }
 
-    /// Prints one line for each row of a change that is not an image.
-    void change(List<FeedRow> rows) {
-        Map<List<ByteBuffer>, FeedRow> preimages = new HashMap<>();
-        Map<List<ByteBuffer>, FeedRow> postimages = new HashMap<>();
-        List<FeedRow> deltas = new ArrayList<>();
-        for (FeedRow row : rows) {
-            switch (row.operation()) {
-                case "preimage" -> preimages.put(row.key(keyLength), row);
-                case "postimage" -> postimages.put(row.key(keyLength), row);
-                default -> deltas.add(row);
-            }
+    void event(ChangeEvent event) {
+        FeedRow row = event.row();
+        line.open().member("op", event.op());
+        nullable("key", event.key());
+        nullable("before", event.before());
+        nullable("after", event.after());
+        optional("added", event.added());
+        optional("removed", event.removed());
+        optional("element_ids", event.elementIds());
+        if (event.isRangeDeletion()) {
+            line.object("range");
+            bound("lower", event);
+            bound("upper", event);
+            line.close();
+        } else if (event.op().equals("m")) {
+            message(event.operation());
         }
-        for (int i = 0; i < deltas.size(); i++) {
-            FeedRow row = deltas.get(i);
-            List<ByteBuffer> key = row.key(keyLength);
-            // The last line resumes after the images that follow its row.
-            FeedRow last = i == deltas.size() - 1 ? rows.getLast() : row;
-            delta(new Delta(row, preimages.get(key), postimages.get(key)), last);
-        }
-    }
-
-    private void delta(Delta delta, FeedRow last) {
-        FeedRow row = delta.row;
-        String operation = row.operation();
-        switch (operation) {
-            case "insert" -> write("c", delta);
-            case "update" -> write("u", delta);
-            case "delete" -> deletion(row, delta.preimage);
-            case "delete_partition" -> deletion(row, null);
-            case "delete_range" -> {
-                deletion(row, null);
-                line.object("range");
-                bound("lower", row);
-                bound("upper", row);
-                line.close();
-            }
-            case "truncate" -> event("t");
-            default -> message(operation);
-        }
-        if (row.has(row.layout().function("transaction_id"))) {
+        if (event.isInTransaction()) {
             line.object("transaction");
             function("id", row, "transaction_id");
-            function("last", last, "last_in_transaction");
+            function("last", event.last(), "last_in_transaction");
             line.close();
         } else {
             absent("transaction");
         }
-        beginSource(operation, row.changeMicros(), last.position());
-        function("write_timestamp", row, "write_timestamp");
-        function("ttl", row, "write_ttl");
-        function("expires_at", row, "expires_at");
+        if (event.isSnapshot()) {
+            beginSource(event.operation(), event.micros(), null);
+        } else {
+            beginSource(event.operation(), event.micros(), event.last().position());
+            function("write_timestamp", row, "write_timestamp");
+            function("ttl", row, "write_ttl");
+            function("expires_at", row, "expires_at");
+        }
         end();
     }
 
-    private void write(String op, Delta delta) {
-        FeedRow row = delta.row;
-        List<String> columns = row.layout().columns();
-        Set<String> deleted = row.columnNames("deleted_columns");
-        Set<String> replaced = row.columnNames("replaced_columns");
-        IntUnaryOperator removed = row.layout().columnFunction("deleted_elements");
-        // The value of a non-frozen column is only the added elements, unless it was replaced.
-        IntPredicate isAssigned =
-                i ->
-                        deleted.contains(columns.get(i))
-                                || replaced.contains(columns.get(i))
-                                || (row.has(i) && removed.applyAsInt(i) < 0);
-        begin(op, row);
-        image("before", delta.preimage);
-        if (delta.postimage == null) {
-            columns("after", row, isAssigned);
-        } else {
-            image("after", delta.postimage);
-        }
-        optionalObject("added", row, i -> isAssigned.test(i) ? -1 : i);
-        optionalObject("removed", row, removed);
-        optionalObject("element_ids", row, row.layout().columnFunction("element_ids"));
-    }
-
-    private void deletion(FeedRow row, @Nullable FeedRow preimage) {
-        begin("d", row);
-        if (preimage == null) {
-            key("before", row);
-        } else {
-            image("before", preimage);
-        }
-        absent("after");
-    }
-
-    private void bound(String end, FeedRow row) {
+    private void bound(String end, ChangeEvent event) {
         String inclusive = end + "_inclusive";
-        if (row.has(row.layout().function(inclusive))) {
-            optionalObject(end, row, row.layout().columnFunction(end + "_bound"));
-            function(inclusive, row, inclusive);
+        if (event.row().has(inclusive)) {
+            optional(end, event.bound(end));
+            function(inclusive, event.row(), inclusive);
         }
-    }
-
-    /// The image of a row has no static columns, and that of the static columns has no regular ones.
-    private void image(String name, @Nullable FeedRow image) {
-        if (image == null) {
-            absent(name);
-            return;
-        }
-        Kind kind = image.has(keyLength - 1) ? Kind.REGULAR : Kind.STATIC;
-        Map<String, Kind> kinds = table.get().kinds();
-        List<String> columns = image.layout().columns();
-        columns(name, image, i -> image.has(i) || kinds.get(columns.get(i)) == kind);
-    }
-
-    void snapshotRow(FeedRow row, long micros) {
-        begin("r", row);
-        absent("before");
-        columns("after", row, _ -> true);
-        absent("transaction");
-        beginSource("snapshot", micros, null);
-        end();
     }
 
     void heartbeat(long micros, String position) {
+        line.open().member("op", "m");
+        absent("key");
+        absent("before");
+        absent("after");
         message("heartbeat");
         absent("transaction");
         beginSource("heartbeat", micros, position);
@@ -158,20 +89,7 @@ final class EnvelopePrinter {
     }
 
     private void message(String prefix) {
-        event("m");
         line.object("message").member("prefix", prefix).member("content", "").close();
-    }
-
-    private void event(String op) {
-        line.open().member("op", op);
-        absent("key");
-        absent("before");
-        absent("after");
-    }
-
-    private void begin(String op, FeedRow row) {
-        line.open().member("op", op);
-        key("key", row);
     }
 
     /// @param position null in a snapshot
@@ -181,8 +99,8 @@ final class EnvelopePrinter {
                 .member("version", version)
                 .member("connector", "helenus")
                 .member("name", cluster)
-                .member("db", table.get().name().keyspace())
-                .member("table", table.get().name().name())
+                .member("db", table.keyspace())
+                .member("table", table.name())
                 .member("ts_ms", Math.floorDiv(micros, 1000))
                 .member("ts_us", micros)
                 .member("snapshot", String.valueOf(position == null))
@@ -196,44 +114,37 @@ final class EnvelopePrinter {
         out.print(line.close().close().take());
     }
 
-    private void key(String name, FeedRow row) {
-        columns(name, row, i -> i < keyLength && row.has(i));
+    private void nullable(String name, @Nullable ColumnValues values) {
+        if (values == null) {
+            absent(name);
+        } else {
+            optional(name, values);
+        }
     }
 
-    private void columns(String name, FeedRow row, IntPredicate isIncluded) {
-        List<String> columns = row.layout().columns();
-        line.object(name);
-        for (int i = 0; i < columns.size(); i++) {
-            if (isIncluded.test(i)) {
-                row.appendJson(i, line.value(columns.get(i)));
-            }
-        }
-        line.close();
-    }
-
-    /// An object with a value for each column that has one; omitted if none has.
-    ///
-    /// @param valueIndex maps the index of a column to that of its value
-    private void optionalObject(String name, FeedRow row, IntUnaryOperator valueIndex) {
-        List<String> columns = row.layout().columns();
-        boolean isOpen = false;
-        for (int i = 0; i < columns.size(); i++) {
-            int index = valueIndex.applyAsInt(i);
-            if (row.has(index)) {
-                if (!isOpen) {
-                    line.object(name);
-                    isOpen = true;
-                }
-                row.appendJson(index, line.value(columns.get(i)));
-            }
-        }
-        if (isOpen) {
+    private void optional(String name, @Nullable ColumnValues values) {
+        if (values != null) {
+            line.object(name);
+            values.indexes().forEach((column, index) -> value(column, values.row(), index));
             line.close();
         }
     }
 
     private void function(String name, FeedRow row, String function) {
-        row.appendJson(row.layout().function(function), line.value(name));
+        value(name, row, row.layout().function(function));
+    }
+
+    /// Prints a value as `bulk export` writes it in JSON.
+    private void value(String name, FeedRow row, int index) {
+        ByteBuffer value = row.row().getBytesUnsafe(index);
+        if (value == null) {
+            absent(name);
+        } else {
+            byte[] bytes = Bytes.getArray(value);
+            CqlType type =
+                    types.computeIfAbsent(row.layout().types().get(index), DriverTypes::convert);
+            JSON.literal(type, bytes, 0, bytes.length, line.value(name));
+        }
     }
 
     private void absent(String name) {

@@ -5,8 +5,11 @@ import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.LiteralKind;
 import io.helenus.engine.types.NativeType;
 import io.helenus.tools.lib.cli.TableOption;
+import io.helenus.tools.lib.feed.Shard;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -54,7 +57,7 @@ final class FollowOptions {
     @Option(
             names = "--shard",
             paramLabel = "I/N",
-            converter = Shard.Converter.class,
+            converter = ShardConverter.class,
             description = "Read the I-th of N equal token ranges, from 1/N to N/N.")
     Shard shard = Shard.WHOLE;
 
@@ -81,6 +84,24 @@ final class FollowOptions {
             paramLabel = "MILLISECONDS",
             description = "The pause at the end of the feed (default: ${DEFAULT-VALUE}).")
     int pollMillis = 100;
+
+    static final class ShardConverter implements ITypeConverter<Shard> {
+        private static final Pattern FORM = Pattern.compile("(\\d{1,4})/(\\d{1,4})");
+
+        @Override
+        public Shard convert(String text) {
+            Matcher form = FORM.matcher(text);
+            if (form.matches()) {
+                Shard shard =
+                        new Shard(Integer.parseInt(form.group(1)), Integer.parseInt(form.group(2)));
+                if (shard.number() >= 1 && shard.number() <= shard.count()) {
+                    return shard;
+                }
+            }
+            throw new TypeConversionException(
+                    "'%s' is not I/N with 1 <= I <= N <= 9999, such as 2/4".formatted(text));
+        }
+    }
 
     static final class Start implements ITypeConverter<String> {
         @Override

@@ -1,16 +1,16 @@
 package io.helenus.tools.command.changes;
 
-import com.datastax.oss.protocol.internal.util.Bytes;
-import io.helenus.tools.command.changes.FeedClient.Page;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
+import io.helenus.tools.lib.feed.ChangeEvent;
+import io.helenus.tools.lib.feed.FeedClient;
+import io.helenus.tools.lib.feed.FeedCursor;
+import io.helenus.tools.lib.feed.FeedCursor.Status;
+import io.helenus.tools.lib.feed.Progress;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the snapshot and the polling loop, and saves the checkpoint.
-final class Follower {
+final class Follower implements FeedCursor.Sink {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final FeedClient client;
@@ -18,9 +18,8 @@ final class Follower {
     private final EnvelopePrinter printer;
     private final LineOutput out;
     private final @Nullable FeedCheckpoint checkpoint;
-
-    /// Everything before it has been printed. Null until the server has returned a position.
-    private @Nullable Progress progress;
+    private final FeedCursor cursor;
+    private long untilMicros = Long.MAX_VALUE;
 
     private @Nullable Progress saved;
     private long nextSaveNanos = System.nanoTime();
@@ -31,56 +30,39 @@ final class Follower {
             FollowOptions options,
             EnvelopePrinter printer,
             LineOutput out,
-            @Nullable FeedCheckpoint checkpoint) {
+            @Nullable FeedCheckpoint checkpoint)
+            throws InterruptedException {
         this.client = client;
         this.options = options;
         this.printer = printer;
         this.out = out;
         this.checkpoint = checkpoint;
+        saved = checkpoint == null ? null : checkpoint.load();
+        if (saved != null) {
+            cursor = FeedCursor.resume(client, saved);
+        } else if (options.snapshot || FollowOptions.NOW.equals(options.since)) {
+            cursor = FeedCursor.atEnd(client, options.snapshot);
+        } else {
+            cursor = FeedCursor.since(client, Objects.requireNonNullElse(options.since, "null"));
+        }
     }
 
     /// Returns at `--until`. However it ends, the checkpoint covers what was written to the output.
     void run() throws InterruptedException {
-        start();
+        save();
         try {
-            snapshot();
-            long untilMicros = untilMicros();
-            while (!poll(untilMicros)) {
-                Thread.sleep(options.pollMillis);
+            while (cursor.isInSnapshot()) {
+                Status _ = printPage();
+            }
+            untilMicros = untilMicros();
+            for (Status status = printPage(); status != Status.FINISHED; status = printPage()) {
+                if (status == Status.CAUGHT_UP) {
+                    Thread.sleep(options.pollMillis);
+                }
             }
         } finally {
             boolean _ = Thread.interrupted(); // an interrupt would abort the write
             save();
-        }
-    }
-
-    private void start() throws InterruptedException {
-        saved = checkpoint == null ? null : checkpoint.load();
-        progress = saved;
-        if (progress == null && (options.snapshot || FollowOptions.NOW.equals(options.since))) {
-            // Taken before the scan, so the feed repeats whatever the scan misses.
-            progress =
-                    new Progress(
-                            client.end().position(), options.snapshot ? Progress.FIRST_PAGE : null);
-            save();
-        } else if (progress != null && progress.snapshotPage() != null) {
-            // Fails now, rather than after the scan, if the position has expired.
-            Page _ = client.changes(progress.position(), null);
-        }
-    }
-
-    private void snapshot() throws InterruptedException {
-        while (progress != null && progress.snapshotPage() != null) {
-            String position = progress.position();
-            ByteBuffer state = Bytes.fromHexString(progress.snapshotPage());
-            Page page = client.snapshot(state.hasRemaining() ? state : null);
-            long micros = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
-            for (FeedRow row : page.rows()) {
-                printer.snapshotRow(row, micros);
-            }
-            ByteBuffer next = page.next();
-            progress = new Progress(position, next == null ? null : Bytes.toHexString(next));
-            endPage();
         }
     }
 
@@ -93,70 +75,34 @@ final class Follower {
         };
     }
 
-    /// Prints the pages of one query.
-    ///
-    /// @return whether `untilMicros` was reached
-    private boolean poll(long untilMicros) throws InterruptedException {
-        String since =
-                progress == null
-                        ? Objects.requireNonNullElse(options.since, "null")
-                        : progress.position();
-        List<FeedRow> change = new ArrayList<>();
-        ByteBuffer state = null;
-        do {
-            Page page = client.changes(since, state);
-            for (FeedRow row : page.rows()) {
-                if (accept(row, change, untilMicros)) {
-                    return true;
-                }
-            }
-            endPage();
-            state = page.next();
-        } while (state != null);
-        return false;
+    @Override
+    public void event(ChangeEvent event) {
+        printer.event(event);
+        nextHeartbeatNanos = System.nanoTime();
     }
 
-    /// @param change the earlier rows of this row's change, which may span pages
-    /// @return whether `untilMicros` was reached
-    private boolean accept(FeedRow row, List<FeedRow> change, long untilMicros) {
-        long micros = row.changeMicros();
-        if (row.operation().equals("heartbeat")) {
-            progress = new Progress(row.position(), null);
-            if (micros >= untilMicros || System.nanoTime() - nextHeartbeatNanos >= 0) {
-                heartbeat(micros);
-            }
-            return micros >= untilMicros;
-        }
-        if (micros > untilMicros) {
-            heartbeat(untilMicros);
-            return true;
-        }
-        change.add(row);
-        if (row.is("last_in_change")) {
-            printer.change(change);
-            change.clear();
-            progress = new Progress(row.position(), null);
-            nextHeartbeatNanos = System.nanoTime();
-        }
-        return false;
-    }
-
-    private void heartbeat(long micros) {
-        if (options.heartbeat && progress != null) {
+    @Override
+    public void heartbeat(long micros) {
+        Progress progress = cursor.progress();
+        boolean isDue = micros >= untilMicros || System.nanoTime() - nextHeartbeatNanos >= 0;
+        if (options.heartbeat && isDue && progress != null) {
             printer.heartbeat(micros, progress.position());
             nextHeartbeatNanos = System.nanoTime() + INTERVAL_NANOS;
         }
     }
 
-    private void endPage() throws InterruptedException {
+    private Status printPage() throws InterruptedException {
+        Status status = cursor.next(this, untilMicros);
         out.flush();
         if (System.nanoTime() - nextSaveNanos >= 0) {
             save();
         }
+        return status;
     }
 
     private void save() throws InterruptedException {
         out.flush();
+        Progress progress = cursor.progress();
         if (checkpoint != null && progress != null && !progress.equals(saved)) {
             out.sync();
             checkpoint.save(progress);

@@ -1,7 +1,7 @@
 /// `helenus changes`: a client of `SELECT … FROM CHANGES OF`, called by `Main`. It runs on one thread, which SIGINT and SIGTERM
 /// interrupt. `tools/CHANGES.md` is the manual.
 ///
-/// [Follower] requests pages through [FeedClient] and passes whole changes to [EnvelopePrinter]. It saves a position only after
+/// [Follower] passes the events of a `FeedCursor` (package `lib.feed`) to [EnvelopePrinter]. It saves a position only after
 /// [LineOutput] has written every line before it, so a crash repeats lines and never loses one.
 ///
 /// A checkpoint has three lines of UTF-8:
@@ -9,7 +9,7 @@
 /// | line | content                                                                                          |
 /// |------|--------------------------------------------------------------------------------------------------|
 /// | 1    | `helenus changes checkpoint 1`, ending with the format version                                   |
-/// | 2    | a JSON object: `table`, `table_id`, `shard`, and `position` and `snapshot_page` as in [Progress] |
+/// | 2    | a JSON object: `table`, `table_id`, `shard`, and `position` and `snapshot_page` as in `Progress` |
 /// | 3    | the CRC32C of line 2, in hexadecimal                                                             |
 @NullMarked
 package io.helenus.tools.command.changes;

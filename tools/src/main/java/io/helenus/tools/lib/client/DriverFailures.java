@@ -19,29 +19,30 @@ import java.util.List;
 
 /// Classifies and describes the exceptions of the Java driver.
 public final class DriverFailures {
+    private static final List<Class<?>> TRANSIENT =
+            List.of(
+                    IOException.class, // of a connection that broke before the driver knew
+                    DriverTimeoutException.class,
+                    ClosedConnectionException.class,
+                    HeartbeatException.class,
+                    NodeUnavailableException.class,
+                    BusyConnectionException.class,
+                    ReadTimeoutException.class,
+                    WriteTimeoutException.class,
+                    UnavailableException.class,
+                    OverloadedException.class,
+                    BootstrappingException.class);
+
     private DriverFailures() {}
 
     /// Whether a retry may succeed: the node is overloaded or restarting, or the connection broke.
     public static boolean isTransient(Throwable failure) {
-        return switch (failure) {
-            case AllNodesFailedException all -> // also if there were none to ask
-                    all.getAllErrors().values().stream()
-                            .flatMap(List::stream)
-                            .allMatch(DriverFailures::isTransient);
-            case IOException _, // of a connection that broke before the driver knew
-                    DriverTimeoutException _,
-                    ClosedConnectionException _,
-                    HeartbeatException _,
-                    NodeUnavailableException _,
-                    BusyConnectionException _,
-                    ReadTimeoutException _,
-                    WriteTimeoutException _,
-                    UnavailableException _,
-                    OverloadedException _,
-                    BootstrappingException _ ->
-                    true;
-            default -> false;
-        };
+        if (failure instanceof AllNodesFailedException all) { // also if no node was tried
+            return all.getAllErrors().values().stream()
+                    .flatMap(List::stream)
+                    .allMatch(DriverFailures::isTransient);
+        }
+        return TRANSIENT.stream().anyMatch(type -> type.isInstance(failure));
     }
 
     /// Whether a failed write may have been applied, or may still be.

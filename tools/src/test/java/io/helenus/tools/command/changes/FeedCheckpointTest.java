@@ -3,7 +3,10 @@ package io.helenus.tools.command.changes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.helenus.tools.lib.cli.TableOption;
+import io.helenus.tools.lib.feed.FeedTable;
+import io.helenus.tools.lib.feed.Progress;
+import io.helenus.tools.lib.feed.Shard;
+import io.helenus.tools.lib.feed.TableName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +36,12 @@ class FeedCheckpointTest {
     private FeedCheckpoint lock(String table, int id, Shard shard) {
         return new FeedCheckpoint(
                 file(),
-                new FeedTable(new TableOption("ks", table), new UUID(0, id), List.of(), Map.of()),
+                new FeedTable(
+                        new TableName("ks", table, "ks." + table),
+                        new UUID(0, id),
+                        List.of(),
+                        0,
+                        Map.of()),
                 shard);
     }
 

@@ -1,8 +1,7 @@
-package io.helenus.tools.command.changes;
+package io.helenus.tools.lib.feed;
 
 import com.datastax.oss.driver.api.core.cql.ColumnDefinitions;
-import io.helenus.engine.types.CqlType;
-import io.helenus.tools.lib.cli.CommandFailure;
+import com.datastax.oss.driver.api.core.type.DataType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,10 +9,10 @@ import java.util.Map;
 import java.util.function.IntUnaryOperator;
 
 /// The result columns of one page of `SELECT *`: the table's columns and, in a feed, the change functions. Each page has its own,
-/// so a column or a field of a user-defined type is printed from the moment it is added.
-final class ResultLayout {
+/// so a column or a field of a user-defined type appears from the moment it is added.
+public final class ResultLayout {
     private final List<String> columns;
-    private final List<CqlType> types = new ArrayList<>();
+    private final List<DataType> types = new ArrayList<>();
     private final Map<String, Integer> indexes = new HashMap<>();
     private final Map<String, IntUnaryOperator> columnFunctions = new HashMap<>();
 
@@ -26,25 +25,26 @@ final class ResultLayout {
                     name.endsWith("()") ? name.substring(0, name.length() - 2) : name,
                     names.size());
             names.add(name);
-            types.add(DriverTypes.convert(definition.getType()));
+            types.add(definition.getType());
         });
         columns = isFeed ? names.subList(0, function("operation")) : names;
     }
 
     /// The table's columns in their order, the primary key first.
-    List<String> columns() {
+    public List<String> columns() {
         return columns;
     }
 
-    CqlType type(int index) {
-        return types.get(index);
+    /// The types of all result columns.
+    public List<DataType> types() {
+        return types;
     }
 
     /// The index of a function without arguments.
-    int function(String name) {
+    public int function(String name) {
         Integer index = indexes.get(name);
         if (index == null) {
-            throw new CommandFailure("the node's result has no column %s()".formatted(name));
+            throw new FeedException("the node's result has no column %s()".formatted(name));
         }
         return index;
     }
@@ -53,7 +53,7 @@ final class ResultLayout {
     IntUnaryOperator columnFunction(String name) {
         return columnFunctions.computeIfAbsent(
                 name,
-                _ -> {
+                absent -> {
                     int[] results =
                             columns.stream()
                                     .mapToInt(column ->

@@ -1,38 +1,63 @@
-package io.helenus.tools.command.changes;
+package io.helenus.tools.lib.feed;
 
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
+import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBuilder;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.helenus.tools.lib.cli.CommandFailure;
+import com.datastax.oss.driver.internal.core.specex.ConstantSpeculativeExecutionPolicy;
 import io.helenus.tools.lib.client.Retries;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the requests of a run, with retries. Statements are not prepared, so that every page has current result metadata.
-final class FeedClient {
+/// Sends the requests for one token range of a table, with retries. Statements are not prepared, so that every page has current result metadata.
+public final class FeedClient {
+    private static final Duration SPECULATION_DELAY = Duration.ofSeconds(1);
+
     private final CqlSession session;
     private final Retries retries;
-    private final FollowOptions options;
+    private final TableName name;
+    private final ConsistencyLevel consistency;
+    private final int pageSize;
     private final String rows;
     private FeedTable table;
 
     /// @param next the paging state; null on the last page
     record Page(List<FeedRow> rows, @Nullable ByteBuffer next) {}
 
-    FeedClient(CqlSession session, Retries retries, FollowOptions options)
+    public FeedClient(
+            CqlSession session,
+            Retries retries,
+            TableName name,
+            Shard shard,
+            ConsistencyLevel consistency,
+            int pageSize)
             throws InterruptedException {
         this.session = session;
         this.retries = retries;
-        this.options = options;
-        table = retries.run(_ -> FeedTable.read(session, options.table));
-        rows = options.table + options.shard.restriction(table.token());
+        this.name = name;
+        this.consistency = consistency;
+        this.pageSize = pageSize;
+        table = retries.run(failures -> FeedTable.read(session, name));
+        rows = name + shard.restriction(table.token());
     }
 
-    FeedTable table() {
+    /// Turns on speculative execution, or a coordinator that hangs would stall the feed for the whole request timeout.
+    public static void speculate(ProgrammaticDriverConfigLoaderBuilder config) {
+        config.withClass(
+                        DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS,
+                        ConstantSpeculativeExecutionPolicy.class)
+                .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 2)
+                .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, SPECULATION_DELAY);
+    }
+
+    public FeedTable table() {
         return table;
     }
 
@@ -50,10 +75,9 @@ final class FeedClient {
         result.getExecutionInfo().getWarnings().forEach(retries.log());
         ResultLayout layout = new ResultLayout(result.getColumnDefinitions(), isFeed);
         if (!table.kinds().keySet().containsAll(layout.columns())) {
-            FeedTable altered = retries.run(_ -> FeedTable.read(session, options.table));
+            FeedTable altered = retries.run(failures -> FeedTable.read(session, name));
             if (!altered.id().equals(table.id())) {
-                throw new CommandFailure(
-                        "table %s was dropped and created again".formatted(options.table));
+                throw new FeedException("table %s was dropped and created again".formatted(name));
             }
             table = altered;
         }
@@ -63,18 +87,19 @@ final class FeedClient {
     }
 
     /// The heartbeat at the current end of the feed.
-    FeedRow end() throws InterruptedException {
-        return changes("now()", null).rows().getLast();
+    public FeedRow end() throws InterruptedException {
+        List<FeedRow> page = changes("now()", null).rows();
+        return page.get(page.size() - 1);
     }
 
     /// A change time that covers the writes acknowledged so far. The end of the feed lags a node's clock while a node hangs,
     /// and leads it if another clock is faster.
-    long nowMicros() throws InterruptedException {
+    public long nowMicros() throws InterruptedException {
         long endOfMillisecond = (local("toUnixTimestamp(now())").getLong(0) + 1) * 1000 - 1;
         return Math.max(endOfMillisecond, end().changeMicros());
     }
 
-    String clusterName() throws InterruptedException {
+    public String clusterName() throws InterruptedException {
         return Objects.requireNonNull(local("cluster_name").getString(0));
     }
 
@@ -87,10 +112,10 @@ final class FeedClient {
             throws InterruptedException {
         SimpleStatement statement =
                 SimpleStatement.newInstance(cql)
-                        .setConsistencyLevel(options.consistency)
-                        .setPageSize(options.pageSize)
+                        .setConsistencyLevel(consistency)
+                        .setPageSize(pageSize)
                         .setPagingState(pagingState)
                         .setIdempotent(true);
-        return retries.run(_ -> Retries.executeOnce(session, statement));
+        return retries.run(failures -> Retries.executeOnce(session, statement));
     }
 }

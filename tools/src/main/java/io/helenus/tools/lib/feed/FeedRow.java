@@ -1,9 +1,7 @@
-package io.helenus.tools.command.changes;
+package io.helenus.tools.lib.feed;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.protocol.internal.util.Bytes;
-import io.helenus.tools.lib.values.LiteralStyle;
-import io.helenus.tools.lib.values.ValueWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,22 +9,21 @@ import java.util.Objects;
 import java.util.Set;
 
 /// A row of the feed or of the snapshot.
-record FeedRow(Row row, ResultLayout layout) {
-    private static final ValueWriter JSON = new ValueWriter(LiteralStyle.JSON);
+public record FeedRow(Row row, ResultLayout layout) {
 
-    String operation() {
+    public String operation() {
         return Objects.requireNonNull(row.getString(layout.function("operation")));
     }
 
-    String position() {
+    public String position() {
         return Bytes.toHexString(row.getBytesUnsafe(layout.function("position")));
     }
 
-    long changeMicros() {
+    public long changeMicros() {
         return row.getLong(layout.function("change_micros"));
     }
 
-    boolean is(String function) {
+    public boolean is(String function) {
         return row.getBoolean(layout.function(function));
     }
 
@@ -35,8 +32,13 @@ record FeedRow(Row row, ResultLayout layout) {
     }
 
     /// @param index may be -1, for a function that does not apply
-    boolean has(int index) {
+    public boolean has(int index) {
         return index >= 0 && !row.isNull(index);
+    }
+
+    /// Whether a function without arguments has a value.
+    public boolean has(String function) {
+        return has(layout.function(function));
     }
 
     /// The key columns that the row has: no clustering columns for static columns and partitions, a prefix for ranges.
@@ -46,16 +48,5 @@ record FeedRow(Row row, ResultLayout layout) {
             key.add(Objects.requireNonNull(row.getBytesUnsafe(i)));
         }
         return key;
-    }
-
-    /// Appends a value as `bulk export` writes it in JSON.
-    void appendJson(int index, StringBuilder out) {
-        ByteBuffer value = row.getBytesUnsafe(index);
-        if (value == null) {
-            out.append("null");
-        } else {
-            byte[] bytes = Bytes.getArray(value);
-            JSON.literal(layout.type(index), bytes, 0, bytes.length, out);
-        }
     }
 }

@@ -1,13 +1,10 @@
-package io.helenus.tools.command.changes;
+package io.helenus.tools.lib.feed;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.helenus.cql.CqlWords;
-import io.helenus.tools.lib.cli.CommandFailure;
-import io.helenus.tools.lib.cli.TableOption;
-import io.helenus.tools.lib.client.Cql;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,19 +13,26 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /// What result metadata does not say about the table that is followed.
 ///
+/// @param keyLength the number of primary key columns, with which `SELECT *` begins
 /// @param kinds of all columns, by name
-record FeedTable(TableOption name, UUID id, List<String> partitionKey, Map<String, Kind> kinds) {
-    enum Kind {
+public record FeedTable(
+        TableName name,
+        UUID id,
+        List<String> partitionKey,
+        int keyLength,
+        Map<String, Kind> kinds) {
+    public enum Kind {
         PARTITION_KEY,
         CLUSTERING,
         STATIC,
         REGULAR
     }
 
-    static FeedTable read(CqlSession session, TableOption name) {
+    static FeedTable read(CqlSession session, TableName name) {
         Row table = query(session, "id", "tables", name).one();
         SortedMap<Integer, String> partitionKey = new TreeMap<>();
         Map<String, Kind> kinds = new HashMap<>();
@@ -42,17 +46,18 @@ record FeedTable(TableOption name, UUID id, List<String> partitionKey, Map<Strin
             }
         }
         if (table == null || kinds.isEmpty()) {
-            throw new CommandFailure("table %s does not exist".formatted(name));
+            throw new FeedException("table %s does not exist".formatted(name));
         }
         return new FeedTable(
                 name,
                 Objects.requireNonNull(table.getUuid(0)),
                 List.copyOf(partitionKey.values()),
+                partitionKey.size() + Collections.frequency(kinds.values(), Kind.CLUSTERING),
                 Map.copyOf(kinds));
     }
 
     private static ResultSet query(
-            CqlSession session, String columns, String schemaTable, TableOption name) {
+            CqlSession session, String columns, String schemaTable, TableName name) {
         return session.execute(
                 SimpleStatement.newInstance(
                                 "SELECT %s FROM system_schema.%s WHERE keyspace_name = ? AND table_name = ?"
@@ -62,16 +67,10 @@ record FeedTable(TableOption name, UUID id, List<String> partitionKey, Map<Strin
                         .setIdempotent(true));
     }
 
-    /// The number of primary key columns, with which `SELECT *` begins.
-    int keyLength() {
-        return (int)
-                kinds.values().stream()
-                        .filter(kind -> kind == Kind.PARTITION_KEY || kind == Kind.CLUSTERING)
-                        .count();
-    }
-
     /// The call of `token` on the partition key.
     String token() {
-        return "token(" + Cql.join(partitionKey, ", ", CqlWords::identifier) + ")";
+        return partitionKey.stream()
+                .map(TableName::quoted)
+                .collect(Collectors.joining(", ", "token(", ")"));
     }
 }
