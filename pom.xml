@@ -28,6 +28,7 @@
     <module>tools</module>
     <module>test</module>
     <module>test/junit</module>
+    <module>tools/kafka</module>
     <module>tools/bom</module>
   </modules>
 

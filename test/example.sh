@@ -52,8 +52,8 @@ done
 
 run "git clone" git clone -q --depth 1 "$url" "$work/helenus"
 skip=()
-if [ -n "$compiled" ] && [ -d test/junit/target/classes ]; then
-  cp -R --parents ./*/target/classes test/junit/target/classes "$work/helenus"
+if [ -n "$compiled" ] && [ -d test/junit/target/classes ] && [ -d tools/kafka/target/classes ]; then
+  cp -R --parents ./*/target/classes {test/junit,tools/kafka}/target/classes "$work/helenus"
   skip=(-Dmaven.main.skip=true)
 fi
 run "mvn install" mvn -f "$work/helenus" -Dmaven.repo.local="$repository" -Dmaven.test.skip=true "${skip[@]}" \

@@ -67,6 +67,11 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.helenus</groupId>
+        <artifactId>helenus-kafka-connect</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
         <!-- Cassandra's Java driver asks for 4.1 and works with 4.2; the engine needs 4.2. -->
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
