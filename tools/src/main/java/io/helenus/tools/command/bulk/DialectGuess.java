@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// @param names the column names if the first record is expected to be a header; otherwise null
 /// @param fields the expected number of fields if there is no header
 record DialectGuess(@Nullable List<String> names, int fields) {
-    private static final char[] DELIMITERS = {';', '\t', '|'};
     private static final char BACKSLASH = '\\';
     private static final int PROBLEMS_MAX = 10;
 
@@ -25,7 +24,7 @@ record DialectGuess(@Nullable List<String> names, int fields) {
     CsvDialect withDelimiter(String head, CsvDialect usual) throws IOException {
         CsvDialect best = usual;
         int bestScore = score(head, usual);
-        for (char delimiter : DELIMITERS) {
+        for (char delimiter : CsvDialect.USUAL_DELIMITERS) {
             boolean isFree =
                     delimiter != usual.quote()
                             && delimiter != usual.escape()

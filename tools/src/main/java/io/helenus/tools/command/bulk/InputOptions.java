@@ -7,8 +7,10 @@ import io.helenus.tools.lib.cli.Usage;
 import io.helenus.tools.lib.parquet.ParquetRows;
 import io.helenus.tools.lib.records.CsvDialect;
 import io.helenus.tools.lib.records.CsvRows;
+import io.helenus.tools.lib.records.InputDirectories;
 import io.helenus.tools.lib.records.Inputs;
 import io.helenus.tools.lib.records.JsonRows;
+import io.helenus.tools.lib.records.LineSkippingReader;
 import io.helenus.tools.lib.records.LocatedRows;
 import io.helenus.tools.lib.records.Rows;
 import io.helenus.tools.lib.records.UnreadableException;
@@ -30,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -52,9 +53,6 @@ final class InputOptions {
                     "--header",
                     CsvOptions.NULL,
                     CsvOptions.ESCAPE_FORMULAS);
-
-    private static final List<String> SPARK_MARKERS =
-            List.of("_SUCCESS", "_metadata", "_common_metadata");
 
     enum Format {
         CSV,
@@ -135,6 +133,13 @@ final class InputOptions {
             paramLabel = "CHAR",
             description = "Skip lines that start with this character (default: none).")
     private Optional<String> comment = Optional.empty();
+
+    @Option(
+            names = "--skip-lines",
+            paramLabel = "N",
+            description =
+                    "Skip the first N lines of each file, such as a title above the header (default: 0).")
+    private int skippedLines;
 
     @Option(
             names = "--header",
@@ -284,6 +289,9 @@ final class InputOptions {
         if (epochUnit.isPresent() && timestampFormat.isPresent()) {
             throw usage.wrong("--epoch-unit and --timestamp-format exclude each other");
         }
+        if (skippedLines < 0) {
+            throw usage.wrong("--skip-lines is %d, must be at least 0".formatted(skippedLines));
+        }
         files = expand(usage);
         String first = files.getFirst();
         if (format.isEmpty()
@@ -320,7 +328,7 @@ final class InputOptions {
             throw usage.wrong(
                     "Parquet cannot be read from standard input: its index is at the end of the file");
         }
-        for (String option : List.of("--charset", "--comment")) {
+        for (String option : List.of("--charset", "--comment", "--skip-lines")) {
             if (isGiven(option)) {
                 throw usage.wrong("%s applies to text, but the input is Parquet".formatted(option));
             }
@@ -363,22 +371,13 @@ final class InputOptions {
     }
 
     private static List<String> filesIn(Path directory, Usage usage) throws IOException {
-        try (Stream<Path> all = Files.list(directory)) {
-            List<String> found =
-                    all.filter(path -> Files.isRegularFile(path) && !isHidden(path))
-                            .sorted()
-                            .map(Path::toString)
-                            .toList();
-            if (found.isEmpty()) {
-                throw usage.wrong("--input %s: there are no files in it".formatted(directory));
-            }
-            return found;
+        List<Path> found = InputDirectories.files(directory);
+        if (found.isEmpty()) {
+            throw usage.wrong(
+                    "--input %s: it has no data files; names that begin with '.' or '_' are skipped, and subdirectories unless they are named column=value"
+                            .formatted(directory));
         }
-    }
-
-    private static boolean isHidden(Path path) {
-        String name = String.valueOf(path.getFileName());
-        return name.startsWith(".") || SPARK_MARKERS.contains(name);
+        return found.stream().map(Path::toString).toList();
     }
 
     /// What the options say, and once the first file was opened, what it shows beyond that.
@@ -478,6 +477,9 @@ final class InputOptions {
         Rows rows = null;
         try {
             reader = opener.open(input, standardInput);
+            if (skippedLines > 0) {
+                reader = new LineSkippingReader(reader, skippedLines);
+            }
             if (table != null) {
                 reader = withFoundDialect(reader, table, usage);
             }

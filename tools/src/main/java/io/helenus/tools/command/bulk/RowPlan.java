@@ -5,6 +5,7 @@ import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.shell.format.ControlCharacters;
 import io.helenus.tools.lib.cli.TableOption;
+import io.helenus.tools.lib.values.InvisibleCharacters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -71,7 +72,11 @@ final class RowPlan {
     static RowPlan ofHeader(TableSchema table, List<String> names) throws BulkFailure {
         List<String> passedOver = new ArrayList<>();
         List<String> known = new ArrayList<>();
-        for (String name : names) {
+        for (String written : names) {
+            String name =
+                    column(table, written.strip()) == null
+                            ? InvisibleCharacters.strip(written)
+                            : written;
             boolean isColumn = column(table, name.strip()) != null;
             known.add(isColumn ? name : PASSED_OVER);
             if (!isColumn && !name.strip().equals(PASSED_OVER)) {
@@ -83,8 +88,11 @@ final class RowPlan {
             plan = ofCsv(table, known);
         } catch (BulkFailure e) {
             throw new BulkFailure(
-                    "%s; the file has the columns %s (--columns names them, --delimiter separates them)"
-                            .formatted(e.getMessage(), ControlCharacters.escape(names.toString())),
+                    "%s; the file has the columns %s (--columns names them, --delimiter separates them, --skip-lines skips a title above them)"
+                            .formatted(
+                                    e.getMessage(),
+                                    InvisibleCharacters.reveal(
+                                            ControlCharacters.escape(names.toString()))),
                     e);
         }
         return new RowPlan(table, plan.columns(), plan.fields, false, passedOver);

@@ -11,10 +11,12 @@ import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.tools.lib.cli.Usage;
 import io.helenus.tools.lib.output.ProgressReporter;
 import io.helenus.tools.lib.parquet.ParquetRows;
+import io.helenus.tools.lib.records.InputDirectories;
 import io.helenus.tools.lib.records.Inputs;
 import io.helenus.tools.lib.records.RawRow;
 import io.helenus.tools.lib.records.ReplayedRows;
 import io.helenus.tools.lib.records.Rows;
+import io.helenus.tools.lib.values.InvisibleCharacters;
 import io.helenus.tools.lib.values.ValueReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,12 +28,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Converts input files to a directory of SSTables: all of `write`, and the first step of `import`.
 final class WriteJob {
     private static final double NANOS_PER_SECOND = 1e9;
+    private static final Pattern JSON_START = Pattern.compile("\\s*[\\[{]\\s*([{\"]|$)");
 
     private final InputOptions input;
     private final WriteOptions options;
@@ -95,6 +99,7 @@ final class WriteJob {
             List<String> header = header(names.getFirst(), first);
             RowPlan plan = plan(table, header);
             input.forms().requireColumns(plan);
+            warnOfPartitionValues(plan);
             ReplayedRows rows = new ReplayedRows(first);
             InputForms forms =
                     InputForms.of(rows.head(), plan, input.forms(), input.mapping(usage));
@@ -128,6 +133,21 @@ final class WriteJob {
                         readAs(charset, forms, passedOver),
                         summary,
                         seconds);
+            }
+        }
+    }
+
+    private void warnOfPartitionValues(RowPlan plan) {
+        if (input.format() == InputOptions.Format.PARQUET) {
+            return;
+        }
+        for (String name :
+                InputDirectories.partitionValues(Path.of(input.inputs().getFirst())).keySet()) {
+            if (RowPlan.column(plan.table(), name) != null) {
+                err.printf(
+                        "Warning: values in directory names are read only for Parquet; column %s stays unset unless the files have it%n",
+                        name);
+                err.flush();
             }
         }
     }
@@ -200,8 +220,9 @@ final class WriteJob {
                     List<String> other = header(name, rows);
                     if (!other.equals(header)) {
                         throw new BulkFailure(
-                                "%s has the columns %s, and the first file %s"
-                                        .formatted(name, other, header));
+                                InvisibleCharacters.reveal(
+                                        "%s has the columns %s, and the first file %s"
+                                                .formatted(name, other, header)));
                     }
                     ingest.readAll(rows);
                 }
@@ -262,7 +283,7 @@ final class WriteJob {
                 input.hasFoundEscape(usage),
                 forms.inComma(),
                 forms.inBase64(),
-                passedOver.stream().sorted().toList());
+                passedOver.stream().map(InvisibleCharacters::reveal).sorted().toList());
     }
 
     private Rows open(String name, Inputs opener, TableSchema table, boolean isFirst)
@@ -294,6 +315,10 @@ final class WriteJob {
             throw new BulkFailure(
                     "%s is empty: it has no header line"
                             .formatted(name.equals(Inputs.STANDARD) ? "stdin" : name));
+        }
+        if (JSON_START.matcher(record.text()).lookingAt()) {
+            throw new BulkFailure(
+                    "%s: the header looks like JSON; use --format json".formatted(record.place()));
         }
         String problem = record.problem();
         if (problem != null) {

@@ -62,15 +62,19 @@ final class RowBinder {
     }
 
     BoundStatement bind(RawRow row) throws BadRowException {
-        String problem = row.problem();
-        if (problem != null) {
-            throw new BadRowException(problem);
-        }
         List<CopyColumn> columns = statements.columns();
-        if (row.fieldCount() != columns.size()) {
-            throw new BadRowException(
+        String problem = row.problem();
+        if (problem == null && row.fieldCount() != columns.size()) {
+            problem =
                     "Invalid row length %d should be %d"
-                            .formatted(row.fieldCount(), columns.size()));
+                            .formatted(row.fieldCount(), columns.size());
+        }
+        if (problem != null) {
+            throw new BadRowException(
+                    problem
+                            + row.likelyDelimiter(options.dialect.delimiter(), columns.size())
+                                    .map(" (try WITH DELIMITER='%s')"::formatted)
+                                    .orElse(""));
         }
         bytes.clear();
         for (int i = 0; i < ends.length; i++) {

@@ -21,6 +21,7 @@ import io.helenus.tools.lib.values.LiteralStyle;
 import io.helenus.tools.lib.values.ValueReader;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -29,6 +30,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -46,18 +48,24 @@ final class ParquetJson {
         }
     }
 
-    private ParquetJson() {}
+    private final Map<Integer, ChronoUnit> durationUnits;
+
+    /// @param durationUnits by the index of the leaf column
+    ParquetJson(Map<Integer, ChronoUnit> durationUnits) {
+        this.durationUnits = durationUnits;
+    }
 
     /// @param type null if the value has no counterpart in the column's type
-    static void write(
-            @Nullable Object value, SchemaNode node, @Nullable CqlType type, StringBuilder out)
+    void write(@Nullable Object value, SchemaNode node, @Nullable CqlType type, StringBuilder out)
             throws InconvertibleException {
         try {
             switch (value) {
                 case null -> out.append("null");
                 case PqList list when type instanceof MapType map ->
-                        pairs(list, ((GroupNode) node).getListElement(), map, out);
-                case PqList list -> list(list, ((GroupNode) node).getListElement(), type, out);
+                        pairs(list, element(node), map, out);
+                case PqList list -> list(list, element(node), type, out);
+                case PqMap map when ((GroupNode) node).getMapValue() == null ->
+                        keys(map, ((GroupNode) node).getMapKey(), type, out);
                 case PqMap map -> map(map, (GroupNode) node, type, out);
                 case PqStruct struct when type == NativeType.DURATION ->
                         Json.quote(out, duration(struct).toString());
@@ -70,14 +78,18 @@ final class ParquetJson {
         }
     }
 
+    /// A repeated field without a `LIST` annotation is a list of itself.
+    private static SchemaNode element(SchemaNode list) {
+        return list instanceof GroupNode group && group.isList() ? group.getListElement() : list;
+    }
+
     private static @Nullable CqlType subType(@Nullable CqlType type, int index) {
         return type != null && index >= 0 && index < type.subTypes().size()
                 ? type.subTypes().get(index)
                 : null;
     }
 
-    private static void list(
-            PqList list, SchemaNode element, @Nullable CqlType type, StringBuilder out)
+    private void list(PqList list, SchemaNode element, @Nullable CqlType type, StringBuilder out)
             throws InconvertibleException {
         out.append('[');
         for (int i = 0; i < list.size(); i++) {
@@ -90,7 +102,7 @@ final class ParquetJson {
         out.append(']');
     }
 
-    private static void map(PqMap map, GroupNode node, @Nullable CqlType type, StringBuilder out)
+    private void map(PqMap map, GroupNode node, @Nullable CqlType type, StringBuilder out)
             throws InconvertibleException {
         out.append('{');
         String separator = "";
@@ -102,7 +114,19 @@ final class ParquetJson {
         out.append('}');
     }
 
-    private static void pairs(PqList list, SchemaNode element, MapType map, StringBuilder out)
+    /// A map without a value field is a set.
+    private void keys(PqMap map, SchemaNode key, @Nullable CqlType type, StringBuilder out)
+            throws InconvertibleException {
+        out.append('[');
+        String separator = "";
+        for (PqMap.Entry entry : map.getEntries()) {
+            write(entry.getKey(), key, subType(type, 0), out.append(separator));
+            separator = ", ";
+        }
+        out.append(']');
+    }
+
+    private void pairs(PqList list, SchemaNode element, MapType map, StringBuilder out)
             throws InconvertibleException {
         out.append('{');
         for (int i = 0; i < list.size(); i++) {
@@ -118,7 +142,7 @@ final class ParquetJson {
         out.append('}');
     }
 
-    private static void key(
+    private void key(
             @Nullable Object key, SchemaNode node, @Nullable CqlType type, StringBuilder out)
             throws InconvertibleException {
         if (key == null) {
@@ -130,8 +154,7 @@ final class ParquetJson {
         out.append(": ");
     }
 
-    private static void struct(
-            PqStruct struct, GroupNode node, @Nullable CqlType type, StringBuilder out)
+    private void struct(PqStruct struct, GroupNode node, @Nullable CqlType type, StringBuilder out)
             throws InconvertibleException {
         boolean isTuple = type instanceof TupleType;
         out.append(isTuple ? '[' : '{');
@@ -166,16 +189,19 @@ final class ParquetJson {
         return new CqlDuration(Math.toIntExact(parts[0]), Math.toIntExact(parts[1]), parts[2]);
     }
 
-    private static void scalar(
-            Object value, SchemaNode node, @Nullable CqlType type, StringBuilder out)
+    private void scalar(Object value, SchemaNode node, @Nullable CqlType type, StringBuilder out)
             throws InconvertibleException {
-        boolean isText = type != null && ValueReader.isText(type);
+
         String text =
                 switch (value) {
                     case String string when type == NativeType.BLOB ->
                             hex(string.getBytes(StandardCharsets.UTF_8));
                     case String string -> string;
                     case byte[] bytes -> binary(bytes, type);
+                    case Long number when type == NativeType.DURATION ->
+                            elapsed(number, (PrimitiveNode) node);
+                    case LocalTime time when type == NativeType.DURATION ->
+                            new CqlDuration(0, 0, time.toNanoOfDay()).toString();
                     case Integer number when isUnsigned(node) -> Integer.toUnsignedString(number);
                     case Long number when isUnsigned(node) -> Long.toUnsignedString(number);
                     case BigDecimal number -> number.toPlainString();
@@ -197,11 +223,28 @@ final class ParquetJson {
                             throw new InconvertibleException(
                                     "its Parquet type has no CQL counterpart");
                 };
-        if (!isText && NUMBER.matcher(text).matches()) {
+        literal(text, type, out);
+    }
+
+    static void literal(String text, @Nullable CqlType type, StringBuilder out) {
+        if ((type == null || !ValueReader.isText(type)) && NUMBER.matcher(text).matches()) {
             out.append(text);
         } else {
             Json.quote(out, text);
         }
+    }
+
+    private String elapsed(long amount, PrimitiveNode node) throws InconvertibleException {
+        ChronoUnit unit =
+                node.logicalType() instanceof LogicalType.TimeType time
+                        ? ChronoUnit.valueOf(time.unit().name())
+                        : durationUnits.get(node.columnIndex());
+        if (unit == null) {
+            throw new InconvertibleException(
+                    "the file has no unit for the duration %d; write it as text, such as '90s'"
+                            .formatted(amount));
+        }
+        return new CqlDuration(0, 0, Duration.of(amount, unit).toNanos()).toString();
     }
 
     private static boolean isUnsigned(SchemaNode node) {

@@ -1,11 +1,16 @@
 package io.helenus.tools.lib.parquet;
 
 import dev.hardwood.InputFile;
+import dev.hardwood.metadata.LogicalType;
+import dev.hardwood.metadata.PhysicalType;
+import dev.hardwood.metadata.RowGroup;
 import dev.hardwood.reader.ParquetFileReader;
 import dev.hardwood.reader.RowReader;
 import dev.hardwood.schema.SchemaNode;
 import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.NativeType;
 import io.helenus.engine.util.json.Json;
+import io.helenus.tools.lib.records.InputDirectories;
 import io.helenus.tools.lib.records.RawRow;
 import io.helenus.tools.lib.records.Rows;
 import java.io.IOException;
@@ -17,13 +22,28 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the rows of a Parquet file as JSON objects. A record's line is its row number, from 1.
 public final class ParquetRows implements Rows {
     private static final byte[] MAGIC = "PAR1".getBytes(StandardCharsets.US_ASCII);
 
+    /// The library warns on standard error of metadata that it does not need. A logger loses its level unless it is referenced.
+    private static final Logger LIBRARY_LOG = Logger.getLogger("dev.hardwood");
+
+    static {
+        LIBRARY_LOG.setLevel(Level.OFF);
+    }
+
     private final String name;
+    private final InputFile input;
+    private final ParquetJson json;
+
+    /// The JSON members for the values in directory names, each after a comma.
+    private final StringBuilder partition = new StringBuilder();
+
     private final ParquetFileReader file;
     private final List<SchemaNode> columns;
     private final List<@Nullable CqlType> types = new ArrayList<>();
@@ -36,13 +56,49 @@ public final class ParquetRows implements Rows {
             throws IOException {
         this.name = name;
         try {
-            file = ParquetFileReader.open(InputFile.of(Path.of(name)));
+            input = InputFile.of(Path.of(name));
+            file = ParquetFileReader.open(input);
         } catch (IOException | RuntimeException e) {
-            throw new IOException(
-                    "%s: cannot be read as Parquet: %s".formatted(name, e.getMessage()), e);
+            throw unreadable(e);
         }
         columns = file.getFileSchema().getRootNode().children();
         columns.forEach(column -> types.add(typeOfColumn.apply(column.name())));
+        json =
+                new ParquetJson(
+                        ArrowDurations.units(
+                                file.getFileMetaData(), file.getFileSchema().getColumnCount()));
+        InputDirectories.partitionValues(Path.of(name))
+                .forEach((column, value) ->
+                        addPartitionValue(column, value, typeOfColumn.apply(column)));
+    }
+
+    private void addPartitionValue(String column, @Nullable String value, @Nullable CqlType type) {
+        if (columns.stream().noneMatch(stored -> stored.name().equalsIgnoreCase(column))) {
+            Json.quote(partition.append(", "), column);
+            if (value == null) {
+                partition.append(": null");
+            } else {
+                ParquetJson.literal(value, type, partition.append(": "));
+            }
+        }
+    }
+
+    /// The library lets some damage surface as exceptions of the JDK, whose messages mean nothing to a user.
+    private IOException unreadable(Exception cause) {
+        boolean isObscure =
+                cause.getMessage() == null
+                        || cause instanceof NullPointerException
+                        || cause instanceof ClassCastException
+                        || cause instanceof IndexOutOfBoundsException;
+        return new IOException(
+                "%s: cannot be read %s: %s"
+                        .formatted(
+                                name,
+                                read == 0 ? "as Parquet" : "after row " + read,
+                                isObscure
+                                        ? "it is damaged or has an unsupported layout"
+                                        : cause.getMessage()),
+                cause);
     }
 
     /// Whether a file begins and ends with Parquet's magic. Only a regular file is read, so that no bytes are
@@ -61,9 +117,20 @@ public final class ParquetRows implements Rows {
     @Override
     public @Nullable RawRow next() throws IOException {
         try {
-            RowReader reader = rows == null ? file.rowReader() : rows;
-            rows = reader;
+            if (rows == null) {
+                PageCheck.check(input, file.getFileMetaData());
+                rows = file.rowReader();
+            }
+            RowReader reader = rows;
             if (!reader.hasNext()) {
+                long stated =
+                        file.getFileMetaData().rowGroups().stream()
+                                .mapToLong(RowGroup::numRows)
+                                .sum();
+                if (read != stated) {
+                    throw new IOException(
+                            "it is damaged: its footer states %d rows".formatted(stated));
+                }
                 return null;
             }
             reader.next();
@@ -71,8 +138,7 @@ public final class ParquetRows implements Rows {
             read++;
             return record;
         } catch (IOException | RuntimeException e) {
-            throw new IOException(
-                    "%s: cannot be read after row %d: %s".formatted(name, read, e.getMessage()), e);
+            throw unreadable(e);
         }
     }
 
@@ -86,14 +152,24 @@ public final class ParquetRows implements Rows {
             CqlType type = types.get(i);
             try {
                 // The mapper reports a name that is no column, and ignores its value.
-                ParquetJson.write(
-                        type == null ? null : reader.getValue(i), columns.get(i), type, text);
+                json.write(type == null ? null : value(reader, i), columns.get(i), type, text);
             } catch (ParquetJson.InconvertibleException e) {
                 problem = "column %s: %s".formatted(columns.get(i).name(), e.getMessage());
                 text.replace(start, text.length(), "null");
             }
         }
-        return RawRow.ofJson(name, read + 1, text.append('}').toString(), problem);
+        return RawRow.ofJson(
+                name, read + 1, text.append(partition).append('}').toString(), problem);
+    }
+
+    /// fastparquet stores a duration as a time of day, also if it is negative or longer than a day.
+    private @Nullable Object value(RowReader reader, int index) {
+        boolean isElapsedTime =
+                types.get(index) == NativeType.DURATION
+                        && columns.get(index) instanceof SchemaNode.PrimitiveNode column
+                        && column.type() == PhysicalType.INT64
+                        && column.logicalType() instanceof LogicalType.TimeType;
+        return isElapsedTime ? reader.getRawValue(index) : reader.getValue(index);
     }
 
     @Override

@@ -33,7 +33,6 @@ import java.util.stream.IntStream;
 /// or an element can be an empty value, which is written as null.
 final class ParquetSchema {
     static final List<String> DURATION_FIELDS = List.of("months", "days", "nanoseconds");
-    private static final int UUID_BYTES = 16;
 
     private final List<SchemaElement> elements = new ArrayList<>();
 
@@ -112,17 +111,12 @@ final class ParquetSchema {
             case FLOAT -> SchemaElement.primitive(name, FLOAT, repetition);
             case DOUBLE -> SchemaElement.primitive(name, DOUBLE, repetition);
             case DATE -> SchemaElement.primitive(name, INT32, repetition, LogicalType.date());
-            case TIME ->
-                    SchemaElement.primitive(
-                            name, INT64, repetition, LogicalType.time(false, TimeUnit.NANOS));
             case TIMESTAMP ->
                     SchemaElement.primitive(
                             name, INT64, repetition, LogicalType.timestamp(true, TimeUnit.MILLIS));
-            case UUID, TIMEUUID ->
-                    SchemaElement.fixedLengthPrimitive(
-                            name, UUID_BYTES, repetition, LogicalType.uuid());
             // A Parquet decimal has a fixed precision and scale, which CQL's numbers do not.
-            case ASCII, TEXT, INET, VARINT, DECIMAL ->
+            // Spark refuses a file with the annotations UUID or TIME(NANOS).
+            case ASCII, TEXT, INET, VARINT, DECIMAL, UUID, TIMEUUID, TIME ->
                     SchemaElement.primitive(name, BYTE_ARRAY, repetition, LogicalType.string());
             case BLOB, EMPTY -> SchemaElement.primitive(name, BYTE_ARRAY, repetition);
             case DURATION -> throw new AssertionError(type);

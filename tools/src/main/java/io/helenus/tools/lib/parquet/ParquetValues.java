@@ -117,12 +117,12 @@ final class ParquetValues {
             case INT -> Integer.valueOf(bytes.getInt());
             case DATE ->
                     Integer.valueOf(bytes.getInt() ^ Integer.MIN_VALUE); // CQL has 1970 at 2^31
-            case BIGINT, COUNTER, TIME, TIMESTAMP -> Long.valueOf(bytes.getLong());
+            case BIGINT, COUNTER, TIMESTAMP -> Long.valueOf(bytes.getLong());
             case FLOAT -> Float.valueOf(bytes.getFloat());
             case DOUBLE -> Double.valueOf(bytes.getDouble());
-            case INET, VARINT, DECIMAL ->
+            case INET, VARINT, DECIMAL, UUID, TIMEUUID, TIME ->
                     type.format(value).replace("'", "").getBytes(StandardCharsets.US_ASCII);
-            case ASCII, TEXT, BLOB, EMPTY, UUID, TIMEUUID -> value;
+            case ASCII, TEXT, BLOB, EMPTY -> value;
             case DURATION -> {
                 CqlDuration duration = CqlDuration.of(value, 0);
                 yield new Struct(struct ->

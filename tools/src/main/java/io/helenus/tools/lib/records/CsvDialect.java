@@ -1,5 +1,7 @@
 package io.helenus.tools.lib.records;
 
+import java.util.List;
+
 /// The syntax of a CSV file.
 ///
 /// @param escape makes the next character literal; the same as the quote if quotes are doubled
@@ -12,6 +14,8 @@ public record CsvDialect(
         Escaping escaping,
         char comment,
         String nullMarker) {
+
+    public static final List<Character> USUAL_DELIMITERS = List.of(',', ';', '\t', '|');
 
     /// Where the escape character has its meaning.
     public enum Escaping {

@@ -16,6 +16,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.GZIPInputStream;
 
@@ -27,6 +28,7 @@ public final class Inputs {
     private static final int BUFFER_BYTES = 1 << 18;
     private static final int GZIP_MAGIC = 0x1f8b;
     private static final int ZSTD_MAGIC = 0x28b5;
+    private static final byte[] ZIP_MAGIC = {'P', 'K', 3};
 
     private final Charset charset;
     private final AtomicLong bytesRead = new AtomicLong();
@@ -59,6 +61,10 @@ public final class Inputs {
         try {
             PushbackInputStream in = new PushbackInputStream(plain(raw), MarkedText.HEAD_BYTES);
             byte[] head = in.readNBytes(MarkedText.HEAD_BYTES);
+            if (Arrays.equals(head, ZIP_MAGIC)) {
+                throw new IOException(
+                        "it is a ZIP archive or an Excel workbook; unpack it, or save it as CSV");
+            }
             MarkedText text = MarkedText.of(head, charset);
             in.unread(head, text.markBytes(), head.length - text.markBytes());
             lastCharset = text.charset();

@@ -1,10 +1,11 @@
 package io.helenus.tools.lib.records;
 
+import io.helenus.tools.lib.values.InvisibleCharacters;
 import java.io.IOException;
 import java.io.Reader;
 import org.jspecify.annotations.Nullable;
 
-/// Splits the input into JSON objects, given one per line or as the elements of one array. It only finds their
+/// Splits the input into JSON objects, given one per line, indented as `jq` prints them, or as the elements of one array. It only finds their
 /// boundaries. One thread.
 public final class JsonRows implements Rows {
     private static final int BUFFER_CHARS = 64 << 10;
@@ -30,14 +31,24 @@ public final class JsonRows implements Rows {
         this.comment = comment;
         this.recordCharsMax = recordCharsMax;
         in = reader;
-        int first = peek();
-        while (first == BYTE_ORDER_MARK || Character.isWhitespace(first)) {
-            take();
-            first = peek();
-        }
+        int first = skipBlanks();
         isArray = first == '[';
         if (isArray) {
             take();
+        }
+    }
+
+    /// Skips white space, comment lines and byte order marks, and returns the next character.
+    private int skipBlanks() throws IOException {
+        while (true) {
+            int c = peek();
+            if (comment != 0 && c == comment) {
+                String _ = readLine();
+            } else if (c == BYTE_ORDER_MARK || Character.isWhitespace(c)) {
+                take();
+            } else {
+                return c;
+            }
         }
     }
 
@@ -73,15 +84,17 @@ public final class JsonRows implements Rows {
     }
 
     private @Nullable RawRow nextLine() throws IOException {
-        while (peek() != END) {
-            long first = line;
-            String found = readLine();
-            boolean isComment = comment != 0 && !found.isEmpty() && found.charAt(0) == comment;
-            if (!isComment && !found.isBlank()) {
-                return new RawRow(file, first, found);
-            }
+        if (skipBlanks() == END) {
+            return null;
         }
-        return null;
+        long first = line;
+        String found = readLine();
+        // Without the indentation that follows, it is a truncated record.
+        if (found.strip().equals("{") && (peek() == ' ' || peek() == '\t')) {
+            text.append('\n');
+            return restOfObject(first);
+        }
+        return new RawRow(file, first, found);
     }
 
     /// The next line without its end, which is LF, CR LF or CR.
@@ -110,10 +123,10 @@ public final class JsonRows implements Rows {
     }
 
     private @Nullable RawRow nextElement() throws IOException {
-        int c = take();
-        while (c == ',' || Character.isWhitespace(c)) {
-            c = take();
+        while (skipBlanks() == ',') {
+            take();
         }
+        int c = take();
         if (c == ']') {
             requireEnd();
             return null;
@@ -123,16 +136,21 @@ public final class JsonRows implements Rows {
         }
         if (c != '{') {
             throw new IOException(
-                    "%s:%d: expected an array of objects, found '%c'"
-                            .formatted(file, line, (char) c));
+                    "%s:%d: expected an array of objects, found '%s'"
+                            .formatted(
+                                    file, line, InvisibleCharacters.reveal(Character.toString(c))));
         }
-        long first = line;
         text.setLength(0);
         text.append('{');
+        return restOfObject(line);
+    }
+
+    /// Reads an object whose opening brace is in [#text].
+    private RawRow restOfObject(long first) throws IOException {
         int depth = 1;
         boolean inString = false;
         while (depth > 0) {
-            c = take();
+            int c = take();
             if (c < 0) {
                 throw new IOException("%s:%d: an object does not end".formatted(file, first));
             }
@@ -159,14 +177,12 @@ public final class JsonRows implements Rows {
 
     /// What follows the array would be lost.
     private void requireEnd() throws IOException {
-        int c = take();
-        while (Character.isWhitespace(c)) {
-            c = take();
-        }
+        int c = skipBlanks();
         if (c != END) {
             throw new IOException(
-                    "%s:%d: unexpected '%c' after the end of the array"
-                            .formatted(file, line, (char) c));
+                    "%s:%d: unexpected '%s' after the end of the array"
+                            .formatted(
+                                    file, line, InvisibleCharacters.reveal(Character.toString(c))));
         }
     }
 

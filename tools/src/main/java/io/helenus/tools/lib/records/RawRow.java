@@ -1,5 +1,6 @@
 package io.helenus.tools.lib.records;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A record with its original text from the input. Must not be modified.
@@ -72,5 +73,18 @@ public final class RawRow {
 
     public @Nullable String problem() {
         return problem;
+    }
+
+    /// Another usual delimiter that would give this record the expected number of fields, as an option's value.
+    public Optional<String> likelyDelimiter(char current, int expectedFields) {
+        String unquoted = text.replaceAll("\"[^\"]*\"", "");
+        return CsvDialect.USUAL_DELIMITERS.stream()
+                .filter(delimiter ->
+                        delimiter != current
+                                && expectedFields > 1
+                                && unquoted.chars().filter(c -> c == delimiter).count()
+                                        == expectedFields - 1)
+                .map(delimiter -> delimiter == '\t' ? "\\t" : delimiter.toString())
+                .findFirst();
     }
 }

@@ -9,7 +9,7 @@ public final class BadRowException extends Exception {
     }
 
     private BadRowException(String message, boolean endsAll) {
-        super(message, null, false, false);
+        super(InvisibleCharacters.reveal(message), null, false, false);
         this.endsAll = endsAll;
     }
 

@@ -189,7 +189,7 @@ class ForeignFilesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("foreign")
+    @MethodSource({"foreign", "saved"})
     void filesOfOtherToolsAreReadRight(Foreign file) throws IOException {
         int code = imported(file.name(), file.text().getBytes(file.charset()), file.options());
 
@@ -272,6 +272,48 @@ class ForeignFilesTest {
                 .isEqualTo(1);
         assertThat(node.err()).contains("late.csv:5002: " + file.reason()).contains("--");
         assertThat(node.rows("SELECT id FROM ks.t LIMIT 1")).isEmpty();
+    }
+
+    static Stream<Foreign> saved() {
+        return Stream.of(
+                new Foreign(
+                                "title.csv",
+                                "Report, \"May\r\n\r\nby Ann\r\nid;n\r\n1;5\r\n",
+                                "",
+                                "n",
+                                "[n=5]")
+                        .with("--skip-lines=3"),
+                new Foreign("pasted.csv", "\u200bid,n\u00a0\n1,5\n", "", "n", "[n=5]"),
+                new Foreign(
+                        "jq.json",
+                        "{\n  \"id\": 1,\n  \"n\": 5\n}\n\ufeff{\"id\": 2, \"n\": 6}\n",
+                        "",
+                        "n",
+                        "[n=5]",
+                        "[n=6]"),
+                new Foreign(
+                                "comments.json",
+                                "// a\n[\n  // b\n  {\"id\": 1, \"n\": 5}\n]\n// c",
+                                "",
+                                "n",
+                                "[n=5]")
+                        .with("--comment=/"));
+    }
+
+    static Stream<Unclear> refused() {
+        return Stream.of(
+                new Unclear("Report\nid,n\n1,5\n", "--skip-lines"),
+                new Unclear("{\"id\":1,\"n\":5}\n", "--format json"),
+                new Unclear("PK\3\4", "Excel workbook"),
+                new Unclear("id,n\n1,\u22125\n", "'<U+2212 MINUS SIGN>5'"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("refused")
+    void aRefusalNamesItsCause(Unclear file) throws IOException {
+        assertThat(imported("r.csv", file.text().getBytes(StandardCharsets.UTF_8), List.of()))
+                .isEqualTo(1);
+        assertThat(node.out() + node.err()).contains(file.reason());
     }
 
     @Test

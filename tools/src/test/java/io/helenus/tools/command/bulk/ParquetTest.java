@@ -2,7 +2,10 @@ package io.helenus.tools.command.bulk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -14,6 +17,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -22,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Parquet exports as DuckDB reads them, and imports of what DuckDB writes.
@@ -46,10 +53,10 @@ final class ParquetTest {
                     double | -Infinity | DOUBLE | -inf
                     double | NaN | DOUBLE | nan
                     date | '1969-12-31' | DATE | 1969-12-31
-                    time | '23:59:59.123456789' | TIME_NS | 23:59:59.123456789
+                    time | '23:59:59.123456789' | VARCHAR | 23:59:59.123456789
                     timestamp | '1969-12-31 23:59:59.999+0000' | TIMESTAMP WITH TIME ZONE | 1969-12-31 23:59:59.999+00
-                    uuid | f47ac10b-58cc-4372-a567-0e02b2c3d479 | UUID | f47ac10b-58cc-4372-a567-0e02b2c3d479
-                    timeuuid | 50554d6e-29bb-11e5-b345-feff819cdc9f | UUID | 50554d6e-29bb-11e5-b345-feff819cdc9f
+                    uuid | f47ac10b-58cc-4372-a567-0e02b2c3d479 | VARCHAR | f47ac10b-58cc-4372-a567-0e02b2c3d479
+                    timeuuid | 50554d6e-29bb-11e5-b345-feff819cdc9f | VARCHAR | 50554d6e-29bb-11e5-b345-feff819cdc9f
                     inet | '10.0.0.1' | VARCHAR | 10.0.0.1
                     duration | -1mo2d3ns | STRUCT("months" INTEGER, "days" INTEGER, nanoseconds BIGINT) | {'months': -1, 'days': -2, 'nanoseconds': -3}
                     list<decimal> | [2.500, 1] | VARCHAR[] | [2.500, 1]
@@ -247,6 +254,89 @@ final class ParquetTest {
         assertThat(load("damaged", file, "--delimiter=;")).isEqualTo(2);
         assertThat(node.err()).contains("--delimiter applies to CSV, but the input is Parquet");
         assertThat(json("damaged")).isEmpty();
+    }
+
+    /// `annotated-export` is of the exporter that wrote UUID and TIME(NANOS); `test/parquet/fixtures.py` writes the others.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    annotated-export | k uuid PRIMARY KEY, t time, m map<timeuuid, time> | {"k": "f47ac10b-58cc-4372-a567-0e02b2c3d479", "m": {"50554d6e-29bb-11e5-b345-feff819cdc9f": "00:00:00.000000001"}, "t": "23:59:59.123456789"}
+                    repeated | k int PRIMARY KEY, xs list<int>, points list<frozen<point>>, tags set<text> | {"k": 1, "points": [{"x": 1, "\\"Tag s\\"": ["a", "b"]}], "tags": ["c"], "xs": [10, 20]}
+                    durations | k int PRIMARY KEY, s duration, ms duration, us duration, ns list<duration> | {"k": 1, "ms": "-90ms", "ns": ["90ns"], "s": "1m30s", "us": "90us"}
+                    fastparquet | k int PRIMARY KEY, took duration | {"k": 1, "took": "49h"}
+                    """)
+    void filesOfOtherWritersAreImportedQuietly(String name, String columns, String row)
+            throws URISyntaxException {
+        String table = name.replace('-', '_');
+        cql("CREATE TABLE ks.%s (%s)".formatted(table, columns));
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        StreamHandler handler = new StreamHandler(log, new SimpleFormatter());
+        Logger.getLogger("").addHandler(handler);
+        try {
+            assertThat(load(table, fixture(name))).as(node.out() + node.err()).isZero();
+        } finally {
+            Logger.getLogger("").removeHandler(handler);
+            handler.close();
+        }
+        assertThat(json(table)).singleElement().asString().contains(row);
+        assertThat(log.toString(StandardCharsets.UTF_8)).doesNotContain("hardwood");
+    }
+
+    @Test
+    void aRefusalNamesItsCause() throws IOException, SQLException, URISyntaxException {
+        cql("CREATE TABLE ks.refused (k int PRIMARY KEY, took duration)");
+        Path file = directory.resolve("refused.parquet");
+        sql("COPY (SELECT 1 AS k) TO '%s' (COMPRESSION brotli)".formatted(file));
+        assertThat(load("refused", file)).isEqualTo(1);
+        assertThat(node.err()).contains("Brotli is not supported");
+
+        sql("COPY (SELECT 1 AS k, 90::BIGINT AS took) TO '%s'".formatted(file));
+        assertThat(load("refused", file, "--rejects=" + directory.resolve("refused"))).isEqualTo(1);
+        assertThat(node.out()).contains("no unit for the duration 90");
+
+        byte[] damaged = Files.readAllBytes(fixture("durations"));
+        damaged[9] = 63 << 1; // the compressed size of the first dictionary page
+        Files.write(file, damaged);
+        assertThat(load("refused", file)).isEqualTo(1);
+        assertThat(node.err()).contains("column k is damaged: the page at byte 4 states 63 bytes");
+    }
+
+    @Test
+    void partitionDirectoriesAreReadAndMarkersSkipped() throws IOException, SQLException {
+        cql("CREATE TABLE ks.parts (year int, k int, cat text, PRIMARY KEY (year, k))");
+        Path parts = directory.resolve("parts");
+        String copy =
+                "COPY (FROM (VALUES (1, 2024, 'é/ +%%'), (2, 2024, '07')) v(k, year, cat)) TO '%s' (PARTITION_BY (%s), FORMAT %s)";
+        sql(copy.formatted(parts, "year, cat", "parquet"));
+        Path nulls =
+                Files.createDirectory(parts.resolve("year=2024/cat=__HIVE_DEFAULT_PARTITION__"));
+        sql("COPY (SELECT 3 AS k, 2024 AS year) TO '%s/_t-00001.parquet'".formatted(nulls));
+        for (String marker :
+                List.of("_committed_1", "_started_1", ".a.crc", "year=2024_$folder$")) {
+            Files.writeString(parts.resolve(marker), "{}");
+        }
+        String select = "SELECT k, cat FROM ks.parts WHERE year = 2024";
+
+        assertThat(load("parts", parts.resolve("year=2024/cat=07"))).as(node.err()).isZero();
+        assertThat(node.rows(select)).containsExactly("[k=2, cat='07']");
+        assertThat(load("parts", parts)).as(node.err()).isZero();
+        assertThat(node.rows(select))
+                .containsExactly("[k=1, cat='é/ +%']", "[k=2, cat='07']", "[k=3, cat=null]");
+
+        Files.createDirectory(parts.resolve("_delta_log"));
+        assertThat(load("parts", parts)).isEqualTo(1);
+        assertThat(node.err()).contains("can hold deleted rows");
+
+        sql(copy.formatted(directory.resolve("texts"), "cat", "csv"));
+        assertThat(load("parts", directory.resolve("texts"))).isZero();
+        assertThat(node.err()).contains("column cat stays unset");
+    }
+
+    private static Path fixture(String name) throws URISyntaxException {
+        return Path.of(ParquetTest.class.getResource("parquet/" + name + ".parquet").toURI());
     }
 
     @Test

@@ -90,6 +90,24 @@ class CopyTest {
 
     /// What `cqlsh` writes with options.
     @Test
+    void aRefusalNamesTheDelimiterOrAnInvisibleCharacter() throws IOException {
+        shell.execute("CREATE TABLE %s (id int PRIMARY KEY, name text)".formatted(table));
+        Files.writeString(
+                shell.file("other.csv"), "id;name\n1;Ann\n2\tBo\n\"3\"|\"C|y\"\n4\u200b,Di\n");
+        assertThat(
+                        shell.run(
+                                "COPY %s FROM 'other.csv' WITH HEADER = true AND ERRFILE = 'other.err'"
+                                        .formatted(table)))
+                .isEqualTo(2);
+        assertThat(shell.err)
+                .contains(
+                        "Invalid row length 1 should be 2 (try WITH DELIMITER=';')",
+                        "DELIMITER='\\t'",
+                        "DELIMITER='|'",
+                        "'4<U+200B ZERO WIDTH SPACE>'");
+    }
+
+    @Test
     void optionsSayHowValuesAreWritten() throws IOException {
         shell.execute(
                 "CREATE TABLE %s (k int PRIMARY KEY, b boolean, d double, t text, ts timestamp)"
