@@ -219,7 +219,8 @@ def check_delivery() -> None:
     say(f"{resumed} snapshot rows were read after the first kill")
     changes = received("u")
     assert len(changes) == len(set(changes)), "a write was delivered twice"
-    assert sorted((each for each in changes if each in expected), key=lambda each: each[0]) == sorted(expected)
+    by_key = sorted((each for each in changes if each in expected), key=lambda each: each[0])
+    assert by_key == sorted(expected), by_key
     say(f"{len(EXISTING)} existing rows and {len(expected)} acknowledged writes: once, and in order per key")
 
 
@@ -243,7 +244,8 @@ def check_types() -> None:
     (key, scanned), (_, updated) = kafka.records("prod.shop.Types")
     assert key["payload"] == {"id": 1} and scanned["payload"]["after"] == row, scanned
     assert scanned["schema"] == updated["schema"] and scanned["schema"]["name"] == "prod.shop.Types.Envelope"
-    schemas = {each["field"]: each.get("name", each["type"]) for each in scanned["schema"]["fields"][0]["fields"]}
+    columns = scanned["schema"]["fields"][0]["fields"]
+    schemas = {each["field"]: each.get("name", each["type"]) for each in columns}
     assert schemas == {"id": "int32"} | {f"c{i}": each[2] for i, each in enumerate(TYPES)}, schemas
     say("every type, in the snapshot and in images that span pages")
 

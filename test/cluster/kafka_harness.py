@@ -25,7 +25,8 @@ class Kafka:
         maven("-Pdist", "-pl", "tools/kafka", "package")
         maven("-f", "test/kafka", "dependency:build-classpath", f"-Dmdep.outputFile={work}/classpath",
               *([f"-Dkafka.version={version}"] if version else []))
-        with zipfile.ZipFile(max((ROOT / "tools/kafka/target").glob("*.zip"), key=os.path.getmtime)) as plugin:
+        archive = max((ROOT / "tools/kafka/target").glob("*.zip"), key=os.path.getmtime)
+        with zipfile.ZipFile(archive) as plugin:
             plugin.extractall(work / "plugins")
         cleanup.push(self.print_logs)
         self.start_broker()

@@ -1,4 +1,4 @@
-"""Writes the files of ParquetTest that DuckDB cannot write. Run it with the Python that readers.sh installs."""
+"""Writes the files of ParquetTest that DuckDB cannot write. Needs the Python that readers.sh installs."""
 
 import os
 from pathlib import Path
@@ -8,6 +8,7 @@ import pandas
 import pyarrow as pa
 import pyarrow.parquet as pq
 
+ROOT = Path(__file__).resolve().parents[2]
 REPEATED, MAP, LIST = 2, 1, 3
 
 
@@ -16,7 +17,7 @@ def required_list(name: str, element: object) -> object:
 
 
 def write_repeated(path: Path) -> None:
-    """Required lists have the pages of repeated fields, and of maps without values: only the footer differs."""
+    """Repeated fields and maps without values differ from required lists only in the footer."""
     point = pa.struct([("x", pa.int32()), required_list("Tag s", pa.string())])
     schema = pa.schema([("k", pa.int32()), required_list("xs", pa.int32()), required_list("points", point),
                         required_list("tags", pa.string())])
@@ -45,7 +46,7 @@ def write_repeated(path: Path) -> None:
     path.write_bytes(data[:start] + encoded + len(encoded).to_bytes(4, "little") + b"PAR1")
 
 
-os.chdir(Path(__file__).resolve().parents[2] / "tools/src/test/resources/io/helenus/tools/command/bulk/parquet")
+os.chdir(ROOT / "tools/src/test/resources/io/helenus/tools/command/bulk/parquet")
 write_repeated(Path("repeated.parquet"))
 pq.write_table(pa.table({
     "k": [1],

@@ -5,6 +5,7 @@
 #   test/parquet/readers.sh [CONDA-ENVIRONMENT]     by default .cache/parquet; installed if it is missing
 set -eu
 set -o pipefail
+# shellcheck source=test/cluster/harness.sh
 . "${BASH_SOURCE[0]%/*}/../cluster/harness.sh"
 
 environment=$(realpath -m "${1:-$root/.cache/parquet}")

@@ -11,10 +11,16 @@
     <file>
       <source>${root.dir}/tools/KAFKA.md</source>
     </file>
+    <file>
+      <source>${project.build.directory}/helenus-kafka-connect.cdx.json</source>
+    </file>
   </files>
   <dependencySets>
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
+      <excludes>
+        <exclude>org.slf4j:slf4j-api</exclude>
+      </excludes>
     </dependencySet>
   </dependencySets>
 </assembly>

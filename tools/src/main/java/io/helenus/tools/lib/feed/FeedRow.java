@@ -11,7 +11,7 @@ import java.util.Set;
 /// A row of the feed or of the snapshot.
 public record FeedRow(Row row, ResultLayout layout) {
 
-    public String operation() {
+    String operation() {
         return Objects.requireNonNull(row.getString(layout.function("operation")));
     }
 
@@ -19,11 +19,11 @@ public record FeedRow(Row row, ResultLayout layout) {
         return Bytes.toHexString(row.getBytesUnsafe(layout.function("position")));
     }
 
-    public long changeMicros() {
+    long changeMicros() {
         return row.getLong(layout.function("change_micros"));
     }
 
-    public boolean is(String function) {
+    boolean is(String function) {
         return row.getBoolean(layout.function(function));
     }
 
