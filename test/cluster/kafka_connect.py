@@ -180,7 +180,8 @@ def check_delivery() -> None:
         wait_until(what, lambda: len(acknowledged) >= goal and set(acknowledged[:goal]) <= set(received("u")))
         say(what)
 
-    configure()
+    # With the worker's offsets topic, each restart would wait for the open transaction to time out.
+    configure(offsets_storage_topic="shop-offsets")
     # A write before a range has its position would be in the snapshot only.
     wait_until("all positions", lambda: len(kafka.connector("GET", "shop/offsets")["offsets"]) == RANGES)
     with ThreadPoolExecutor(WRITERS) as pool:
@@ -190,7 +191,7 @@ def check_delivery() -> None:
             killed_millis = time.time() * 1000
             kafka.await_worker()
             await_writes("resumed after kill -9 of the worker in the snapshot")
-            configure(tasks_max=3)
+            configure(offsets_storage_topic="shop-offsets", tasks_max=3)
             wait_until("three tasks", lambda: [task["state"] for task in tasks()] == ["RUNNING"] * 3)
             await_writes("three tasks have replaced two")
             if options.long:

@@ -90,8 +90,14 @@ public final class HelenusSourceTask extends SourceTask {
             if (!isRetriable(e)) {
                 boolean isLost =
                         e instanceof DriverException failure && FeedCursor.isPositionLost(failure);
+                // The server's advice is for CQL clients.
                 throw new ConnectException(
-                        isLost ? message + ". To start again, " + TableRange.RESET : message, e);
+                        isLost
+                                ? message.replaceFirst("\\. Read the table again.*", "")
+                                        + ". To start again, "
+                                        + TableRange.RESET
+                                : message,
+                        e);
             }
             LOG.warn("{}; retrying in {} ms", message, BACKOFF.millis(read.failures));
             schedule(reader, BACKOFF.nanos(read.failures), read.failures + 1);
