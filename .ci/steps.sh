@@ -11,7 +11,7 @@ all_stages() {
   # One lane has the steps that listen on 127.0.0.1. The others have addresses of their own; the longest come first.
   # The simulation has no deadlines, and uses the CPU time in which they wait.
   local clusters='operations scaling soak backup upgrade-1a5a83f upgrade-780edd56 resize compression secure-switch migration secure-clients
-    encryption old-backups cold changes transactions large-requests monitoring console load spring host-limits'
+    encryption old-backups cold changes transactions large-requests monitoring chart console load spring host-limits'
   stage "nine-nodes drivers tour manual $clusters" "$clusters" 'simulation injected-bugs'
   stage start
 }
@@ -79,7 +79,7 @@ step prerequisites 1200 'installs the programs that other steps need'
 step_prerequisites() {
   local missing=() name
   for name in shellcheck flake8 mypy golang-go golang-github-gocql-gocql-dev python3-cassandra python3-lz4 \
-    curl debootstrap iproute2 openssl util-linux chromium prometheus openjdk-17-jdk-headless; do
+    python3-yaml curl debootstrap iproute2 openssl util-linux chromium prometheus openjdk-17-jdk-headless; do
     dpkg-query -W -f '${db:Status-Status}\n' "$name" 2>/dev/null | grep -qx installed || missing+=("$name")
   done
   if [ ${#missing[@]} -gt 0 ]; then
@@ -225,6 +225,9 @@ step_large_requests() { test/cluster/large_requests.py; }
 
 step monitoring 600 'Prometheus, the alert rules and the dashboard'
 step_monitoring() { test/cluster/monitoring.py 127.0.27.; }
+
+step chart 300 'the Helm chart, and three nodes with its settings'
+step_chart() { test/cluster/chart.py 127.0.74.; }
 
 step console 600 'the web console in Chromium'
 step_console() { short_lived test/console/run.sh --first-address 127.0.26.1; }
