@@ -170,6 +170,6 @@ public final class SSTableObjects {
     }
 
     void unmarkDamaged(StoredObject object) throws IOException {
-        store.withdraw(DAMAGED + object.sha256(), new byte[1]);
+        store.withdrawMarker(DAMAGED + object.sha256());
     }
 }

@@ -38,7 +38,7 @@
 /// ignored, as that of a collector that has crashed. A reference that cannot be read stops the collection.
 ///
 /// If the store refuses a deletion, the object or reference stays for a later collection. A sweep is then overwritten
-/// with an empty list, and a `damaged` marker with one byte, which cancels it.
+/// with an empty list, and a `damaged` marker with a u8 version (1), which cancels it.
 @NullMarked
 package io.helenus.engine.backup.objects;
 

@@ -40,7 +40,7 @@ record ClaimedWrites(ObjectStore store, Pause pause, LongSupplier random) {
                     return true;
                 } else if (rivals.getFirst().compareTo(claim) < 0) {
                     // The writer with the lowest claim proceeds.
-                    store.withdraw(claim, new byte[1]);
+                    store.withdrawMarker(claim);
                 }
                 pause.sleep(POLL);
             }
@@ -87,7 +87,7 @@ record ClaimedWrites(ObjectStore store, Pause pause, LongSupplier random) {
 
     private void release(String claim) {
         try {
-            store.withdraw(claim, new byte[1]);
+            store.withdrawMarker(claim);
         } catch (IOException _) {
             // It expires.
         }

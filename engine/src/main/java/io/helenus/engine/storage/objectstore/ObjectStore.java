@@ -85,4 +85,9 @@ public interface ObjectStore extends AutoCloseable {
     /// Releases connections; requests in progress fail.
     @Override
     void close();
+
+    /// Withdraws a marker, which is an empty object. Its replacement is one byte: the version of this format, 1.
+    default void withdrawMarker(String key) throws IOException {
+        withdraw(key, new byte[] {1});
+    }
 }
