@@ -3,6 +3,7 @@ package io.helenus.cql;
 import io.helenus.cql.ast.ClusteringOrder;
 import io.helenus.cql.ast.ColumnDefinition;
 import io.helenus.cql.ast.ColumnMask;
+import io.helenus.cql.ast.Constraint;
 import io.helenus.cql.ast.FieldDefinition;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.PrimaryKey;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
@@ -87,8 +89,34 @@ final class SchemaBuilder {
         Identifier name = terms.identifier(context.identifier());
         TypeName type = terms.type(context.type());
         CqlGrammar.ColumnMaskContext mask = context.columnMask();
+        List<Constraint> constraints = new ArrayList<>(constraints(context.check()));
+        if (context.NOT() != null) {
+            constraints.add(new Constraint.NotNull());
+        }
         return new ColumnDefinition(
-                name, type, context.STATIC() != null, mask == null ? null : columnMask(mask));
+                name,
+                type,
+                context.STATIC() != null,
+                mask == null ? null : columnMask(mask),
+                constraints);
+    }
+
+    private List<Constraint> constraints(CqlGrammar.@Nullable CheckContext context) {
+        return context == null ? List.of() : Syntax.each(context.constraint(), this::constraint);
+    }
+
+    private Constraint constraint(CqlGrammar.ConstraintContext context) {
+        if (context.NOT() != null) {
+            return new Constraint.NotNull();
+        }
+        Identifier name = terms.identifier(context.identifier());
+        return context.comparator() == null
+                ? new Constraint.Predicate(name)
+                : new Constraint.Comparison(
+                        name,
+                        context.LPAREN() != null,
+                        DataBuilder.comparator(context.comparator()),
+                        TermBuilder.literal(context.signedConstant()));
     }
 
     private ColumnMask columnMask(CqlGrammar.ColumnMaskContext context) {
@@ -136,6 +164,38 @@ final class SchemaBuilder {
         return new TableOptions(clusteringOrder, compactStorage, properties(properties));
     }
 
+    SchemaStatement copyTable(CqlGrammar.CopyTableContext context) {
+        List<CqlGrammar.CopyOptionContext> options = context.copyOption();
+        return new SchemaStatement.CopyTable(
+                terms.tableName(context.target),
+                context.ifNotExists() != null,
+                terms.tableName(context.source),
+                options.stream().anyMatch(option -> option.INDEXES() != null),
+                options.stream().anyMatch(option -> option.COMMENTS() != null),
+                options.stream().anyMatch(option -> option.LABELS() != null),
+                properties(
+                        options.stream()
+                                .map(CqlGrammar.CopyOptionContext::property)
+                                .filter(Objects::nonNull)
+                                .toList()));
+    }
+
+    SchemaStatement annotate(CqlGrammar.AnnotateContext context) {
+        CqlGrammar.AnnotatedContext annotated = context.annotated();
+        List<Identifier> names =
+                new ArrayList<>(Syntax.each(annotated.identifier(), terms::identifier));
+        Identifier member =
+                annotated.COLUMN() == null && annotated.FIELD() == null ? null : names.removeLast();
+        return new SchemaStatement.Annotate(
+                context.LABEL() != null,
+                terms.optionalName(context.provider),
+                SchemaStatement.AnnotationTarget.valueOf(
+                        CqlGrammar.VOCABULARY.getSymbolicName(annotated.getStart().getType())),
+                new QualifiedName(names.size() > 1 ? names.getFirst() : null, names.getLast()),
+                member,
+                context.NULL() == null ? Syntax.string(context.STRING_VALUE().getSymbol()) : null);
+    }
+
     SchemaStatement alterTable(CqlGrammar.AlterTableContext context) {
         return new SchemaStatement.AlterTable(
                 terms.tableName(context.tableName()),
@@ -153,6 +213,11 @@ final class SchemaBuilder {
                             alter.ifExists() != null,
                             terms.identifier(alter.identifier()),
                             alter.columnMask() == null ? null : columnMask(alter.columnMask()));
+            case CqlGrammar.AlterColumnCheckContext alter ->
+                    new SchemaStatement.AlterColumnCheck(
+                            alter.ifExists() != null,
+                            terms.identifier(alter.identifier()),
+                            constraints(alter.check()));
             case CqlGrammar.AddColumnsContext add ->
                     new SchemaStatement.AddColumns(
                             add.ifNotExists() != null,

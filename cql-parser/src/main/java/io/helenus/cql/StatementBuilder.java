@@ -46,6 +46,8 @@ final class StatementBuilder {
             case CqlGrammar.AlterKeyspaceContext alter -> schema.alterKeyspace(alter);
             case CqlGrammar.DropKeyspaceContext drop -> schema.dropKeyspace(drop);
             case CqlGrammar.CreateTableContext create -> schema.createTable(create);
+            case CqlGrammar.CopyTableContext copy -> schema.copyTable(copy);
+            case CqlGrammar.AnnotateContext annotate -> schema.annotate(annotate);
             case CqlGrammar.AlterTableContext alter -> schema.alterTable(alter);
             case CqlGrammar.DropTableContext drop -> schema.dropTable(drop);
             case CqlGrammar.CreateIndexContext create -> schema.createIndex(create);
@@ -69,7 +71,10 @@ final class StatementBuilder {
             case CqlGrammar.AlterUserContext alter -> auth.alterUser(alter);
             case CqlGrammar.DropUserContext drop -> auth.dropUser(drop);
             case CqlGrammar.ListRolesContext list -> auth.listRoles(list);
-            case CqlGrammar.ListUsersContext _ -> new AuthStatement.ListUsers();
+            case CqlGrammar.ListUsersContext list ->
+                    list.USERS() == null
+                            ? new AuthStatement.ListSuperusers()
+                            : new AuthStatement.ListUsers();
             case CqlGrammar.ListPermissionsContext list -> auth.listPermissions(list);
             case CqlGrammar.GrantPermissionsContext grant -> auth.grantPermissions(grant);
             case CqlGrammar.RevokePermissionsContext revoke -> auth.revokePermissions(revoke);

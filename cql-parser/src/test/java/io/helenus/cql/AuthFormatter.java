@@ -54,6 +54,7 @@ final class AuthFormatter {
                 of(of, recursive);
             }
             case AuthStatement.ListUsers _ -> out.add("LIST USERS");
+            case AuthStatement.ListSuperusers _ -> out.add("LIST SUPERUSERS");
             case AuthStatement.ListPermissions list -> {
                 out.add("LIST ");
                 permissions(list.permissions());

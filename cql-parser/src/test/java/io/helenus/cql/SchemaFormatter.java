@@ -3,6 +3,7 @@ package io.helenus.cql;
 import io.helenus.cql.ast.ClusteringOrder;
 import io.helenus.cql.ast.ColumnDefinition;
 import io.helenus.cql.ast.ColumnMask;
+import io.helenus.cql.ast.Constraint;
 import io.helenus.cql.ast.FieldDefinition;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.PrimaryKey;
@@ -38,6 +39,8 @@ final class SchemaFormatter {
             case SchemaStatement.DropKeyspace drop ->
                     drop("KEYSPACE ", drop.ifExists()).name(drop.name());
             case SchemaStatement.CreateTable create -> createTable(create);
+            case SchemaStatement.CopyTable copy -> copyTable(copy);
+            case SchemaStatement.Annotate annotate -> annotate(annotate);
             case SchemaStatement.AlterTable alter -> {
                 alter("TABLE ", alter.ifExists()).name(alter.name());
                 change(alter.change());
@@ -120,6 +123,45 @@ final class SchemaFormatter {
         if (column.mask() != null) {
             mask(column.mask());
         }
+        check(column.constraints());
+    }
+
+    private void check(List<Constraint> constraints) {
+        out.addIf(!constraints.isEmpty(), " CHECK ").list(constraints, " AND ", this::constraint);
+    }
+
+    private void constraint(Constraint constraint) {
+        switch (constraint) {
+            case Constraint.NotNull _ -> out.add("NOT NULL");
+            case Constraint.Predicate(var function) -> out.name(function);
+            case Constraint.Comparison(var name, boolean isCall, var operator, var value) ->
+                    out.name(name)
+                            .addIf(isCall, "()")
+                            .add(" " + operator.symbol() + " ")
+                            .literal(value);
+        }
+    }
+
+    private void copyTable(SchemaStatement.CopyTable copy) {
+        create("TABLE ", copy.ifNotExists()).name(copy.name()).add(" LIKE ").name(copy.source());
+        properties(copy.properties());
+        String parts =
+                (copy.indexes() ? " AND INDEXES" : "")
+                        + (copy.comments() ? " AND COMMENTS" : "")
+                        + (copy.securityLabels() ? " AND SECURITY LABELS" : "");
+        out.add(copy.properties().isEmpty() ? parts.replaceFirst("AND", "WITH") : parts);
+    }
+
+    private void annotate(SchemaStatement.Annotate annotate) {
+        out.add(annotate.isLabel() ? "SECURITY LABEL" : "COMMENT");
+        if (annotate.provider() != null) {
+            out.add(" FOR ").name(annotate.provider());
+        }
+        out.add(" ON " + annotate.target() + " ").name(annotate.name());
+        if (annotate.member() != null) {
+            out.add(".").name(annotate.member());
+        }
+        out.add(" IS ").add(annotate.text() == null ? "NULL" : CqlWords.string(annotate.text()));
     }
 
     private void mask(ColumnMask mask) {
@@ -182,6 +224,11 @@ final class SchemaFormatter {
                 } else {
                     mask(alter.mask());
                 }
+            }
+            case SchemaStatement.AlterColumnCheck alter -> {
+                out.add(" ALTER ").addIf(alter.ifExists(), "IF EXISTS ").name(alter.column());
+                out.addIf(alter.constraints().isEmpty(), " DROP CHECK");
+                check(alter.constraints());
             }
             case SchemaStatement.DropCompactStorage _ -> out.add(" DROP COMPACT STORAGE");
             case SchemaStatement.AlterProperties(List<Property> properties) ->

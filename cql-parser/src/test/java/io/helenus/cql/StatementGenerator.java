@@ -7,6 +7,7 @@ import io.helenus.cql.ast.ColumnDefinition;
 import io.helenus.cql.ast.ColumnMask;
 import io.helenus.cql.ast.ComparisonOperator;
 import io.helenus.cql.ast.Condition;
+import io.helenus.cql.ast.Constraint;
 import io.helenus.cql.ast.CqlStatement;
 import io.helenus.cql.ast.Describe;
 import io.helenus.cql.ast.Explain;
@@ -386,7 +387,21 @@ final class StatementGenerator extends TermGenerator {
     }
 
     private ColumnDefinition column() {
-        return new ColumnDefinition(name(), type(2), chance(20), maybe(20, this::mask));
+        return new ColumnDefinition(
+                name(), type(2), chance(20), maybe(20, this::mask), some(0, 2, this::constraint));
+    }
+
+    private Constraint constraint() {
+        return switch (random.nextInt(3)) {
+            case 0 -> new Constraint.NotNull();
+            case 1 -> new Constraint.Predicate(name());
+            default ->
+                    new Constraint.Comparison(
+                            name(),
+                            chance(50),
+                            one(SYMBOLS),
+                            Term.Literal.of(Term.Kind.STRING, string()));
+        };
     }
 
     private ColumnMask mask() {

@@ -292,14 +292,15 @@ class TreeShapeTest {
                                 t,
                                 true,
                                 List.of(
-                                        new ColumnDefinition(a, INT, false, null),
+                                        new ColumnDefinition(a, INT, false, null, List.of()),
                                         new ColumnDefinition(
                                                 b,
                                                 TEXT,
                                                 true,
                                                 new ColumnMask(
                                                         QualifiedName.of("mask_default"),
-                                                        List.of()))),
+                                                        List.of()),
+                                                List.of())),
                                 List.of(new PrimaryKey(List.of(a), List.of())),
                                 List.of(new ClusteringOrder(b, true)),
                                 false,

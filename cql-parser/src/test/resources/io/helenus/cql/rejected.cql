@@ -2,7 +2,7 @@
 # Regenerate the messages with care: each is what a user reads.
 
 # Cassandra 5.0.6 refuses these, too
-; ## line 1:0 no viable alternative at input ';', expected ADD, ALTER, ATTACH, BEGIN, CREATE, DELETE, DESC, DESCRIBE, DETACH or others
+; ## line 1:0 no viable alternative at input ';', expected ADD, ALTER, ATTACH, BEGIN, COMMENT, CREATE, DELETE, DESC, DESCRIBE or others
 SELECT ## line 1:6 no viable alternative at input '<EOF>', expected a name, JSON, DISTINCT, '*' or a value
 SELECT FROM t ## line 1:7 no viable alternative at input 'FROM', expected a name, JSON, DISTINCT, '*' or a value; a reserved word needs double quotes to be a name
 SELECT * t ## line 1:9 mismatched input 't', expected FROM
@@ -151,7 +151,7 @@ BEGIN LOGGED BATCH APPLY BATCH ## line 1:6 mismatched input 'LOGGED', expected U
 BEGIN BATCH ; APPLY BATCH ## line 1:12 mismatched input ';', expected APPLY, DELETE, INSERT, UPDATE or USING
 BEGIN BATCH INSERT INTO t (a) VALUES (1);; APPLY BATCH ## line 1:41 mismatched input ';', expected APPLY, DELETE, INSERT or UPDATE
 BEGIN BATCH BEGIN BATCH APPLY BATCH APPLY BATCH ## line 1:12 mismatched input 'BEGIN', expected APPLY, DELETE, INSERT, UPDATE or USING
-APPLY BATCH ## line 1:0 no viable alternative at input 'APPLY', expected ADD, ALTER, ATTACH, BEGIN, CREATE, DELETE, DESC, DESCRIBE, DETACH or others
+APPLY BATCH ## line 1:0 no viable alternative at input 'APPLY', expected ADD, ALTER, ATTACH, BEGIN, COMMENT, CREATE, DELETE, DESC, DESCRIBE or others
 BEGIN TRANSACTION COMMIT ## line 1:24 mismatched input '<EOF>', expected TRANSACTION
 BEGIN TRANSACTION SELECT *; COMMIT TRANSACTION ## line 1:18 a SELECT with *, JSON or DISTINCT needs a FROM clause
 BEGIN TRANSACTION USING REQUEST TOKEN 'a' AND REQUEST TOKEN 'b' COMMIT TRANSACTION ## line 1:46 USING specifies the same option twice
@@ -178,7 +178,7 @@ CREATE KEYSPACE ks WITH replication = ? ## line 1:38 no viable alternative at in
 CREATE KEYSPACE ks WITH replication = [1] ## line 1:38 no viable alternative at input '[', expected '{', a constant or a word that is not reserved
 CREATE KEYSPACE ks WITH durable_writes = yes ## line 1:41 no viable alternative at input 'yes', expected '{', a constant or a word that is not reserved
 CREATE KEYSPACE a.b WITH durable_writes = true ## line 1:17 mismatched input '.', expected WITH
-CREATE TABLE t ## line 1:14 no viable alternative at input '<EOF>', expected '(' or '.'
+CREATE TABLE t ## line 1:14 no viable alternative at input '<EOF>', expected LIKE, '(' or '.'
 CREATE TABLE t () ## line 1:16 no viable alternative at input ')', expected a name or PRIMARY
 CREATE TABLE t (k) ## line 1:17 no viable alternative at input ')', expected a type
 CREATE TABLE t (k int PRIMARY) ## line 1:29 mismatched input ')', expected KEY
@@ -193,14 +193,11 @@ CREATE TABLE t (k vector<int> PRIMARY KEY) ## line 1:28 mismatched input '>', ex
 CREATE TABLE t (k vector<int, x> PRIMARY KEY) ## line 1:30 no viable alternative at input 'x', expected '-' or an integer
 CREATE TABLE t (k vector<int, 99999999999> PRIMARY KEY) ## line 1:30 a vector cannot have 99999999999 dimensions (NumberFormatException)
 CREATE TABLE t (k tuple<> PRIMARY KEY) ## line 1:24 no viable alternative at input '>', expected a type
-CREATE TABLE t (k int<int> PRIMARY KEY) ## line 1:21 no viable alternative at input '<', expected MASKED, PRIMARY, STATIC, ')' or ','
+CREATE TABLE t (k int<int> PRIMARY KEY) ## line 1:21 no viable alternative at input '<', expected CHECK, MASKED, NOT, PRIMARY, STATIC, ')' or ','
 CREATE TABLE t (k byte PRIMARY KEY) ## line 1:18 Invalid (reserved) user type name byte: it needs double quotes
 CREATE TABLE t (k int MASKED PRIMARY KEY) ## line 1:29 mismatched input 'PRIMARY', expected WITH
 CREATE TABLE t (k int MASKED WITH f PRIMARY KEY) ## line 1:36 mismatched input 'PRIMARY', expected '('
-CREATE TABLE t (k int NOT NULL PRIMARY KEY) ## line 1:22 no viable alternative at input 'NOT', expected MASKED, PRIMARY, STATIC, ')' or ','
-CREATE TABLE t (k int CHECK k > 0 PRIMARY KEY) ## line 1:22 no viable alternative at input 'CHECK', expected MASKED, PRIMARY, STATIC, ')' or ','
 CREATE TABLE t (k int PRIMARY KEY STATIC) ## line 1:34 mismatched input 'STATIC', expected ')' or ','
-CREATE TABLE t LIKE u ## line 1:15 no viable alternative at input 'LIKE', expected '(' or '.'
 CREATE TABLE "t (k int PRIMARY KEY) ## line 1:13 found a quoted name without its closing ", expected a name or IF
 CREATE TABLE t (select int PRIMARY KEY) ## line 1:16 no viable alternative at input 'select', expected a name or PRIMARY; a reserved word needs double quotes to be a name
 CREATE TABLE t (true int PRIMARY KEY) ## line 1:16 no viable alternative at input 'true', expected a name or PRIMARY; a reserved word needs double quotes to be a name
@@ -209,7 +206,7 @@ CREATE TABLE t (k int PRIMARY KEY) WITH a = 1 AND a = 2 ## line 1:50 Multiple de
 ALTER TABLE t ## line 1:13 no viable alternative at input '<EOF>', expected ADD, ALTER, DROP, RENAME, WITH or '.'
 ALTER TABLE t ADD ## line 1:17 no viable alternative at input '<EOF>', expected a name, IF or '('
 ALTER TABLE t ADD a ## line 1:19 no viable alternative at input '<EOF>', expected a type
-ALTER TABLE t ADD a int, b int ## line 1:23 mismatched input ',', expected end of text, MASKED, STATIC or ';'
+ALTER TABLE t ADD a int, b int ## line 1:23 mismatched input ',', expected end of text, CHECK, MASKED, NOT, STATIC or ';'
 ALTER TABLE t ADD () ## line 1:19 no viable alternative at input ')', expected a name
 ALTER TABLE t DROP ## line 1:18 no viable alternative at input '<EOF>', expected a name, IF or '('
 ALTER TABLE t DROP a, b ## line 1:20 mismatched input ',', expected end of text, USING or ';'
@@ -218,9 +215,9 @@ ALTER TABLE t DROP a USING TIMESTAMP ? ## line 1:37 no viable alternative at inp
 ALTER TABLE t DROP a USING TIMESTAMP 99999999999999999999 ## line 1:37 99999999999999999999 is too large for a timestamp
 ALTER TABLE t RENAME a b ## line 1:23 mismatched input 'b', expected TO
 ALTER TABLE t RENAME a TO ## line 1:25 no viable alternative at input '<EOF>', expected a name
-ALTER TABLE t ALTER a ## line 1:21 no viable alternative at input '<EOF>', expected DROP, MASKED or TYPE
-ALTER TABLE t ALTER IF EXISTS a TYPE int ## line 1:32 no viable alternative at input 'TYPE', expected DROP or MASKED
-ALTER TABLE t ADD a int PRIMARY KEY ## line 1:24 mismatched input 'PRIMARY', expected end of text, MASKED, STATIC or ';'
+ALTER TABLE t ALTER a ## line 1:21 no viable alternative at input '<EOF>', expected CHECK, DROP, MASKED or TYPE
+ALTER TABLE t ALTER IF EXISTS a TYPE int ## line 1:32 no viable alternative at input 'TYPE', expected CHECK, DROP or MASKED
+ALTER TABLE t ADD a int PRIMARY KEY ## line 1:24 mismatched input 'PRIMARY', expected end of text, CHECK, MASKED, NOT, STATIC or ';'
 ALTER TABLE t WITH COMPACT STORAGE ## line 1:27 no viable alternative at input 'STORAGE', expected '='
 ALTER TABLE t WITH CLUSTERING ORDER BY (a ASC) ## line 1:30 no viable alternative at input 'ORDER', expected '='
 DROP ## line 1:4 no viable alternative at input '<EOF>', expected AGGREGATE, FUNCTION, IDENTITY, INDEX, KEYSPACE, MATERIALIZED, ROLE, SCHEMA, SERVICE or others
@@ -286,7 +283,6 @@ CREATE USER u PASSWORD 'x' ## line 1:14 mismatched input 'PASSWORD', expected en
 CREATE USER key ## line 1:12 no viable alternative at input 'key', expected IF, a name without quotes or a string
 ALTER USER ## line 1:10 no viable alternative at input '<EOF>', expected IF, a name without quotes or a string
 LIST ## line 1:4 no viable alternative at input '<EOF>', expected ALL, ALTER, ATTACHED, AUTHORIZE, CREATE, DESCRIBE, DROP, EFFECTIVE, EXECUTE or others
-LIST SUPERUSERS ## line 1:5 no viable alternative at input 'SUPERUSERS', expected ALL, ALTER, ATTACHED, AUTHORIZE, CREATE, DESCRIBE, DROP, EFFECTIVE, EXECUTE or others
 LIST FOO ## line 1:5 no viable alternative at input 'FOO', expected ALL, ALTER, ATTACHED, AUTHORIZE, CREATE, DESCRIBE, DROP, EFFECTIVE, EXECUTE or others
 LIST ROLES OF ## line 1:13 no viable alternative at input '<EOF>', expected a name or a string
 LIST USERS OF x ## line 1:11 mismatched input 'OF', expected end of text or ';'
@@ -315,7 +311,7 @@ DESCRIBE t WITH ## line 1:15 mismatched input '<EOF>', expected INTERNALS
 DESCRIBE FULL KEYSPACE ks ## line 1:14 mismatched input 'KEYSPACE', expected SCHEMA
 DESCRIBE ONLY SCHEMA ## line 1:14 no viable alternative at input 'SCHEMA', expected end of text, WITH, ';' or '.'
 DESCRIBE 't' ## line 1:9 no viable alternative at input ''t'', expected a name, FULL, INDEX, KEYSPACE, MATERIALIZED, SCHEMA or TABLE
-COPY t TO 'x' ## line 1:0 no viable alternative at input 'COPY', expected ADD, ALTER, ATTACH, BEGIN, CREATE, DELETE, DESC, DESCRIBE, DETACH or others
+COPY t TO 'x' ## line 1:0 no viable alternative at input 'COPY', expected ADD, ALTER, ATTACH, BEGIN, COMMENT, CREATE, DELETE, DESC, DESCRIBE or others
 SELECT "count"(*) FROM t ## line 1:15 mismatched input '*', expected a name, ')' or a value
 SELECT 1a FROM t ## line 1:8 no viable alternative at input 'a', expected AS, FROM, ',' or an operator
 SELECT 1e FROM t ## line 1:8 no viable alternative at input 'e', expected AS, FROM, ',' or an operator

@@ -32,6 +32,7 @@ statement
     | alterKeyspace
     | dropKeyspace
     | createTable
+    | copyTable
     | alterTable
     | dropTable
     | restoreTable
@@ -49,6 +50,7 @@ statement
     | dropView
     | createTrigger
     | dropTrigger
+    | annotate
     | createRole
     | alterRole
     | dropRole
@@ -368,7 +370,16 @@ tableElement
     ;
 
 columnDefinition
-    : identifier type STATIC? columnMask?
+    : identifier type STATIC? (NOT NULL)? columnMask? check?
+    ;
+
+check
+    : CHECK constraint (AND constraint)*
+    ;
+
+constraint
+    : NOT NULL
+    | identifier (LPAREN RPAREN)? (comparator signedConstant)?
     ;
 
 columnMask
@@ -394,6 +405,18 @@ clusteringOrder
     : identifier (ASC | DESC)
     ;
 
+copyTable
+    : CREATE TABLE ifNotExists? target=tableName LIKE source=tableName
+      (WITH copyOption (AND copyOption)*)?
+    ;
+
+copyOption
+    : property
+    | INDEXES
+    | COMMENTS
+    | SECURITY LABELS
+    ;
+
 alterTable
     : ALTER TABLE ifExists? tableName tableChange
     ;
@@ -401,6 +424,7 @@ alterTable
 tableChange
     : ALTER identifier TYPE type                                                # alterColumnType
     | ALTER ifExists? identifier (columnMask | DROP MASKED)                     # alterColumnMask
+    | ALTER ifExists? identifier (check | DROP CHECK)                           # alterColumnCheck
     | ADD ifNotExists? (columnDefinition
                        | LPAREN columnDefinition (COMMA columnDefinition)* RPAREN) # addColumns
     | DROP ifExists? (identifier | LPAREN identifiers RPAREN)
@@ -513,6 +537,16 @@ dropTrigger
     : DROP TRIGGER ifExists? identifier ON tableName
     ;
 
+annotate
+    : (COMMENT | SECURITY LABEL (FOR provider=identifier)?) ON annotated IS (STRING_VALUE | NULL)
+    ;
+
+annotated
+    : KEYSPACE identifier
+    | (TABLE | TYPE) identifier (DOT identifier)?
+    | (COLUMN | FIELD) identifier DOT identifier (DOT identifier)?
+    ;
+
 ifNotExists
     : IF NOT EXISTS
     ;
@@ -585,7 +619,7 @@ listRoles
     ;
 
 listUsers
-    : LIST USERS
+    : LIST (USERS | SUPERUSERS)
     ;
 
 listPermissions
@@ -776,7 +810,9 @@ plainWord
 
 // Not keywords in Cassandra 5.0, so they may also name a user.
 extensionWord
-    : ANALYZE | ATTACH | ATTACHED | BETWEEN | CHANGES | COMMIT | CONTEXT | DETACH | EFFECTIVE | END
-    | EXCLUDED_INDEXES | EXPLAIN | HEARTBEAT | INCLUDED_INDEXES | LET | LEVEL | LEVELS | REQUEST
-    | RESTORE | SERVICE | SERVICE_LEVEL | SERVICE_LEVELS | SINCE | THEN | TIMEOUT | TRANSACTION
+    : ANALYZE | ATTACH | ATTACHED | BETWEEN | CHANGES | CHECK | COLUMN | COMMENT | COMMENTS | COMMIT
+    | CONTEXT | DETACH | EFFECTIVE | END | EXCLUDED_INDEXES | EXPLAIN | FIELD | FOR | HEARTBEAT
+    | INCLUDED_INDEXES | INDEXES | LABEL | LABELS | LET | LEVEL | LEVELS | REQUEST | RESTORE
+    | SECURITY | SERVICE | SERVICE_LEVEL | SERVICE_LEVELS | SINCE | SUPERUSERS | THEN | TIMEOUT
+    | TRANSACTION
     ;

@@ -13,6 +13,7 @@ public sealed interface AuthStatement extends CqlStatement
                 AuthStatement.DropUser,
                 AuthStatement.ListRoles,
                 AuthStatement.ListUsers,
+                AuthStatement.ListSuperusers,
                 AuthStatement.ListPermissions,
                 AuthStatement.GrantPermissions,
                 AuthStatement.RevokePermissions,
@@ -53,6 +54,9 @@ public sealed interface AuthStatement extends CqlStatement
 
     /// `LIST USERS`
     record ListUsers() implements AuthStatement {}
+
+    /// `LIST SUPERUSERS`
+    record ListSuperusers() implements AuthStatement {}
 
     /// `LIST permissions [ON resource] [OF role] [NORECURSIVE]`
     record ListPermissions(

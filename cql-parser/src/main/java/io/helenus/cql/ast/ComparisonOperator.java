@@ -23,4 +23,17 @@ public enum ComparisonOperator {
     public String symbol() {
         return symbol;
     }
+
+    /// Applies one of the six symbols to the result of comparing the left side with the right.
+    public boolean holds(int order) {
+        return switch (this) {
+            case EQ -> order == 0;
+            case NE -> order != 0;
+            case LT -> order < 0;
+            case LE -> order <= 0;
+            case GT -> order > 0;
+            case GE -> order >= 0;
+            default -> throw new IllegalStateException(symbol + " does not compare by order");
+        };
+    }
 }

@@ -43,6 +43,21 @@ public sealed interface SchemaStatement extends CqlStatement {
         }
     }
 
+    /// `CREATE TABLE name LIKE source [WITH INDEXES AND COMMENTS AND SECURITY LABELS AND properties]`
+    record CopyTable(
+            QualifiedName name,
+            boolean ifNotExists,
+            QualifiedName source,
+            boolean indexes,
+            boolean comments,
+            boolean securityLabels,
+            List<Property> properties)
+            implements SchemaStatement {
+        public CopyTable {
+            properties = List.copyOf(properties);
+        }
+    }
+
     /// `ALTER TABLE name change`
     record AlterTable(QualifiedName name, boolean ifExists, TableChange change)
             implements SchemaStatement {}
@@ -78,6 +93,14 @@ public sealed interface SchemaStatement extends CqlStatement {
     /// `ALTER [IF EXISTS] column MASKED WITH mask`, or `DROP MASKED` where mask is null.
     record AlterColumnMask(boolean ifExists, Identifier column, @Nullable ColumnMask mask)
             implements TableChange {}
+
+    /// `ALTER [IF EXISTS] column CHECK constraints`, or `DROP CHECK` if there are none.
+    record AlterColumnCheck(boolean ifExists, Identifier column, List<Constraint> constraints)
+            implements TableChange {
+        public AlterColumnCheck {
+            constraints = List.copyOf(constraints);
+        }
+    }
 
     /// `DROP COMPACT STORAGE`
     record DropCompactStorage() implements TableChange {}
@@ -241,4 +264,27 @@ public sealed interface SchemaStatement extends CqlStatement {
     /// `DROP TRIGGER name ON table`
     record DropTrigger(Identifier name, boolean ifExists, QualifiedName table)
             implements SchemaStatement {}
+
+    /// `COMMENT ON target IS text` or `SECURITY LABEL [FOR provider] ON target IS text`
+    ///
+    /// @param name of the keyspace, table or type
+    /// @param member the column or field
+    /// @param text null to remove it
+    record Annotate(
+            boolean isLabel,
+            @Nullable Identifier provider,
+            AnnotationTarget target,
+            QualifiedName name,
+            @Nullable Identifier member,
+            @Nullable String text)
+            implements SchemaStatement {}
+
+    /// What can have a comment and a security label.
+    enum AnnotationTarget {
+        KEYSPACE,
+        TABLE,
+        COLUMN,
+        TYPE,
+        FIELD
+    }
 }

@@ -112,6 +112,7 @@ public final class BulkSchema {
                 return withKeyspace(schema, create.name().text());
             }
             case SchemaStatement.AlterKeyspace _,
+                    SchemaStatement.Annotate _,
                     SchemaStatement.CreateFunction _,
                     SchemaStatement.CreateAggregate _,
                     SchemaStatement.DropFunction _,
@@ -119,6 +120,7 @@ public final class BulkSchema {
                 return schema;
             }
             case SchemaStatement.CreateTable create -> schema = withKeyspace(schema, create.name());
+            case SchemaStatement.CopyTable copy -> schema = withKeyspace(schema, copy.name());
             case SchemaStatement.CreateType create -> schema = withKeyspace(schema, create.name());
             default -> {}
         }
@@ -175,14 +177,7 @@ public final class BulkSchema {
                                                                 here.type().cqlName(),
                                                                 here.kind())));
             }
-            numbered.column(
-                    new ColumnSchema(
-                            column.id(),
-                            here.name(),
-                            here.kind(),
-                            here.position(),
-                            here.type(),
-                            here.descending()));
+            numbered.column(here.withId(column.id()));
         }
         if (columns.size() != table.columns().size()) {
             throw CqlException.invalid(

@@ -24,7 +24,8 @@ public record ColumnSchema(
         int position,
         CqlType type,
         boolean descending,
-        @Nullable MaskSchema mask) {
+        @Nullable MaskSchema mask,
+        ColumnAttributes attributes) {
     public static final int NO_POSITION = -1;
     public static final int ID_MAX = 0xFFFF;
 
@@ -50,10 +51,10 @@ public record ColumnSchema(
         }
     }
 
-    /// Without a mask.
+    /// Without a mask and attributes.
     public ColumnSchema(
             int id, String name, ColumnKind kind, int position, CqlType type, boolean descending) {
-        this(id, name, kind, position, type, descending, null);
+        this(id, name, kind, position, type, descending, null, ColumnAttributes.NONE);
     }
 
     public boolean isPrimaryKey() {
@@ -74,7 +75,7 @@ public record ColumnSchema(
     }
 
     ColumnSchema withName(String newName) {
-        return new ColumnSchema(id, newName, kind, position, type, descending, mask);
+        return new ColumnSchema(id, newName, kind, position, type, descending, mask, attributes);
     }
 
     ColumnSchema withUserTypesReplaced(UnaryOperator<UserType> replacement) {
@@ -85,11 +86,20 @@ public record ColumnSchema(
                 position,
                 type.withUserTypesReplaced(replacement),
                 descending,
-                mask == null ? null : mask.withUserTypesReplaced(replacement));
+                mask == null ? null : mask.withUserTypesReplaced(replacement),
+                attributes);
     }
 
     public ColumnSchema withMask(@Nullable MaskSchema newMask) {
-        return new ColumnSchema(id, name, kind, position, type, descending, newMask);
+        return new ColumnSchema(id, name, kind, position, type, descending, newMask, attributes);
+    }
+
+    public ColumnSchema withAttributes(ColumnAttributes changed) {
+        return new ColumnSchema(id, name, kind, position, type, descending, mask, changed);
+    }
+
+    public ColumnSchema withId(int newId) {
+        return new ColumnSchema(newId, name, kind, position, type, descending, mask, attributes);
     }
 
     /// The columns of one kind: key columns by position, others in their stored order.

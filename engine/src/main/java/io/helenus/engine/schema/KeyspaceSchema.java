@@ -5,6 +5,7 @@ import io.helenus.engine.util.PersistentMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ public final class KeyspaceSchema {
     private final PersistentMap<String, TableSchema> tables;
     private final NavigableMap<String, UserType> types;
     private final FunctionCatalog functions;
+    private final Map<Annotations.Subject, Annotations> annotations;
     private final PersistentMap<UUID, PersistentMap<String, TableSchema>> views; // by base table
 
     private KeyspaceSchema(
@@ -40,7 +42,9 @@ public final class KeyspaceSchema {
             PersistentMap<String, TableSchema> tables,
             PersistentMap<UUID, PersistentMap<String, TableSchema>> views,
             NavigableMap<String, UserType> types,
-            FunctionCatalog functions) {
+            FunctionCatalog functions,
+            Map<Annotations.Subject, Annotations> annotations) {
+        this.annotations = annotations;
         this.name = name;
         this.replication = replication;
         this.durableWrites = durableWrites;
@@ -60,7 +64,8 @@ public final class KeyspaceSchema {
                 NO_TABLES,
                 NO_VIEWS,
                 new TreeMap<>(SchemaNames.BYTE_ORDER),
-                FunctionCatalog.EMPTY);
+                FunctionCatalog.EMPTY,
+                Map.of());
     }
 
     public String name() {
@@ -134,7 +139,25 @@ public final class KeyspaceSchema {
     }
 
     KeyspaceSchema withFunctions(FunctionCatalog changed) {
-        return new KeyspaceSchema(name, replication, durableWrites, tables, views, types, changed);
+        return new KeyspaceSchema(
+                name, replication, durableWrites, tables, views, types, changed, annotations);
+    }
+
+    public Annotations annotations(Annotations.Subject subject) {
+        return annotations.getOrDefault(subject, Annotations.NONE);
+    }
+
+    /// The subjects that have a comment or a security label, in a fixed order.
+    public List<Annotations.Subject> annotated() {
+        return annotations.keySet().stream().sorted(Annotations.Subject.ORDER).toList();
+    }
+
+    KeyspaceSchema withAnnotations(Map<Annotations.Subject, Annotations> replaced) {
+        Map<Annotations.Subject, Annotations> all = new HashMap<>(annotations);
+        all.putAll(replaced);
+        all.values().removeIf(Annotations.NONE::equals);
+        return new KeyspaceSchema(
+                name, replication, durableWrites, tables, views, types, functions, Map.copyOf(all));
     }
 
     /// User types such that each comes after those that it is made of, else by name.
@@ -171,7 +194,14 @@ public final class KeyspaceSchema {
 
     public KeyspaceSchema withParams(ReplicationParams newReplication, boolean newDurableWrites) {
         return new KeyspaceSchema(
-                name, newReplication, newDurableWrites, tables, views, types, functions);
+                name,
+                newReplication,
+                newDurableWrites,
+                tables,
+                views,
+                types,
+                functions,
+                annotations);
     }
 
     /// With the table added, or put in the place of the one with its name.
@@ -196,7 +226,8 @@ public final class KeyspaceSchema {
                 tables.with(table.name(), table),
                 changedViews,
                 types,
-                functions);
+                functions,
+                annotations);
     }
 
     private PersistentMap<UUID, PersistentMap<String, TableSchema>> viewsWithout(String tableName) {
@@ -229,7 +260,14 @@ public final class KeyspaceSchema {
     /// With its types and functions, but no other table or view than this one.
     public KeyspaceSchema withOnlyTable(TableSchema table) {
         return new KeyspaceSchema(
-                        name, replication, durableWrites, NO_TABLES, NO_VIEWS, types, functions)
+                        name,
+                        replication,
+                        durableWrites,
+                        NO_TABLES,
+                        NO_VIEWS,
+                        types,
+                        functions,
+                        annotations)
                 .withTable(table);
     }
 
@@ -241,7 +279,8 @@ public final class KeyspaceSchema {
                 tables.without(tableName),
                 viewsWithout(tableName),
                 types,
-                functions);
+                functions,
+                annotations);
     }
 
     /// With the type added, or put in the place of the one with its name wherever that was used.
@@ -263,15 +302,25 @@ public final class KeyspaceSchema {
                         tables,
                         views,
                         changedTypes,
-                        functions.withUserTypesReplaced(replacement))
+                        functions.withUserTypesReplaced(replacement),
+                        annotations)
                 .withTables(changedTables);
     }
 
     KeyspaceSchema withoutType(String typeName) {
         NavigableMap<String, UserType> changed = new TreeMap<>(types);
         changed.remove(typeName);
+        Map<Annotations.Subject, Annotations> kept = new HashMap<>(annotations);
+        kept.keySet().removeIf(subject -> subject.type().equals(typeName));
         return new KeyspaceSchema(
-                name, replication, durableWrites, tables, views, changed, functions);
+                name,
+                replication,
+                durableWrites,
+                tables,
+                views,
+                changed,
+                functions,
+                Map.copyOf(kept));
     }
 
     @Override
@@ -286,6 +335,7 @@ public final class KeyspaceSchema {
                 && tables.size() == that.tables.size()
                 && tablesNotIn(that).isEmpty()
                 && types.equals(that.types)
+                && annotations.equals(that.annotations)
                 && functions.equals(that.functions);
     }
 

@@ -3,9 +3,11 @@ package io.helenus.engine.schema;
 import io.helenus.engine.error.NewerVersionException;
 import io.helenus.engine.schema.SchemaTransformation.AddColumns;
 import io.helenus.engine.schema.SchemaTransformation.AddField;
+import io.helenus.engine.schema.SchemaTransformation.AlterColumn;
 import io.helenus.engine.schema.SchemaTransformation.AlterKeyspace;
 import io.helenus.engine.schema.SchemaTransformation.AlterMask;
 import io.helenus.engine.schema.SchemaTransformation.AlterOptions;
+import io.helenus.engine.schema.SchemaTransformation.Annotate;
 import io.helenus.engine.schema.SchemaTransformation.CreateAggregate;
 import io.helenus.engine.schema.SchemaTransformation.CreateFunction;
 import io.helenus.engine.schema.SchemaTransformation.CreateIndex;
@@ -58,6 +60,8 @@ import java.util.UUID;
 /// | 20             | alter mask, in format 2: string table · string column · mask             |
 /// | 21             | update restore, in format 2: string table · restore                      |
 /// | 22             | truncate table, in format 2: string table · i64 incarnation              |
+/// | 23             | alter column, in format 3: string table · string column · attributes     |
+/// | 24             | annotate, in format 3: subject · annotations                             |
 /// | params         | map replication · u8 durable writes                                      |
 /// | user type      | string name · list of (string field · string type)                       |
 /// | table          | string name · u128 id · i32 next column id · options · list of column ·  |
@@ -92,6 +96,12 @@ import java.util.UUID;
 /// |                | · u128 their fingerprint · i64 their bytes · i64 all bytes · string message |
 /// |                | · what [TableRestore] lists for its later versions                       |
 /// | 7 incarnation  | i64 schema epoch at which the table's incarnation began, unless it is 0  |
+/// | 8 attributes   | list of (u16 column id · attributes); table id 0 if columns are added    |
+/// | 9 annotations  | string keyspace · list of (subject · annotations); the table id is 0     |
+/// | attributes     | list of (string kind · string operator · string operand · i32 length ·   |
+/// |                | so many bytes) · annotations                                             |
+/// | annotations    | string comment · string security label                                   |
+/// | subject        | string user type, or empty · i32 field position, or -1                   |
 /// | mask           | u8 is there · string keyspace · string function ·                        |
 /// |                | list of (string type · u8 is not null · i32 length · so many bytes)      |
 ///
@@ -100,7 +110,8 @@ import java.util.UUID;
 /// version, a hash over the transformations, is unchanged. A reader may skip unknown tags from 128 on. An unknown lower
 /// tag, kind, option or type is rejected, because a newer release wrote it.
 ///
-/// Format 3 has the layout of format 2. It is written only for a view condition with a negation.
+/// Format 3 has the layout of format 2. It is written only for constraints, annotations, and view conditions with a
+/// negation.
 public final class SchemaCodec {
     private static final int FORMAT_1 = 1;
     private static final int FORMAT_2 = 2;
@@ -149,6 +160,10 @@ public final class SchemaCodec {
                     out.string(table).options(options);
             case AlterMask(_, String table, String column, var mask) ->
                     MaskCodec.write(mask, out.string(table).string(column));
+            case AlterColumn(_, String table, String column, var attributes) ->
+                    out.string(table).string(column).attributes(attributes);
+            case Annotate(_, var subject, var annotations) ->
+                    out.subject(subject).annotations(annotations);
             case UpdateRestore(_, String table, var restore) -> restore.write(out.string(table));
             case TruncateTable(_, String table, long incarnation) ->
                     out.string(table).i64(incarnation);
@@ -187,13 +202,19 @@ public final class SchemaCodec {
 
     /// Whether only nodes that support feature level 6 can decode the transformation.
     public static boolean needsFormat3(SchemaTransformation transformation) {
-        return transformation instanceof CreateTable(TableSchema table) && needsFormat3(table);
+        return switch (transformation) {
+            case CreateTable(TableSchema table) -> needsFormat3(table);
+            case AddColumns add -> !TableAdditions.withAttributes(add.columns()).isEmpty();
+            case AlterColumn _, Annotate _ -> true;
+            default -> false;
+        };
     }
 
     static boolean needsFormat3(TableSchema table) {
         ViewSchema view = table.view();
-        return view != null
-                && view.conditions().stream().anyMatch(each -> each.operator().isNegation());
+        return view == null
+                ? !TableAdditions.withAttributes(table.columns()).isEmpty()
+                : view.conditions().stream().anyMatch(each -> each.operator().isNegation());
     }
 
     private static int kind(SchemaTransformation transformation) {
@@ -220,6 +241,8 @@ public final class SchemaCodec {
             case AlterMask _ -> 20;
             case UpdateRestore _ -> 21;
             case TruncateTable _ -> 22;
+            case AlterColumn _ -> 23;
+            case Annotate _ -> 24;
         };
     }
 
@@ -272,6 +295,8 @@ public final class SchemaCodec {
                             new AlterMask(keyspace, in.string(), in.string(), MaskCodec.mask(in));
                     case 21 -> new UpdateRestore(keyspace, in.string(), TableRestore.read(in));
                     case 22 -> new TruncateTable(keyspace, in.string(), in.i64());
+                    case 23 -> new AlterColumn(keyspace, in.string(), in.string(), in.attributes());
+                    case 24 -> new Annotate(keyspace, in.subject(), in.annotations());
                     default ->
                             throw new InvalidSchemaBytesException(
                                     "transformation of unknown kind " + kind);

@@ -1,5 +1,6 @@
 package io.helenus.engine.schema;
 
+import io.helenus.cql.ast.ComparisonOperator;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
@@ -114,8 +115,12 @@ final class SchemaInput {
     }
 
     Map<String, String> map() {
-        Map<String, String> map = new LinkedHashMap<>();
-        list(from -> Map.entry(from.string(), from.string()))
+        return map(SchemaInput::string, SchemaInput::string);
+    }
+
+    <K, V> Map<K, V> map(Function<SchemaInput, K> key, Function<SchemaInput, V> value) {
+        Map<K, V> map = new LinkedHashMap<>();
+        list(from -> Map.entry(key.apply(from), value.apply(from)))
                 .forEach(entry -> map.put(entry.getKey(), entry.getValue()));
         return map;
     }
@@ -227,6 +232,27 @@ final class SchemaInput {
             result = result.withType(type);
         }
         return result.withTables(list(SchemaInput::table));
+    }
+
+    Annotations annotations() {
+        return new Annotations(string(), string());
+    }
+
+    Annotations.Subject subject() {
+        return new Annotations.Subject(string(), i32());
+    }
+
+    ColumnAttributes attributes() {
+        return new ColumnAttributes(
+                checked("constraint", () -> list(SchemaInput::constraint)), annotations());
+    }
+
+    private ColumnConstraint constraint() {
+        return new ColumnConstraint(
+                ColumnConstraint.Kind.valueOf(string()),
+                ComparisonOperator.valueOf(string()),
+                string(),
+                ByteBuffer.wrap(bytes()));
     }
 
     /// What the model refuses is an error of the bytes.

@@ -94,4 +94,24 @@ final class SchemaOutput extends BinaryOutput<SchemaOutput> {
                 .list(keyspace.typesInDependencyOrder(), SchemaOutput::userType)
                 .list(keyspace.tables().values(), SchemaOutput::table);
     }
+
+    SchemaOutput annotations(Annotations annotations) {
+        return string(annotations.comment()).string(annotations.securityLabel());
+    }
+
+    SchemaOutput subject(Annotations.Subject subject) {
+        return string(subject.type()).i32(subject.field());
+    }
+
+    SchemaOutput attributes(ColumnAttributes attributes) {
+        return list(attributes.constraints(), SchemaOutput::constraint)
+                .annotations(attributes.annotations());
+    }
+
+    private SchemaOutput constraint(ColumnConstraint constraint) {
+        return string(constraint.kind().name())
+                .string(constraint.operator().name())
+                .string(constraint.operand())
+                .bytes(constraint.bytes());
+    }
 }

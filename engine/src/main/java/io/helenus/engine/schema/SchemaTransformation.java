@@ -6,6 +6,7 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.UserType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -170,7 +171,10 @@ public sealed interface SchemaTransformation {
                 return view;
             }
             TableSchema.Builder builder = view.toBuilder();
-            columns.stream().filter(column -> !column.isStatic()).forEach(builder::column);
+            columns.stream()
+                    .filter(column -> !column.isStatic())
+                    .map(column -> column.withAttributes(ColumnAttributes.NONE))
+                    .forEach(builder::column);
             return builder.build();
         }
     }
@@ -234,6 +238,44 @@ public sealed interface SchemaTransformation {
         /// Views need not have the column.
         private TableSchema masked(TableSchema old) {
             return old.column(column) == null ? old : old.toBuilder().masked(column, mask).build();
+        }
+    }
+
+    /// Replaces the constraints and annotations of a column.
+    record AlterColumn(String keyspace, String table, String column, ColumnAttributes attributes)
+            implements TableUpdate {
+        @Override
+        public KeyspaceSchema alter(KeyspaceSchema before, TableSchema old) {
+            ColumnSchema found = old.column(column);
+            if (found == null) {
+                throw misfit(this, "there is no such column");
+            }
+            return before.withTable(
+                    old.toBuilder().replace(found.withAttributes(attributes)).build());
+        }
+    }
+
+    /// Replaces the annotations of a keyspace, a user type or a field.
+    record Annotate(String keyspace, Annotations.Subject subject, Annotations annotations)
+            implements SchemaTransformation {
+        @Override
+        public SchemaChange change() {
+            return subject.equals(Annotations.Subject.KEYSPACE)
+                    ? SchemaChange.ofKeyspace(Kind.UPDATED, keyspace)
+                    : SchemaChange.of(Kind.UPDATED, Target.TYPE, keyspace, subject.type());
+        }
+
+        @Override
+        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
+            require(
+                    subject.equals(Annotations.Subject.KEYSPACE)
+                            || subject.field()
+                                    < existingType(before, subject.type(), this)
+                                            .fieldNames()
+                                            .size(),
+                    this,
+                    "there is no such field");
+            return existing(before, this).withAnnotations(Map.of(subject, annotations));
         }
     }
 

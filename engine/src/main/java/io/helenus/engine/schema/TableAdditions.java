@@ -19,7 +19,9 @@ final class TableAdditions {
     private static final int RETURNED = 5;
     private static final int RESTORE = 6;
     private static final int INCARNATION = 7;
-    private static final int NEWEST = INCARNATION;
+    private static final int ATTRIBUTES = 8;
+    private static final int ANNOTATIONS = 9;
+    private static final int NEWEST = ANNOTATIONS;
 
     /// Of what belongs to no table.
     private static final UUID NO_TABLE = new UUID(0, 0);
@@ -48,6 +50,8 @@ final class TableAdditions {
 
     private final Map<UUID, Long> incarnations = new HashMap<>();
 
+    private final Map<UUID, Map<Integer, ColumnAttributes>> attributes = new HashMap<>();
+    private final Map<String, Map<Annotations.Subject, Annotations>> annotations = new HashMap<>();
     private boolean hasReturning;
 
     private TableAdditions() {}
@@ -76,6 +80,7 @@ final class TableAdditions {
         if (MaskCodec.isAny(added.columns())) {
             additions.add(new Addition(NO_TABLE, MASKS, MaskCodec.masks(added.columns())));
         }
+        addAttributes(NO_TABLE, added.columns(), additions);
         if (added.hasReturning()) {
             additions.add(new Addition(NO_TABLE, RETURNED, ByteBuffer.allocate(0)));
         }
@@ -98,6 +103,7 @@ final class TableAdditions {
             if (MaskCodec.isAny(table.columns())) {
                 additions.add(new Addition(table.id(), MASKS, MaskCodec.masks(table.columns())));
             }
+            addAttributes(table.id(), table.columns(), additions);
             if (table.droppedCells().hidesFromReads()) {
                 additions.add(new Addition(table.id(), RETURNED, ByteBuffer.allocate(0)));
             }
@@ -115,11 +121,36 @@ final class TableAdditions {
         keyspaces.stream()
                 .filter(keyspace -> !keyspace.functions().isEmpty())
                 .forEach(keyspace -> additions.add(functions(keyspace)));
+        keyspaces.stream()
+                .filter(keyspace -> !keyspace.annotated().isEmpty())
+                .forEach(keyspace -> additions.add(annotations(keyspace)));
         write(additions, out);
     }
 
     private static void write(List<Addition> additions, SchemaOutput out) {
         out.list(additions, (to, each) -> to.uuid(each.table()).u8(each.tag()).bytes(each.bytes()));
+    }
+
+    static List<ColumnSchema> withAttributes(List<ColumnSchema> columns) {
+        return columns.stream().filter(column -> !column.attributes().isEmpty()).toList();
+    }
+
+    private static void addAttributes(
+            UUID table, List<ColumnSchema> all, List<Addition> additions) {
+        List<ColumnSchema> columns = withAttributes(all);
+        if (!columns.isEmpty()) {
+            SchemaOutput out = new SchemaOutput();
+            out.list(columns, (to, column) -> to.u16(column.id()).attributes(column.attributes()));
+            additions.add(new Addition(table, ATTRIBUTES, ByteBuffer.wrap(out.toBytes())));
+        }
+    }
+
+    private static Addition annotations(KeyspaceSchema keyspace) {
+        SchemaOutput out = new SchemaOutput().string(keyspace.name());
+        out.list(
+                keyspace.annotated(),
+                (to, each) -> to.subject(each).annotations(keyspace.annotations(each)));
+        return new Addition(NO_TABLE, ANNOTATIONS, ByteBuffer.wrap(out.toBytes()));
     }
 
     private static Addition indexes(TableSchema table) {
@@ -174,6 +205,12 @@ final class TableAdditions {
             case VIEW -> views.put(addition.table(), in.view());
             case RESTORE -> restores.put(addition.table(), TableRestore.read(in));
             case INCARNATION -> incarnations.put(addition.table(), in.i64());
+            case ATTRIBUTES ->
+                    attributes.put(
+                            addition.table(), in.map(SchemaInput::u16, SchemaInput::attributes));
+            case ANNOTATIONS ->
+                    annotations.put(
+                            in.string(), in.map(SchemaInput::subject, SchemaInput::annotations));
             case RETURNED -> hasReturning = true; // the numbers of the columns say the rest
             default -> throw new InvalidSchemaBytesException("addition with tag " + addition.tag());
         }
@@ -199,15 +236,25 @@ final class TableAdditions {
         return hasReturning;
     }
 
-    /// The columns with their masks, if they are added to a table.
+    /// The columns with their masks and attributes, if they are added to a table.
     ///
     /// @param keyspace of the table
     List<ColumnSchema> applyTo(List<ColumnSchema> columns, KeyspaceSchema keyspace) {
-        return masked(NO_TABLE, columns, keyspace);
+        return completed(NO_TABLE, columns, keyspace);
     }
 
-    private List<ColumnSchema> masked(
-            UUID table, List<ColumnSchema> columns, KeyspaceSchema keyspace) {
+    private List<ColumnSchema> completed(
+            UUID table, List<ColumnSchema> plain, KeyspaceSchema keyspace) {
+        Map<Integer, ColumnAttributes> byId = attributes.remove(table);
+        List<ColumnSchema> columns =
+                byId == null
+                        ? plain
+                        : plain.stream()
+                                .map(each ->
+                                        each.withAttributes(
+                                                byId.getOrDefault(
+                                                        each.id(), ColumnAttributes.NONE)))
+                                .toList();
         SchemaInput in = masks.remove(table);
         if (in == null) {
             return columns;
@@ -223,7 +270,7 @@ final class TableAdditions {
         if (!isOf(table)) {
             return table;
         }
-        List<ColumnSchema> columns = masked(table.id(), table.columns(), keyspace);
+        List<ColumnSchema> columns = completed(table.id(), table.columns(), keyspace);
         Indexes added = indexes.remove(table.id());
         ViewSchema view = views.remove(table.id());
         TableRestore restore = restores.remove(table.id());
@@ -233,7 +280,7 @@ final class TableAdditions {
         return SchemaInput.checked(
                 "table " + table,
                 () -> {
-                    columns.forEach(column -> builder.masked(column.name(), column.mask()));
+                    columns.forEach(builder::replace);
                     if (added != null) {
                         builder.nextIndexId(added.nextId());
                         added.all().forEach(builder::index);
@@ -253,7 +300,8 @@ final class TableAdditions {
                 || views.containsKey(table.id())
                 || restores.containsKey(table.id())
                 || incarnations.containsKey(table.id())
-                || masks.containsKey(table.id());
+                || masks.containsKey(table.id())
+                || attributes.containsKey(table.id());
     }
 
     KeyspaceSchema applyTo(KeyspaceSchema keyspace) {
@@ -263,6 +311,10 @@ final class TableAdditions {
             in.enter(keyspace.name(), keyspace);
             complete = keyspace.withFunctions(FunctionCodec.catalog(keyspace.name(), in));
             in.requireEnd();
+        }
+        Map<Annotations.Subject, Annotations> annotated = annotations.remove(keyspace.name());
+        if (annotated != null) {
+            complete = complete.withAnnotations(annotated);
         }
         return !hasTableAdditions()
                 ? complete
@@ -277,19 +329,22 @@ final class TableAdditions {
         return !(indexes.isEmpty()
                 && views.isEmpty()
                 && masks.isEmpty()
+                && attributes.isEmpty()
                 && restores.isEmpty()
                 && incarnations.isEmpty());
     }
 
     void requireAllApplied() {
-        if (hasTableAdditions() || !functions.isEmpty()) {
+        if (hasTableAdditions() || !functions.isEmpty() || !annotations.isEmpty()) {
             throw new InvalidSchemaBytesException(
-                    "additions to what is not there: %s %s %s %s %s %s"
+                    "additions to what is not there: %s %s %s %s %s %s %s %s"
                             .formatted(
                                     indexes.keySet(),
                                     views.keySet(),
                                     functions.keySet(),
                                     masks.keySet(),
+                                    attributes.keySet(),
+                                    annotations.keySet(),
                                     restores.keySet(),
                                     incarnations.keySet()));
         }

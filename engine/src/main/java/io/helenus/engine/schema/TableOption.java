@@ -1,6 +1,7 @@
 package io.helenus.engine.schema;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.options.AutoRepairOption;
 import io.helenus.engine.schema.options.CachingParams;
 import io.helenus.engine.schema.options.ChangeFeedOption;
 import io.helenus.engine.schema.options.ColdStorageOption;
@@ -168,6 +169,17 @@ final class TableOption<T> {
             of("compact_storage", CompactStorage.NONE, TableOptions::compactStorage)
                     .syntax(text(CompactStorage::parse), CompactStorage::text)
                     .summary("The layout of a table `WITH COMPACT STORAGE`.")
+                    .presence(Presence.INTERNAL);
+
+    static final TableOption<AutoRepairOption> AUTO_REPAIR =
+            of(AutoRepairOption.OPTION, AutoRepairOption.DEFAULT, TableOptions::autoRepair)
+                    .syntax(map(AutoRepairOption::of), AutoRepairOption::asMap)
+                    .summary("Which scheduled repairs run, and their priority.")
+                    .since(6);
+    static final TableOption<String> SECURITY_LABEL =
+            of("security_label", "", TableOptions::securityLabel)
+                    .summary("The text of `SECURITY LABEL ON TABLE`.")
+                    .since(6)
                     .presence(Presence.INTERNAL);
 
     static final List<TableOption<?>> ALL = Collections.unmodifiableList(DECLARED);

@@ -1,6 +1,7 @@
 package io.helenus.engine.schema;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.options.AutoRepairOption;
 import io.helenus.engine.schema.options.CachingParams;
 import io.helenus.engine.schema.options.ChangeFeedOption;
 import io.helenus.engine.schema.options.ColdStorageOption;
@@ -49,7 +50,9 @@ public record TableOptions(
         ChangeFeedOption changeFeed,
         TransactionalMode transactionalMode,
         ConflictResolution conflictResolution,
-        CompactStorage compactStorage) {
+        CompactStorage compactStorage,
+        AutoRepairOption autoRepair,
+        String securityLabel) {
     public static final int TTL_SECONDS_MAX = 20 * 365 * 24 * 60 * 60;
     public static final String MEMTABLE_DEFAULT = "default";
     public static final String ID = "id";
@@ -68,6 +71,10 @@ public record TableOptions(
                     "populate_io_cache_on_flush",
                     "replicate_on_write");
 
+    /// Options of Accord, which Cassandra 6 prints in every schema.
+    private static final List<String> OF_ACCORD =
+            List.of("fast_path", "transactional_migration_from");
+
     private static final Set<String> STATEMENT_NAMES = names(false);
     private static final Set<String> STORED_NAMES = names(true);
 
@@ -77,6 +84,7 @@ public record TableOptions(
     private static Set<String> names(boolean withInternal) {
         Set<String> names = new HashSet<>(OBSOLETE);
         names.add(ID);
+        names.addAll(OF_ACCORD);
         for (TableOption<?> option : TableOption.ALL) {
             if (withInternal || !option.isInternal()) {
                 names.add(option.name());
@@ -109,6 +117,9 @@ public record TableOptions(
                 warnings.accept("Table option '" + name + "' has no effect any more.");
             }
         }
+        OF_ACCORD.stream()
+                .filter(properties::has)
+                .forEach(name -> warnings.accept("Table option '" + name + "' has no effect."));
         Builder builder = new Builder(this);
         for (TableOption<?> option : PARSE_ORDER) {
             builder.parse(option, properties, warnings);
@@ -237,6 +248,15 @@ public record TableOptions(
         return new Builder(this).set(option, value).build();
     }
 
+    public Annotations annotations() {
+        return new Annotations(comment, securityLabel);
+    }
+
+    public TableOptions withAnnotations(Annotations annotations) {
+        return with(TableOption.COMMENT, annotations.comment())
+                .with(TableOption.SECURITY_LABEL, annotations.securityLabel());
+    }
+
     public TableOptions withCompactStorage(CompactStorage form) {
         return with(TableOption.COMPACT_STORAGE, form);
     }
@@ -320,7 +340,9 @@ public record TableOptions(
                     get(TableOption.CHANGE_FEED),
                     get(TableOption.TRANSACTIONAL_MODE),
                     get(TableOption.CONFLICT_RESOLUTION),
-                    get(TableOption.COMPACT_STORAGE));
+                    get(TableOption.COMPACT_STORAGE),
+                    get(TableOption.AUTO_REPAIR),
+                    get(TableOption.SECURITY_LABEL));
         }
     }
 }

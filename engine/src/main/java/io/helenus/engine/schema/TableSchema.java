@@ -48,6 +48,7 @@ public final class TableSchema {
     private final Map<String, ColumnSchema> byName;
     private final @Nullable ColumnSchema[] byId;
     private final boolean hasMultiCell;
+    private final boolean hasConstraints;
     private final boolean isCounter;
     private final @Nullable TableSchema changeLog;
 
@@ -95,6 +96,8 @@ public final class TableSchema {
         this.isCounter =
                 columns.stream().anyMatch(ColumnSchema::isCounter)
                         || dropped.values().stream().anyMatch(column -> column.type().isCounter());
+        this.hasConstraints =
+                columns.stream().anyMatch(c -> !c.attributes().constraints().isEmpty());
         this.droppedCells = goneCells();
         if (partitionKey.isEmpty()) {
             throw new IllegalArgumentException(this + " has no partition key");
@@ -329,6 +332,10 @@ public final class TableSchema {
         return !clustering.isEmpty();
     }
 
+    public boolean hasConstraints() {
+        return hasConstraints;
+    }
+
     public boolean hasStatic() {
         return !statics.isEmpty();
     }
@@ -511,6 +518,12 @@ public final class TableSchema {
                         "%s.%s has no column %s".formatted(keyspace, name, columnName));
             }
             columns.put(columnName, column.withMask(mask));
+            return this;
+        }
+
+        /// Replaces the column of the same name.
+        public Builder replace(ColumnSchema column) {
+            columns.replace(column.name(), column);
             return this;
         }
 

@@ -35,7 +35,9 @@ public final class WholeSchemaCodec {
                         .toList();
         List<TableSchema> tables =
                 keyspaces.stream().flatMap(each -> each.tables().values().stream()).toList();
-        boolean needsFormat3 = tables.stream().anyMatch(SchemaCodec::needsFormat3);
+        boolean needsFormat3 =
+                tables.stream().anyMatch(SchemaCodec::needsFormat3)
+                        || keyspaces.stream().anyMatch(each -> !each.annotated().isEmpty());
         boolean hasAdditions =
                 needsFormat3
                         || TableAdditions.isAny(tables)

@@ -37,6 +37,7 @@ class ClusterQueryTest {
     private static final Set<String> SHARE =
             Set.of(
                     "conditional.cql",
+                    "constraints.cql",
                     "counters.cql",
                     "grouping.cql",
                     "indexes.cql",
@@ -79,7 +80,7 @@ class ClusterQueryTest {
         return pairs;
     }
 
-    /// The script that `-Dhelenus.script=nulls` names, else all or the share.
+    /// The scripts that the pattern of `-Dhelenus.script=nulls` matches, else all or the share.
     private static List<Path> selected(Stream<Path> files) {
         String only = System.getProperty("helenus.script");
         return files.filter(
@@ -87,7 +88,7 @@ class ClusterQueryTest {
                             String name = String.valueOf(file.getFileName());
                             return only == null
                                     ? SEEDS > 0 || SHARE.contains(name)
-                                    : name.startsWith(only + ".");
+                                    : name.matches("(" + only + ")\\..*");
                         })
                 .sorted()
                 .toList();

@@ -28,11 +28,16 @@ public final class CqlCompleter implements Completer {
     static final String NAME = "(\"(?:[^\"]|\"\")*\"|\\w+)";
     private static final Pattern KEYSPACE_AND_DOT = Pattern.compile(NAME + "\\.\\s*$");
     private static final Pattern BEFORE_TABLE =
-            before("FROM|INTO|UPDATE|TABLE|TRUNCATE|ON|VIEW|COLUMNFAMILY|CHANGES\\s+OF");
+            before(
+                    "FROM|INTO|UPDATE|TABLE|TRUNCATE|ON|VIEW|COLUMNFAMILY|CHANGES\\s+OF|ON\\s+COLUMN|TABLE\\s[^(]*\\sLIKE");
     private static final Pattern BEFORE_SOURCE = before("SELECT\\b[^;]*\\bFROM");
     private static final Pattern BEFORE_KEYSPACE = before("USE|KEYSPACE");
-    private static final Pattern BEFORE_TYPE = before("(?:DROP|ALTER)\\s+TYPE");
+    private static final Pattern BEFORE_TYPE = before("(?:DROP|ALTER|ON)\\s+TYPE|ON\\s+FIELD");
     private static final Pattern BEFORE_INDEX = before("DROP\\s+INDEX");
+    private static final Pattern BEFORE_CONSTRAINT =
+            before("TABLE\\b[^;]*\\sCHECK(?:\\s(?:(?!\\bWITH\\b)[^,])*\\sAND)?");
+    private static final Pattern IN_INDEX_HINT =
+            Pattern.compile("(?i)cluded_indexes\\s*=\\s*\\{[^}]*$");
     private static final Pattern BEFORE_USER =
             before("(?:DROP|ALTER)\\s+USER(?:\\s+IF\\s+EXISTS)?|TO\\s+ROLE");
     private static final Pattern BEFORE_ROLE =
@@ -143,6 +148,13 @@ public final class CqlCompleter implements Completer {
         if (LineCommands.contains(CommandParser.firstWord(before))) {
             return commands.after(before);
         }
+        if (IN_INDEX_HINT.matcher(before).find()) {
+            return tables.indexes();
+        }
+        if (BEFORE_CONSTRAINT.matcher(before).find()
+                && CqlParser.expectedAfter(before).words().contains("NOT")) {
+            return List.of("JSON", "LENGTH()", "NOT", "OCTET_LENGTH()", "REGEXP()");
+        }
         List<String> properties = PropertyCompletions.after(before);
         return properties == null ? cql(before, text) : properties;
     }
@@ -165,7 +177,7 @@ public final class CqlCompleter implements Completer {
             offers.addAll(tables.types());
         } else if (BEFORE_INDEX.matcher(before).find()) {
             offers.addAll(tables.indexes());
-        } else if (BEFORE_TABLE.matcher(before).find()) {
+        } else if (expected.name() && BEFORE_TABLE.matcher(before).find()) {
             offers.addAll(tables.tables());
             if (BEFORE_SOURCE.matcher(before).find()) {
                 offers.add("CHANGES");

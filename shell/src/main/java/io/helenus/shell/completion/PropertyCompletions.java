@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The completions after WITH: the options of tables, keyspaces and service levels, and their values. The shell does not
@@ -16,6 +17,7 @@ final class PropertyCompletions {
                     "\\b(KEYSPACE|TABLE|COLUMNFAMILY|VIEW|SERVICE\\s+LEVEL|SERVICE_LEVEL)\\b.*\\b(WITH|AND)\\s+$",
                     Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     private static final Pattern RESTORE = Pattern.compile("(?i)\\s*RESTORE\\b");
+    private static final Pattern COPY = Pattern.compile("(?is)\\s*CREATE\\s[^(]*\\sLIKE\\s");
     private static final Pattern BEFORE_VALUE = Pattern.compile("(\\w+)\\s*=\\s*('?)$");
     private static final Pattern IN_MAP = Pattern.compile("(\\w+)\\s*=\\s*\\{([^}]*)$");
     private static final Pattern MAP_VALUE = Pattern.compile("'(\\w+)'\\s*:\\s*'?$");
@@ -29,6 +31,7 @@ final class PropertyCompletions {
             List.of(
                     "additional_write_policy",
                     "allow_auto_snapshot",
+                    "auto_repair",
                     "bloom_filter_fp_chance",
                     "caching",
                     "cdc",
@@ -62,6 +65,9 @@ final class PropertyCompletions {
                     Map.entry("transactional_mode", List.of("'full'", "'mixed_reads'", "'off'")),
                     Map.entry("allow_auto_snapshot", List.of("true", "false")),
                     Map.entry("incremental_backups", List.of("true", "false")),
+                    Map.entry(
+                            "auto_repair",
+                            List.of("{'full_enabled':", "{'incremental_enabled':", "{'priority':")),
                     Map.entry("cold_storage", List.of("{'after':")),
                     Map.entry("tombstone_gc", List.of("{'mode':")),
                     Map.entry(
@@ -113,6 +119,8 @@ final class PropertyCompletions {
                             "tombstone_compaction_interval",
                             "tombstone_threshold",
                             "unchecked_tombstone_compaction"),
+                    "auto_repair",
+                    List.of("full_enabled", "incremental_enabled", "priority"),
                     "cold_storage",
                     List.of("after"),
                     "per_partition_rate_limit",
@@ -190,6 +198,10 @@ final class PropertyCompletions {
         }
         if (RESTORE.matcher(before).lookingAt()) {
             return List.of("restore_timestamp");
+        }
+        if (COPY.matcher(before).lookingAt()) {
+            return Stream.concat(Stream.of("COMMENTS", "INDEXES", "SECURITY"), TABLE.stream())
+                    .toList();
         }
         String kind = name.group(1).toUpperCase(Locale.ROOT);
         if (kind.startsWith("SERVICE")) {

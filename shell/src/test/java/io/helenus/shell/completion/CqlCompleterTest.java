@@ -198,6 +198,13 @@ class CqlCompleterTest {
                                 "workload_type")),
                 new Exactly("CREATE ROLE ", "", List.of("IF")),
                 new Exactly("DROP TYPE ", "", List.of("IF", "place")),
+                new Exactly(
+                        "SELECT * FROM people WITH excluded_indexes = {", "", List.of("by_name")),
+                new Exactly("COMMENT ON TYPE ", "", List.of("place")),
+                new Exactly(
+                        "ALTER TABLE people ALTER name CHECK JSON AND ",
+                        "",
+                        List.of("JSON", "LENGTH()", "NOT", "OCTET_LENGTH()", "REGEXP()")),
                 new Exactly("DROP INDEX ", "", List.of("IF", "by_name")),
                 new Exactly(
                         "CREATE TABLE t (id int) WITH cdc = ",

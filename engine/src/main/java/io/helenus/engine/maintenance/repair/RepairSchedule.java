@@ -11,6 +11,7 @@ import io.helenus.engine.schema.ChangeLogTable;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.AutoRepairOption;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.ReplicatedRange;
@@ -72,6 +73,7 @@ final class RepairSchedule {
         // Sort keys, which change only while the table is in neither queue.
         long checkAtNanos; // since the schedule was created
         double urgency;
+        int priority;
 
         TableState(UUID id, long nowNanos) {
             this.id = id;
@@ -90,7 +92,8 @@ final class RepairSchedule {
                             .thenComparing(table -> table.id));
     private final NavigableSet<TableState> dueByUrgency =
             new TreeSet<>(
-                    Comparator.<TableState>comparingDouble(table -> -table.urgency)
+                    Comparator.<TableState>comparingInt(table -> -table.priority)
+                            .thenComparingDouble(table -> -table.urgency)
                             .thenComparing(table -> table.id));
     private final long createdAtNanos;
     private @Nullable ClusterState known;
@@ -200,16 +203,24 @@ final class RepairSchedule {
         TableSchema table = Objects.requireNonNull(cluster.schema().table(state.id));
         TableStore store = environment.storage().table(state.id); // null while it is being created
         waitMillis = Math.max(CHECK_MILLIS_MAX, tables.size() * CHECK_MILLIS_PER_TABLE);
-        Due due = store == null ? new Due(table, state) : due(table, state, store);
+        AutoRepairOption option = table.options().autoRepair();
+        Due due =
+                store == null || !option.isEnabled()
+                        ? new Due(table, state)
+                        : due(table, state, store);
         if (store == null) {
             waitMillis = retryMillis(table);
         } else if (due.urgency >= 0) {
             waitMillis = Math.min(waitMillis, intervalMillis(table) / 8); // its urgency grows
         }
         double bytesPerSecond =
-                2_000.0 * COMPRESSION_RATIO * planner.bytes(table) / intervalMillis(table);
+                option.isEnabled()
+                        ? 2_000.0 * COMPRESSION_RATIO * planner.bytes(table) / intervalMillis(table)
+                        : 0;
         neededBytesPerSecond += bytesPerSecond - state.bytesPerSecond;
         state.bytesPerSecond = bytesPerSecond;
+        dequeue(state);
+        state.priority = option.priority();
         requeue(state, Math.max(1, waitMillis), due.urgency);
         return due;
     }
@@ -327,7 +338,8 @@ final class RepairSchedule {
             waitMillis = Math.min(waitMillis, retry);
             return;
         }
-        boolean isFull = now - part.fullAtMillis() >= settings.fullInterval().toMillis();
+        boolean isFullDue = now - part.fullAtMillis() >= settings.fullInterval().toMillis();
+        boolean isFull = due.table.options().autoRepair().isFull(isFullDue);
         (isFull ? due.full : due.incremental).add(range.part(part.left(), part.right()));
         if ((double) lateMillis / interval > due.urgency) {
             due.urgency = (double) lateMillis / interval;

@@ -3,6 +3,7 @@ package io.helenus.engine.node.tables;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.system.AnnotationTables;
 import io.helenus.engine.schema.system.AttachedIndexesTable;
 import io.helenus.engine.schema.system.BackgroundTasksTable;
 import io.helenus.engine.schema.system.CacheKeyTables;
@@ -54,6 +55,8 @@ public final class NodeVirtualTables {
         views.addAll(TableViews.definitions());
         views.addAll(CacheKeyTables.definitions());
         views.add(PropertiesTable.SCHEMA);
+        views.add(AnnotationTables.COMMENTS);
+        views.add(AnnotationTables.LABELS);
         views.add(CompactionTables.SSTABLE_TASKS);
         views.add(SnapshotsTable.SCHEMA);
         views.add(QueriesTable.SCHEMA);

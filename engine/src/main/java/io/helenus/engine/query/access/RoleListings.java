@@ -45,6 +45,8 @@ final class RoleListings {
                             column("users", "name", TEXT),
                             column("users", "super", BOOLEAN),
                             column("users", "datacenters", TEXT)));
+    private static final ResultMetadata SUPERUSERS =
+            new ResultMetadata(List.of(column("roles", "role", TEXT)));
     private static final ResultMetadata PERMISSIONS =
             new ResultMetadata(
                     List.of(
@@ -96,6 +98,19 @@ final class RoleListings {
             }
         }
         write(USERS, rows);
+    }
+
+    /// Includes the roles that inherit the status.
+    void superusers() {
+        if (!caller.may(Permission.DESCRIBE, Resource.ALL_ROLES)) {
+            throw Authorizer.unauthorized("You are not authorized to view superuser details");
+        }
+        write(
+                SUPERUSERS,
+                catalog.roles().keySet().stream()
+                        .filter(name -> catalog.access(name).isSuperuser())
+                        .map(name -> new byte[][] {Wire.text(name)})
+                        .toList());
     }
 
     /// Without DESCRIBE on all roles, a client sees only its own role and those granted to it.

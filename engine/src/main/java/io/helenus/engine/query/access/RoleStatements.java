@@ -83,6 +83,7 @@ public final class RoleStatements {
         switch (statement) {
             case AuthStatement.ListRoles list -> listings.roles(list);
             case AuthStatement.ListUsers _ -> listings.users();
+            case AuthStatement.ListSuperusers _ -> listings.superusers();
             case AuthStatement.ListPermissions list ->
                     listings.permissions(list, schema.get(), keyspace);
             case ServiceLevelStatement.Listing list ->
@@ -192,6 +193,7 @@ public final class RoleStatements {
                                 new ServiceLevelPlanner(caller).plan(level);
                         case AuthStatement.ListRoles _,
                                 AuthStatement.ListUsers _,
+                                AuthStatement.ListSuperusers _,
                                 AuthStatement.ListPermissions _ ->
                                 throw new IllegalStateException("LIST changes nothing");
                     };

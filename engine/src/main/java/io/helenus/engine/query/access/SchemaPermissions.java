@@ -70,6 +70,18 @@ public final class SchemaPermissions {
             case SchemaStatement.DropKeyspace drop ->
                     onData(DROP, Resource.keyspace(drop.name().text()));
             case SchemaStatement.CreateTable create -> onAllTables(CREATE, create.name());
+            case SchemaStatement.CopyTable copy ->
+                    Requirement.all(
+                            List.of(
+                                    Requirement.of(Permission.SELECT, table(copy.source())),
+                                    onAllTables(CREATE, copy.name())));
+            case SchemaStatement.Annotate annotate ->
+                    switch (annotate.target()) {
+                        case KEYSPACE ->
+                                onData(ALTER, Resource.keyspace(annotate.name().name().text()));
+                        case TABLE, COLUMN -> onData(ALTER, table(annotate.name()));
+                        case TYPE, FIELD -> onAllTables(ALTER, annotate.name());
+                    };
             case SchemaStatement.AlterTable alter -> onData(ALTER, table(alter.name()));
             case SchemaStatement.DropTable drop ->
                     table(drop.name()).existsIn(schema)

@@ -3,6 +3,7 @@ package io.helenus.engine.query.function;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.query.value.Values;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
@@ -96,12 +97,7 @@ final class SizeFunctions {
 
     static void addTo(FunctionTable table) {
         table.add(
-                List.of("length"),
-                List.of(NativeType.TEXT),
-                NativeType.INT,
-                (evaluation, arguments, out) ->
-                        Numbers.write(
-                                NativeType.INT, arguments[0].text().length(), evaluation, out));
+                List.of("length"), List.of(NativeType.TEXT), NativeType.INT, SizeFunctions::length);
         table.add(
                 "octet_length",
                 new GenericFunction(
@@ -116,6 +112,15 @@ final class SizeFunctions {
                                         SizeFunctions::octetLength)));
         table.add("format_bytes", formatter(BYTES));
         table.add("format_time", formatter(TIME));
+    }
+
+    private static void length(Evaluation evaluation, Slice[] arguments, Slice out) {
+        Slice text = arguments[0];
+        Numbers.write(
+                NativeType.INT,
+                Values.utf16Length(text.array(), text.offset(), text.length()),
+                evaluation,
+                out);
     }
 
     private static void octetLength(Evaluation evaluation, Slice[] arguments, Slice out) {

@@ -93,7 +93,7 @@ public final class SchemaGuardrails {
             return;
         }
         columns(table);
-        if (!table.indexes().isEmpty()) { // only a restored table is created with indexes
+        if (!table.indexes().isEmpty()) { // a restored or copied table
             indexes(table, table.indexes().lastKey());
         }
         check.threshold(

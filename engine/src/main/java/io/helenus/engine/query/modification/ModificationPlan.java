@@ -2,6 +2,7 @@ package io.helenus.engine.query.modification;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.PartitionKeys;
+import io.helenus.engine.query.constraint.TableConstraints;
 import io.helenus.engine.query.plan.ClusteringRestrictions;
 import io.helenus.engine.query.plan.IndexedSizes;
 import io.helenus.engine.query.plan.ListEdits;
@@ -66,6 +67,7 @@ public final class ModificationPlan {
     private final long rowWork;
     private final boolean isTransactional;
     private final @Nullable IfClause condition;
+    private final @Nullable TableConstraints constraints;
 
     ModificationPlan(
             TableSchema table,
@@ -105,6 +107,7 @@ public final class ModificationPlan {
         this.condition = condition;
         rowWork = OPERATION_WORK * operations.size();
         isTransactional = table.options().isTransactional();
+        constraints = ConstraintRules.bind(this, operations);
     }
 
     private static <T extends ColumnOperation> List<T> of(
@@ -387,7 +390,13 @@ public final class ModificationPlan {
         long token = Murmur3Token.of(partition.array(), 0, length);
         RowKeys.writePartition(key.clear(), token, partition.array(), 0, length);
         boolean spelled = writePosition(workspace, key);
-        return encodeRow(workspace, times, rowSimple, insert, spelled, value);
+        boolean hasRow = encodeRow(workspace, times, rowSimple, insert, spelled, value.clear());
+        if (constraints != null) {
+            int position = RowKeys.PARTITION_KEY_OFFSET + length;
+            constraints.checkPartitionKey(partition.array(), 0, length, workspace.checked);
+            constraints.checkRow(key.array(), position, value, workspace.checked);
+        }
+        return hasRow;
     }
 
     private void writePartition(
@@ -397,6 +406,9 @@ public final class ModificationPlan {
             int keyLength,
             MutationTarget target) {
         long token = Murmur3Token.of(key, 0, keyLength);
+        if (constraints != null) {
+            constraints.checkPartitionKey(key, 0, keyLength, workspace.checked);
+        }
         if (readsFirst) {
             workspace.partition.clear();
             RowKeys.writePartition(workspace.partition, token, key, 0, keyLength);
@@ -529,11 +541,16 @@ public final class ModificationPlan {
             boolean liveness,
             boolean spelled,
             MutationWriter out) {
-        if (encodeRow(workspace, times, simple, liveness, spelled, workspace.value)) {
+        ByteWriter value = workspace.value.clear();
+        boolean hasRow = encodeRow(workspace, times, simple, liveness, spelled, value);
+        if (constraints != null) {
+            constraints.checkRow(workspace.position.array(), 0, value, workspace.checked);
+        }
+        if (hasRow) {
             if (counts) {
-                out.increments(workspace.position, workspace.value);
+                out.increments(workspace.position, value);
             } else {
-                out.entry(workspace.position, workspace.value);
+                out.entry(workspace.position, value);
             }
         }
         workspace.listEdits = editsAgain ? new ListEdits() : null;
@@ -557,7 +574,7 @@ public final class ModificationPlan {
         ByteWriter spelling = workspace.spelling;
         RowWriter row =
                 workspace.row.begin(
-                        value.clear(),
+                        value,
                         liveness,
                         times.timestamp,
                         times.ttl,

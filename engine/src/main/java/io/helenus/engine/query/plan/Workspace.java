@@ -1,5 +1,6 @@
 package io.helenus.engine.query.plan;
 
+import io.helenus.engine.query.constraint.TableConstraints;
 import io.helenus.engine.query.guardrails.GuardrailCheck;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
@@ -30,6 +31,7 @@ public final class Workspace {
 
     public final ByteWriter spelling = Charge.writer(64, "a value");
     public final RowWriter row = new RowWriter();
+    public final TableConstraints.Scratch checked = new TableConstraints.Scratch();
     public final Elements elements = new Elements();
 
     /// Token, length and key of the partition that is being written, for a statement that reads it.

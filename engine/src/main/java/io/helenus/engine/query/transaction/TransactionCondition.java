@@ -39,16 +39,7 @@ public sealed interface TransactionCondition {
                 return false;
             }
             int order = type.compare(first, second);
-            return switch (operator) {
-                case EQ -> order == 0;
-                case NE -> order != 0;
-                case LT -> order < 0;
-                case LE -> order <= 0;
-                case GT -> order > 0;
-                case GE -> order >= 0;
-                case CONTAINS, CONTAINS_KEY, NOT_CONTAINS, NOT_CONTAINS_KEY, LIKE ->
-                        throw new IllegalStateException("The grammar has no " + operator + " here");
-            };
+            return operator.holds(order);
         }
     }
 

@@ -81,4 +81,17 @@ public final class Values {
             throw CqlException.invalid(String.valueOf(e.getMessage()));
         }
     }
+
+    /// The number of UTF-16 code units of a valid UTF-8 text.
+    public static int utf16Length(byte[] array, int offset, int length) {
+        int units = 0;
+        for (int i = offset; i < offset + length; i++) {
+            boolean isContinuation = (array[i] & 0xC0) == 0x80;
+            boolean isSurrogatePair = (array[i] & 0xF8) == 0xF0;
+            if (!isContinuation) {
+                units += isSurrogatePair ? 2 : 1;
+            }
+        }
+        return units;
+    }
 }

@@ -78,6 +78,7 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
             case SchemaStatement.AlterColumnType _ ->
                     throw CqlException.invalid("Altering column types is no longer supported");
             case SchemaStatement.AlterColumnMask mask -> mask(table, mask);
+            case SchemaStatement.AlterColumnCheck check -> check(table, check);
             case SchemaStatement.DropCompactStorage _ -> dropCompactStorage(table);
         };
     }
@@ -109,6 +110,7 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
             ColumnKind kind = definition.isStatic() ? ColumnKind.STATIC : ColumnKind.REGULAR;
             ColumnSchema column =
                     new ColumnSchema(id, name, kind, ColumnSchema.NO_POSITION, type, false);
+            column = new ConstraintDdl(table, column).constrained(definition.constraints());
             ColumnMask mask = definition.mask();
             added.add(mask == null ? column : column.withMask(mask(table, column, mask)));
         }
@@ -262,6 +264,20 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
                 mask == null ? null : mask(table, column, mask));
     }
 
+    private static @Nullable SchemaTransformation check(
+            TableSchema table, SchemaStatement.AlterColumnCheck alter) {
+        ColumnSchema column = table.seenColumn(alter.column().text());
+        if (column == null) {
+            return DdlChecks.skipOrFail(
+                    alter.ifExists(), "Column '%s' doesn't exist".formatted(alter.column().text()));
+        }
+        return new SchemaTransformation.AlterColumn(
+                table.keyspace(),
+                table.name(),
+                column.name(),
+                new ConstraintDdl(table, column).constrained(alter.constraints()).attributes());
+    }
+
     private @Nullable MaskSchema mask(TableSchema table, ColumnSchema column, ColumnMask mask) {
         return context.functions().mask(mask, schema, table.keyspace(), table.name(), column);
     }
@@ -320,9 +336,7 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
         if (properties.uuid(TableOptions.ID) != null) {
             throw CqlException.config("Cannot alter table id.");
         }
-        if (table.isCounter() && options.defaultTimeToLive() > 0) {
-            throw CqlException.invalid("Cannot set default_time_to_live on a table with counters");
-        }
+        DdlChecks.requireNoCounterTtl(table, options);
         ViewDdl.checkBaseOptions(keyspace, table, options);
         return new SchemaTransformation.AlterOptions(
                 table.keyspace(),

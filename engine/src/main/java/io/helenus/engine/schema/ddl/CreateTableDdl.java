@@ -92,7 +92,8 @@ final class CreateTableDdl {
         requireFewColumns();
         UUID id = context.newId(schema, properties.uuid(TableOptions.ID));
         return new SchemaTransformation.CreateTable(
-                TableOptionRules.apply(null, masked(build(primaryKey, options, id)), context));
+                TableOptionRules.apply(
+                        null, withMasksAndConstraints(build(primaryKey, options, id)), context));
     }
 
     /// What is wrong whatever the schema is.
@@ -342,11 +343,15 @@ final class CreateTableDdl {
         return builder.build();
     }
 
-    private TableSchema masked(TableSchema table) {
+    private TableSchema withMasksAndConstraints(TableSchema table) {
         TableSchema.Builder builder = table.toBuilder();
         for (ColumnSchema column : table.columns()) {
             ColumnDefinition definition = definitions.get(column.name());
-            ColumnMask mask = definition == null ? null : definition.mask();
+            if (definition == null) {
+                continue;
+            }
+            builder.replace(new ConstraintDdl(table, column).constrained(definition.constraints()));
+            ColumnMask mask = definition.mask();
             if (mask != null) {
                 builder.masked(
                         column.name(),

@@ -7,6 +7,9 @@ import io.helenus.cql.ast.SchemaStatement.AlterKeyspace;
 import io.helenus.cql.ast.SchemaStatement.AlterTable;
 import io.helenus.cql.ast.SchemaStatement.AlterType;
 import io.helenus.cql.ast.SchemaStatement.AlterView;
+import io.helenus.cql.ast.SchemaStatement.Annotate;
+import io.helenus.cql.ast.SchemaStatement.AnnotationTarget;
+import io.helenus.cql.ast.SchemaStatement.CopyTable;
 import io.helenus.cql.ast.SchemaStatement.CreateAggregate;
 import io.helenus.cql.ast.SchemaStatement.CreateFunction;
 import io.helenus.cql.ast.SchemaStatement.CreateIndex;
@@ -76,6 +79,15 @@ public final class DdlAnalyzer {
             case AlterTable alter ->
                     new AlterTableDdl(schema, context, warnings)
                             .plan(keyspace(alter.name()), alter);
+            case CopyTable copy ->
+                    new CopyTableDdl(schema, context, warnings, copy)
+                            .plan(keyspace(copy.name()), keyspace(copy.source()));
+            case Annotate annotate ->
+                    new AnnotationDdl(schema, annotate, warnings)
+                            .plan(
+                                    annotate.target() == AnnotationTarget.KEYSPACE
+                                            ? annotate.name().name().text()
+                                            : keyspace(annotate.name()));
             case DropTable drop -> dropTable(drop);
             case CreateType create -> new TypeDdl(schema).create(keyspace(create.name()), create);
             case AlterType alter -> new TypeDdl(schema).alter(keyspace(alter.name()), alter);
@@ -140,6 +152,9 @@ public final class DdlAnalyzer {
         if (name != null) {
             var _ = keyspace(name, currentKeyspace);
         }
+        if (statement instanceof CopyTable copy) {
+            var _ = keyspace(copy.source(), currentKeyspace);
+        }
     }
 
     /// What the statement makes, changes or drops; null if that is a keyspace.
@@ -147,6 +162,9 @@ public final class DdlAnalyzer {
         return switch (statement) {
             case CreateKeyspace _, AlterKeyspace _, DropKeyspace _ -> null;
             case CreateTable create -> create.name();
+            case CopyTable copy -> copy.name();
+            case Annotate annotate ->
+                    annotate.target() == AnnotationTarget.KEYSPACE ? null : annotate.name();
             case AlterTable alter -> alter.name();
             case DropTable drop -> drop.name();
             case CreateType create -> create.name();

@@ -5,6 +5,8 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.SchemaTransformation;
+import io.helenus.engine.schema.TableOptions;
+import io.helenus.engine.schema.TableSchema;
 import org.jspecify.annotations.Nullable;
 
 /// The checks that several DDL statements share, with Cassandra's error texts.
@@ -31,6 +33,12 @@ final class DdlChecks {
     static void requireUserKeyspace(String keyspace) {
         if (SchemaNames.isLocalSystem(keyspace) || SchemaNames.isVirtualSystem(keyspace)) {
             throw CqlException.invalid("System keyspace '" + keyspace + "' is not user-modifiable");
+        }
+    }
+
+    static void requireNoCounterTtl(TableSchema table, TableOptions options) {
+        if (table.isCounter() && options.defaultTimeToLive() > 0) {
+            throw CqlException.invalid("Cannot set default_time_to_live on a table with counters");
         }
     }
 }

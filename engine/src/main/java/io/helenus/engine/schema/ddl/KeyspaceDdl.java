@@ -20,7 +20,12 @@ record KeyspaceDdl(Schema schema, DdlContext context, Consumer<String> warnings)
     private static final String DURABLE_WRITES = "durable_writes";
     private static final String SLOPPY_QUORUM = "sloppy_quorum";
     private static final String CLASS = "class";
-    private static final Set<String> KNOWN = Set.of(REPLICATION, DURABLE_WRITES, SLOPPY_QUORUM);
+
+    /// An option of Accord, which Cassandra 6 prints in every schema.
+    private static final String FAST_PATH = "fast_path";
+
+    private static final Set<String> KNOWN =
+            Set.of(REPLICATION, DURABLE_WRITES, SLOPPY_QUORUM, FAST_PATH);
 
     @Nullable SchemaTransformation create(CreateKeyspace create) {
         String name = create.name().text();
@@ -82,7 +87,10 @@ record KeyspaceDdl(Schema schema, DdlContext context, Consumer<String> warnings)
         return DdlChecks.skipOrFail(ifExists, "Keyspace '" + name + "' doesn't exist");
     }
 
-    private static Properties properties(Properties properties) {
+    private Properties properties(Properties properties) {
+        if (properties.has(FAST_PATH)) {
+            warnings.accept("Keyspace option '" + FAST_PATH + "' has no effect.");
+        }
         properties.requireKnown(KNOWN);
         Map<String, String> replication = properties.map(REPLICATION);
         if (replication != null && !replication.containsKey(CLASS)) {

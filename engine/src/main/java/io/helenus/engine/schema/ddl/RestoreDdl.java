@@ -71,7 +71,7 @@ public record RestoreDdl(
         }
         TableSchema.Builder table =
                 source.copyAs(keyspace, name, context.newId(schema, null), t -> inTarget(t, into));
-        moveMasks(table, into);
+        moveMasks(source, table, into);
         copyIndexes(table, into, warnings);
         return missing.isEmpty()
                 ? new DdlPlan(
@@ -101,7 +101,7 @@ public record RestoreDdl(
     }
 
     /// The target keyspace's type of that name, or else the type as it will be created there.
-    private static UserType inTarget(UserType type, KeyspaceSchema into) {
+    static UserType inTarget(UserType type, KeyspaceSchema into) {
         return Objects.requireNonNullElseGet(
                 into.type(type.name()),
                 () ->
@@ -148,18 +148,18 @@ public record RestoreDdl(
     }
 
     /// A user-defined masking function has to be in the keyspace of its table.
-    private void moveMasks(TableSchema.Builder table, KeyspaceSchema into) {
+    static void moveMasks(TableSchema source, TableSchema.Builder table, KeyspaceSchema into) {
         for (ColumnSchema column : table.build().columns()) {
             MaskSchema mask = column.mask();
             if (mask == null || mask.keyspace().equals(SchemaNames.SYSTEM)) {
                 continue;
             }
-            MaskSchema moved = new MaskSchema(keyspace, mask.function(), mask.arguments());
+            MaskSchema moved = new MaskSchema(into.name(), mask.function(), mask.arguments());
             List<FunctionSchema> functions = into.functions().functionsNamed(mask.function());
             if (functions.stream().noneMatch(function -> masks(function, moved, column))) {
                 throw CqlException.invalid(
                         "Column %s of %s was masked with %s; create that function in keyspace %s first"
-                                .formatted(column.name(), source, mask, keyspace));
+                                .formatted(column.name(), source, mask, into.name()));
             }
             table.masked(column.name(), moved);
         }

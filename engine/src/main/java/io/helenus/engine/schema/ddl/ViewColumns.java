@@ -6,6 +6,7 @@ import io.helenus.cql.ast.PrimaryKey;
 import io.helenus.cql.ast.Select;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.ColumnAttributes;
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.SchemaNames;
@@ -107,7 +108,8 @@ final class ViewColumns {
                 position,
                 column.type(),
                 descending,
-                column.mask());
+                column.mask(),
+                ColumnAttributes.NONE);
     }
 
     private ColumnSchema keyColumn(String column, Set<String> seen) {
@@ -207,7 +209,7 @@ final class ViewColumns {
         clustering.forEach(builder::column);
         for (ColumnSchema column : selected.values()) {
             if (!isInKey(column)) {
-                builder.column(column);
+                builder.column(column.withAttributes(ColumnAttributes.NONE));
             }
         }
         return builder.options(options)

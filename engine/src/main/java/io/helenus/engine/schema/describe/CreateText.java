@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -111,7 +112,7 @@ final class CreateText {
         if (internals) {
             table.dropped().values().forEach(dropped -> appendDrop(text, table, dropped));
         }
-        return text.toString();
+        return AnnotationText.after(text.toString(), AnnotationText.of(table));
     }
 
     /// @param ifMissing whether it may run again
@@ -168,7 +169,14 @@ final class CreateText {
                 + " "
                 + column.type().cqlName()
                 + (column.isStatic() && !table.isCompact() ? " static" : "")
-                + (column.mask() == null ? "" : " MASKED WITH " + column.mask());
+                + (column.mask() == null ? "" : " MASKED WITH " + column.mask())
+                + check(column);
+    }
+
+    private static String check(ColumnSchema column) {
+        StringJoiner text = new StringJoiner(" AND ", " CHECK ", "").setEmptyValue("");
+        column.attributes().constraints().forEach(each -> text.add(each.text(column.name())));
+        return text.toString();
     }
 
     static String primaryKey(TableSchema table) {

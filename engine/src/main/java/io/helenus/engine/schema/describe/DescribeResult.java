@@ -193,11 +193,20 @@ public record DescribeResult(List<Column> columns, List<byte[][]> rows) {
         }
 
         private static byte[][] row(KeyspaceSchema keyspace) {
-            return row(keyspace.name(), "keyspace", keyspace.name(), CreateText.keyspace(keyspace));
+            return row(
+                    keyspace.name(),
+                    "keyspace",
+                    keyspace.name(),
+                    AnnotationText.after(
+                            CreateText.keyspace(keyspace), AnnotationText.of(keyspace)));
         }
 
-        private static byte[][] row(UserType type) {
-            return row(type.keyspace(), "type", type.name(), CreateText.type(type));
+        private static byte[][] row(UserType type, KeyspaceSchema keyspace) {
+            return row(
+                    type.keyspace(),
+                    "type",
+                    type.name(),
+                    AnnotationText.after(CreateText.type(type), AnnotationText.of(type, keyspace)));
         }
 
         /// All overloads of a function or aggregate.
@@ -270,7 +279,7 @@ public record DescribeResult(List<Column> columns, List<byte[][]> rows) {
         private List<byte[][]> contents(KeyspaceSchema keyspace) {
             List<byte[][]> rows = new ArrayList<>();
             rows.add(row(keyspace));
-            keyspace.typesInDependencyOrder().forEach(type -> rows.add(row(type)));
+            keyspace.typesInDependencyOrder().forEach(type -> rows.add(row(type, keyspace)));
             rows.addAll(FunctionText.functions(keyspace));
             rows.addAll(FunctionText.aggregates(keyspace));
             keyspace.tables().values().stream()
@@ -338,7 +347,7 @@ public record DescribeResult(List<Column> columns, List<byte[][]> rows) {
                     if (type == null) {
                         throw absent("User defined type '%s' not found in '%s'", name, keyspace);
                     }
-                    yield row(type);
+                    yield row(type, keyspace);
                 }
                 case INDEX -> {
                     byte[][] index = index(keyspace, name);

@@ -21,7 +21,7 @@ public final class SnapshotText {
         for (String type : typesOf(table, keyspace)) {
             text.append(type).append("\n\n");
         }
-        text.append(RestoreText.of(table));
+        text.append(AnnotationText.after(RestoreText.of(table), AnnotationText.of(table)));
         for (IndexSchema index : table.indexes().values()) {
             text.append("\n\n").append(CreateText.index(table, index, true));
         }
@@ -33,7 +33,8 @@ public final class SnapshotText {
         return keyspace.typesInDependencyOrder().stream()
                 .filter(type -> table.referencesUserType(type.name()))
                 .map(type ->
-                        CreateText.type(type)
+                        AnnotationText.after(
+                                        CreateText.type(type), AnnotationText.of(type, keyspace))
                                 .replaceFirst("^CREATE TYPE ", "CREATE TYPE IF NOT EXISTS "))
                 .toList();
     }

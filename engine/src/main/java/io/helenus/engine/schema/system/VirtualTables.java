@@ -22,6 +22,8 @@ public final class VirtualTables {
             keyspace.tables().values().forEach(table -> put(ComputedTable.of(table, _ -> {})));
         }
         SchemaProjection.tables(schema).forEach(this::put);
+        put(AnnotationTables.of(schema, false));
+        put(AnnotationTables.of(schema, true));
         added.forEach(this::put);
     }
 

@@ -106,6 +106,13 @@ record AuditTarget(AuditType type, @Nullable String keyspace, @Nullable String s
             case SchemaStatement.AlterKeyspace s -> keyspace(AuditType.ALTER_KEYSPACE, s.name());
             case SchemaStatement.DropKeyspace s -> keyspace(AuditType.DROP_KEYSPACE, s.name());
             case SchemaStatement.CreateTable s -> in(AuditType.CREATE_TABLE, s.name(), inUse);
+            case SchemaStatement.CopyTable s -> in(AuditType.CREATE_TABLE, s.name(), inUse);
+            case SchemaStatement.Annotate s ->
+                    switch (s.target()) {
+                        case KEYSPACE -> keyspace(AuditType.ALTER_KEYSPACE, s.name().name());
+                        case TABLE, COLUMN -> in(AuditType.ALTER_TABLE, s.name(), inUse);
+                        case TYPE, FIELD -> in(AuditType.ALTER_TYPE, s.name(), inUse);
+                    };
             case SchemaStatement.AlterTable s -> in(AuditType.ALTER_TABLE, s.name(), inUse);
             case SchemaStatement.DropTable s -> in(AuditType.DROP_TABLE, s.name(), inUse);
             case SchemaStatement.CreateIndex s -> in(AuditType.CREATE_INDEX, s.table(), inUse);
@@ -137,7 +144,8 @@ record AuditTarget(AuditType type, @Nullable String keyspace, @Nullable String s
             case AuthStatement.RevokePermissions s -> on(AuditType.REVOKE, s.resource(), inUse);
             case AuthStatement.GrantRole _ -> global(AuditType.GRANT);
             case AuthStatement.RevokeRole _ -> global(AuditType.REVOKE);
-            case AuthStatement.ListRoles _ -> global(AuditType.LIST_ROLES);
+            case AuthStatement.ListRoles _, AuthStatement.ListSuperusers _ ->
+                    global(AuditType.LIST_ROLES);
             case AuthStatement.ListUsers _ -> global(AuditType.LIST_USERS);
             case AuthStatement.ListPermissions _ -> global(AuditType.LIST_PERMISSIONS);
             case AuthStatement.AddIdentity _ -> global(AuditType.CREATE_IDENTITY);

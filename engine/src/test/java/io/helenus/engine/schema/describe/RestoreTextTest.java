@@ -26,6 +26,9 @@ class RestoreTextTest {
 
     static Stream<History> histories() {
         return Stream.of(
+                new History(
+                        "(k int CHECK k > -1 PRIMARY KEY, z text NOT NULL, a text CHECK REGEXP() != 'it''s')",
+                        List.of("RENAME k TO \"K\"", "DROP z", "ADD z text CHECK JSON")),
                 new History("(k int PRIMARY KEY, v text)", List.of()),
                 new History(
                         "(z text, k int, b map<int, text>, a text, PRIMARY KEY (k))", List.of()),

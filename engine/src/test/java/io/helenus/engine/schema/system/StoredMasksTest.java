@@ -59,13 +59,13 @@ class StoredMasksTest {
         schema = SentSchema.apply(schema, new CreateTable(table));
         ColumnSchema point =
                 new ColumnSchema(
-                        2,
-                        "p",
-                        ColumnKind.REGULAR,
-                        ColumnSchema.NO_POSITION,
-                        POINT.freeze(),
-                        false,
-                        REPLACE);
+                                2,
+                                "p",
+                                ColumnKind.REGULAR,
+                                ColumnSchema.NO_POSITION,
+                                POINT.freeze(),
+                                false)
+                        .withMask(REPLACE);
         schema = SentSchema.apply(schema, new AddColumns("ks", "t", List.of(point)));
         schema = SentSchema.apply(schema, new AddField("ks", "point", "y", NativeType.INT));
         assertThat(mask(schema, "t", "p"))

@@ -153,7 +153,7 @@ final class TableLoad {
         if (!files.isEmpty()) {
             SSTableLoader loader = SSTableLoader.prepare(target);
             loadedBytes = () -> before + Math.min(bytes, loader.progress().done());
-            var _ = loader.load(files);
+            var _ = loader.restore(files);
         }
         loadedBytes = () -> before + bytes;
     }

@@ -66,6 +66,9 @@ record TargetCluster(CqlContact contact, PrintWriter warnings) {
                         "Cannot create keyspace %s: %s. To restore with another replication, create the keyspace first"
                                 .formatted(keyspace.name(), rejection));
             }
+            for (String statement : KeyspaceText.annotations(keyspace)) {
+                execute(statement);
+            }
         }
         // A column's mask may be a user-defined function.
         boolean hasMasks =

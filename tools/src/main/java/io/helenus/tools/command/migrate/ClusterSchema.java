@@ -61,6 +61,13 @@ record ClusterSchema(
                         cluster.execute("DESCRIBE " + name).getFirst().text("create_statement"));
             }
         }
-        return new SchemaParser(rows, maskedTables, selection).parse();
+        DescribedSchema described = new DescribedSchema();
+        SchemaParser parser = new SchemaParser(rows, maskedTables, selection);
+        if (!parser.isScylla()) {
+            for (SystemRow row : parser.selected("keyspaces")) {
+                described.read(cluster, row.text("keyspace_name"), selection);
+            }
+        }
+        return parser.parse(described);
     }
 }

@@ -111,7 +111,7 @@ record RowMigration(
                 "a missing write time is that of --assumed-writetime, and a missing TTL the row's");
         Endpoint writes = target.at(writeLevel(other, !table.isIdempotent()));
         boolean hasWriteIds =
-                (!table.isIdempotent() || other.isTransactional())
+                (!table.isIdempotent() || other.isTransactional() || other.hasConstraints())
                         && WriteIds.areSupported(target, other);
         if (!hasWriteIds && (other.keepsSiblings() || other.isTransactional())) {
             throw new CommandFailure(

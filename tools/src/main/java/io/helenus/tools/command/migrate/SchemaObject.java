@@ -23,7 +23,8 @@ record SchemaObject(
         AGGREGATE,
         TABLE,
         INDEX,
-        MATERIALIZED_VIEW;
+        MATERIALIZED_VIEW,
+        ANNOTATION;
 
         String keyword() {
             return name().replace('_', ' ');

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Builds a [ClusterSchema] from the rows of `system_schema` of Cassandra 3.0 to 5.0, ScyllaDB or Helenus.
+/// Builds a [ClusterSchema] from the rows of `system_schema` of Cassandra 3.0 to 6, ScyllaDB or Helenus.
 final class SchemaParser {
     static final String CONFLICT_RESOLUTION = "conflict_resolution";
     static final String TRANSACTIONAL_MODE = "transactional_mode";
@@ -47,6 +47,7 @@ final class SchemaParser {
                     "flags",
                     "extensions",
                     "include_all_columns",
+                    "fast_path",
                     "where_clause",
                     "read_repair_chance",
                     "dclocal_read_repair_chance");
@@ -80,14 +81,15 @@ final class SchemaParser {
         selected("types").forEach(row -> typeRows.put(name(row, "type_name"), row));
     }
 
-    ClusterSchema parse() {
+    ClusterSchema parse(DescribedSchema described) {
         selected("keyspaces").forEach(this::addKeyspace);
         typeRows.values().forEach(row -> userType(keyspace(row), row.text("type_name")));
         selected("functions").forEach(this::addFunction);
         selected("aggregates").forEach(this::addAggregate);
-        selected("tables").forEach(this::addTable);
+        selected("tables").forEach(row -> addTable(row, described));
         ofSelectedTables("indexes", "table_name", "index_name").forEach(this::addIndex);
         ofSelectedTables("views", "base_table_name", "view_name").forEach(this::addView);
+        described.annotations.forEach(this::add);
         ofSelectedTables("triggers", "table_name", "trigger_name")
                 .forEach(row ->
                         omissions.add(
@@ -109,7 +111,7 @@ final class SchemaParser {
         return rows.getOrDefault(table, List.of());
     }
 
-    private List<SystemRow> selected(String table) {
+    List<SystemRow> selected(String table) {
         return all(table).stream()
                 .filter(row -> selection.hasKeyspace(keyspace(row)))
                 .sorted(Comparator.comparing(SchemaParser::keyspace))
@@ -232,7 +234,11 @@ final class SchemaParser {
     }
 
     private TableDefinition definition(
-            SystemRow row, String name, boolean isCompact, boolean isStaticCompact) {
+            SystemRow row,
+            String name,
+            boolean isCompact,
+            boolean isStaticCompact,
+            boolean hasConstraints) {
         List<Column> clustering = columns(name, "clustering");
         List<Column> statics = columns(name, "static");
         List<Column> regulars = columns(name, "regular");
@@ -252,12 +258,13 @@ final class SchemaParser {
                 regulars,
                 isCompact,
                 maskedTables.containsKey(name),
+                hasConstraints,
                 row.number("default_time_to_live"),
                 "siblings".equals(row.map("extensions").get(CONFLICT_RESOLUTION)),
                 row.map("extensions").containsKey(TRANSACTIONAL_MODE));
     }
 
-    private void addTable(SystemRow row) {
+    private void addTable(SystemRow row, DescribedSchema described) {
         String tableName = row.text("table_name");
         String name = name(row, "table_name");
         if (!selection.hasTable(keyspace(row), tableName)
@@ -273,7 +280,8 @@ final class SchemaParser {
                         row,
                         name,
                         isDense || !flags.contains("compound"),
-                        !isDense && !flags.contains("compound"));
+                        !isDense && !flags.contains("compound"),
+                        described.constrained.containsKey(name));
         if (table.partitionKey().stream()
                 .anyMatch(column -> column.name().equals("\"cdc$stream_id\""))) {
             omissions.add("ScyllaDB's CDC log " + name);
@@ -289,8 +297,11 @@ final class SchemaParser {
             options.keySet().retainAll(Set.of("comment", "default_time_to_live"));
         }
         addExtensions(row, name, options);
+        options.putAll(described.options.getOrDefault(name, Map.of()));
         tables.put(name, table);
-        String body = "CREATE TABLE IF NOT EXISTS %s (\n%s\n)".formatted(name, columnList(table));
+        String body =
+                "CREATE TABLE IF NOT EXISTS %s (\n%s\n)"
+                        .formatted(name, columnList(table, described));
         add(new SchemaObject(Kind.TABLE, name, body, clauses(table), options));
     }
 
@@ -314,8 +325,9 @@ final class SchemaParser {
         }
     }
 
-    private String columnList(TableDefinition table) {
-        String described = maskedTables.get(table.name());
+    private String columnList(TableDefinition table, DescribedSchema schema) {
+        String described =
+                schema.constrained.getOrDefault(table.name(), maskedTables.get(table.name()));
         if (described != null) {
             return described.substring(
                     described.indexOf("(\n") + 2, described.indexOf("\n) WITH "));
@@ -394,7 +406,7 @@ final class SchemaParser {
             return;
         }
         String name = name(row, "view_name");
-        TableDefinition view = definition(row, name, false, false);
+        TableDefinition view = definition(row, name, false, false, false);
         List<Column> columns =
                 Stream.concat(view.primaryKey().stream(), view.regulars().stream()).toList();
         String body =
@@ -412,7 +424,7 @@ final class SchemaParser {
         add(new SchemaObject(Kind.MATERIALIZED_VIEW, name, body, clauses(view), options));
     }
 
-    private boolean isScylla() {
+    boolean isScylla() {
         return all("tables").stream()
                 .anyMatch(row ->
                         keyspace(row).equals("system_schema")

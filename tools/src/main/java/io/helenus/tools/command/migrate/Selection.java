@@ -10,9 +10,14 @@ import picocli.CommandLine;
 
 /// The keyspaces and tables that `--include` and `--exclude` select. Names are `keyspace` or `keyspace.table`, as stored.
 record Selection(Set<String> included, Set<String> excluded) {
-    /// The internal keyspaces of ScyllaDB that Cassandra does not have.
-    private static final Set<String> SCYLLA_KEYSPACES =
-            Set.of("system_auth_v2", "system_distributed_everywhere", "system_replicated_keys");
+    /// The internal keyspaces of ScyllaDB and Cassandra 6 that Helenus does not have.
+    private static final Set<String> FOREIGN_KEYSPACES =
+            Set.of(
+                    "system_auth_v2",
+                    "system_distributed_everywhere",
+                    "system_replicated_keys",
+                    "system_accord",
+                    "system_cluster_metadata");
 
     private static final Pattern NAME = Pattern.compile("(\\w+|\"\\w+\")(\\.(\\w+|\"\\w+\"))?");
 
@@ -35,7 +40,7 @@ record Selection(Set<String> included, Set<String> excluded) {
 
     static boolean isSystem(String keyspace) {
         return SchemaNames.isSystem(keyspace)
-                || SCYLLA_KEYSPACES.contains(keyspace)
+                || FOREIGN_KEYSPACES.contains(keyspace)
                 || ManagedService.isInternal(keyspace);
     }
 

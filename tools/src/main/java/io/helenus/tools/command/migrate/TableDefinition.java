@@ -22,6 +22,7 @@ record TableDefinition(
         List<Column> regulars,
         boolean isCompact,
         boolean isMasked,
+        boolean hasConstraints,
         int defaultTtl,
         boolean keepsSiblings,
         boolean isTransactional) {

@@ -5,8 +5,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
 
-/// The part of `CompressionInfo.db` before the chunk offsets. A string is a u16 length and its bytes.
+/// `CompressionInfo.db` without the chunk offsets. A string is a u16 length and its bytes.
 ///
 /// | field                 | type                  | meaning                                                |
 /// |-----------------------|-----------------------|--------------------------------------------------------|
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 /// | max compressed length | i32, from version `na`| a chunk of at least this length is stored uncompressed |
 /// | data length           | i64                   | before compression                                     |
 /// | offsets               | i32 n, n i64          | of the chunks in `Data.db`                             |
+/// | dictionary, optional  | u8, i64, i32 n, bytes | Cassandra 6: kind, id, length, content; then a CRC32C  |
 ///
 /// @param dictionary empty if there is none
 record CompressionInfo(
@@ -30,7 +32,8 @@ record CompressionInfo(
 
     /// Leaves the input at the first offset.
     static CompressionInfo read(Path file, ByteInput in, FormatVersion version) throws IOException {
-        Compressor compressor = Compressor.named(file, in.readText(in.readUnsignedShort()));
+        String className = in.readText(in.readUnsignedShort());
+        Compressor compressor = Compressor.named(file, className);
         SortedMap<String, byte[]> parts = new TreeMap<>(); // their numbers are padded with zeros
         for (int options = in.readInt(); options > 0; options--) {
             String name = in.readText(in.readUnsignedShort());
@@ -51,8 +54,44 @@ record CompressionInfo(
                     "the file is corrupt: %d chunks of %d bytes cannot hold %d bytes"
                             .formatted(chunkCount, chunkLength, dataLength));
         }
+        if (className.endsWith("ZstdDictionaryCompressor")) {
+            dictionary.writeBytes(
+                    trailingDictionary(file, Math.toIntExact(in.position()), chunkCount));
+        }
         return new CompressionInfo(
                 compressor, dictionary, chunkLength, maxCompressed, dataLength, chunkCount);
+    }
+
+    /// Empty if the file was written before a dictionary was trained. The checksum covers the id in little-endian order.
+    private static byte[] trailingDictionary(Path file, int headerBytes, int chunkCount)
+            throws IOException {
+        try (ByteInput in = ByteInput.open(file)) {
+            int _ = in.take(headerBytes);
+            for (int i = 0; i < chunkCount; i++) {
+                long _ = in.readLong();
+            }
+            if (in.isAtEnd()) {
+                return new byte[0];
+            }
+            CRC32C crc = new CRC32C();
+            crc.update(
+                    new ByteWriter()
+                            .writeByte(in.readUnsignedByte())
+                            .writeLong(Long.reverseBytes(in.readLong()))
+                            .toArray());
+            int length = in.readInt();
+            if (length < 0 || length > CHUNK_BYTES_MAX) {
+                throw in.corrupt(
+                        "the dictionary has %d bytes, the limit is %d"
+                                .formatted(length, CHUNK_BYTES_MAX));
+            }
+            byte[] dictionary = in.readBytes(length);
+            crc.update(dictionary);
+            if ((int) crc.getValue() != in.readInt()) {
+                throw in.corrupt("checksum mismatch in the dictionary");
+            }
+            return dictionary;
+        }
     }
 
     /// Validates a chunk length that `file` states.

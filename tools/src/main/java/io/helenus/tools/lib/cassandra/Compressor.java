@@ -38,7 +38,7 @@ enum Compressor {
             case "LZ4Compressor", "LZ4WithDictsCompressor" -> LZ4;
             case "SnappyCompressor" -> SNAPPY;
             case "DeflateCompressor" -> DEFLATE;
-            case "ZstdCompressor", "ZstdWithDictsCompressor" -> ZSTD;
+            case "ZstdCompressor", "ZstdWithDictsCompressor", "ZstdDictionaryCompressor" -> ZSTD;
             case "NoopCompressor" -> NOOP;
             default ->
                     throw new CassandraFileException(

@@ -10,7 +10,9 @@ enum FormatVersion {
     /// Cassandra 3.x and ScyllaDB. `ms` and `mt` are ScyllaDB's `me` with trie indexes.
     CASSANDRA_3("ma", "mb", "mc", "md", "me", "ms", "mt"),
     CASSANDRA_4("na", "nb"),
-    CASSANDRA_5("oa", "da");
+
+    /// `pa` and `ea` are those of Cassandra 6, which only appends a dictionary to `CompressionInfo.db`.
+    CASSANDRA_5("oa", "da", "pa", "ea");
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
     private final List<String> names;

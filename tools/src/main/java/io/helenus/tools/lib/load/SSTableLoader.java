@@ -119,6 +119,16 @@ public final class SSTableLoader {
     ///
     /// @throws LoadException otherwise; it names each replica that failed
     public LoadResult load(List<Path> paths) throws IOException, InterruptedException {
+        return send(paths, true);
+    }
+
+    /// Like [#load], for the files of a backup, whose rows may be older than the table's constraints.
+    public LoadResult restore(List<Path> paths) throws IOException, InterruptedException {
+        return send(paths, false);
+    }
+
+    private LoadResult send(List<Path> paths, boolean checksConstraints)
+            throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         BulkSchema schema = BulkSchema.of(table.definition(), () -> 0);
         for (Path path : paths) {
@@ -132,6 +142,11 @@ public final class SSTableLoader {
         TableSchema numbered =
                 schema.numberedAs(settings.keyspace(), settings.table(), table.header())
                         .table(settings.keyspace(), settings.table());
+        if (checksConstraints && numbered.hasConstraints()) {
+            for (SourceFile file : files) {
+                file.requireConstraints(settings.files(), numbered);
+            }
+        }
         try (FileDistributor distributor =
                 new FileDistributor(numbered, progress, settings.files(), settings.work())) {
             sendUntilStable(distributor);

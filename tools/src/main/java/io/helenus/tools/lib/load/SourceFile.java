@@ -1,6 +1,7 @@
 package io.helenus.tools.lib.load;
 
 import io.helenus.cql.CqlWords;
+import io.helenus.engine.query.constraint.SSTableConstraints;
 import io.helenus.engine.schema.DroppedColumn;
 import io.helenus.engine.schema.InvalidSchemaBytesException;
 import io.helenus.engine.schema.TableSchema;
@@ -49,6 +50,14 @@ final class SourceFile {
         boolean needsRenumbering = !hasSameNumbers(files, path, table, schema, columns);
         try (BlockFile file = files.open(path)) {
             return new SourceFile(path, file.size(), needsRenumbering);
+        }
+    }
+
+    void requireConstraints(SSTableFiles files, TableSchema table) throws IOException {
+        try (SSTableReader reader = SSTableReader.open(files, path, new BlockCache(CACHE_BYTES))) {
+            new SSTableConstraints(table).accept(reader);
+        } catch (IllegalArgumentException | CorruptSSTableException e) {
+            throw new LoadException(path + ": " + e.getMessage(), e);
         }
     }
 

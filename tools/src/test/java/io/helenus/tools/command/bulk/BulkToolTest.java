@@ -60,6 +60,36 @@ class BulkToolTest extends BulkToolFixture {
                 .containsExactly("[v=1]", "[v=2]");
     }
 
+    @Test
+    void constraintsHoldForRowsAndForFilesOfAnotherSchema() throws IOException {
+        String checked =
+                "CREATE TABLE ks.cities (k int, c text CHECK LENGTH() = 1, v int NOT NULL CHECK v > 0, w int, PRIMARY KEY (k, c))";
+        assertThat(
+                        write(
+                                file("schema.cql", checked),
+                                file("rows.csv", "k,c,v\n1,a,1\n2,a,0\n3,a,\n4,ab,1\n")))
+                .isOne();
+        assertThat(out).contains("Rows written   1", "Rejected       3");
+
+        EmbeddedSession session = start(Map.of(), KEYSPACE, checked);
+        List<String> values = List.of("'a', 0", "'a', null", "'ab', 1", "'a', 1");
+        List<String> outcomes = List.of("v > 0", "is null", "length of 2", "Loaded         1");
+        for (int i = 0; i < values.size(); i++) {
+            var _ =
+                    session.execute(
+                            "CREATE TABLE ks.t%d (k int, c text, w int, v int, PRIMARY KEY (k, c))"
+                                    .formatted(i));
+            var _ =
+                    session.execute(
+                            "INSERT INTO ks.t%1$d (k, w, c, v) VALUES (%1$d, 0, %2$s)"
+                                    .formatted(i, values.get(i)));
+            var _ = session.execute("DELETE FROM ks.t%d WHERE k = 9 AND c = 'long'".formatted(i));
+            int _ = loadSnapshot("t" + i, "cities");
+            assertThat(out + err).contains(outcomes.get(i));
+        }
+        assertThat(rows("SELECT k FROM ks.cities")).containsExactly("[k=3]");
+    }
+
     private int loadSnapshot(String from, String into) throws IOException {
         TableStore table =
                 Objects.requireNonNull(node).storage().tables().stream()

@@ -417,4 +417,23 @@ class MigrateTest {
                         "secret");
         assertThat(run(same, logins).fails().err()).contains("the same cluster");
     }
+
+    @Test
+    void copiesConstraintsAndAnnotations() throws Exception {
+        createKeyspace(
+                "checked",
+                "CREATE TYPE checked.u (x int)",
+                "CREATE TABLE checked.t (k int PRIMARY KEY, a int NOT NULL, b int CHECK b > 0) WITH auto_repair = {'priority': 2}",
+                "COMMENT ON KEYSPACE checked IS 'a'",
+                "COMMENT ON FIELD checked.u.x IS 'b'",
+                "SECURITY LABEL ON COLUMN checked.t.a IS 'c'",
+                "INSERT INTO checked.t (k, a, b) VALUES (1, 1, 1)",
+                "UPDATE checked.t SET a = 2 WHERE k = 1");
+
+        migrate("--include checked --only schema,rows").succeeds();
+
+        assertThat(rows(target, "DESCRIBE checked").toString())
+                .isEqualTo(rows(source, "DESCRIBE checked").toString().replace("'old'", "'new'"));
+        assertEqualResults("SELECT a, b, writetime(a), writetime(b) FROM checked.t");
+    }
 }

@@ -74,7 +74,8 @@ class SchemaParserTest {
                                 List.of(row("ks", "view_name", "i_index", "base_table_name", "t")));
 
         ClusterSchema schema =
-                new SchemaParser(rows, Map.of(), new Selection(Set.of(), Set.of())).parse();
+                new SchemaParser(rows, Map.of(), new Selection(Set.of(), Set.of()))
+                        .parse(new DescribedSchema());
 
         assertThat(schema.objects()).containsOnlyKeys("keyspace ks", "table ks.t", "index ks.i");
         assertThat(schema.objects().get("table ks.t").options()).containsOnlyKeys("comment");

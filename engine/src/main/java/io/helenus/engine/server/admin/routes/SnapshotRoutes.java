@@ -1,6 +1,7 @@
 package io.helenus.engine.server.admin.routes;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.query.constraint.SSTableConstraints;
 import io.helenus.engine.schema.ChangeLogTable;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -290,6 +291,7 @@ public final class SnapshotRoutes {
         ClusterState state = node.cluster().state();
         KeyspaceSchema keyspace = state.schema().keyspace(table.schema().keyspace());
         importer = importer.checkingContent(new FormatCheck(state.featureLevel()));
+        importer = importer.checkingContent(new SSTableConstraints(table.schema()));
         if (!checksTokens || keyspace == null) {
             return importer;
         }

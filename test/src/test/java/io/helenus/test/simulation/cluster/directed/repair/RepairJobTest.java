@@ -187,4 +187,22 @@ final class RepairJobTest {
 
         assertThat(script.finds(script.node(2), ALL, 1)).isFalse();
     }
+
+    @Test
+    void theScheduleSkipsATableThatDisablesAutoRepair(Script script) {
+        script.settings.put("auto_repair_enabled", "true");
+        script.start(
+                3,
+                "ALTER TABLE kv WITH gc_grace_seconds = 6 AND auto_repair = {'full_enabled': false, 'incremental_enabled': false}");
+        script.insert(script.node(0), ALL, ROWS);
+        script.sleep(20 * SECOND);
+        assertThat(status(script, script.node(0)).real("verified_fraction")).isZero();
+
+        script.execute(ALL, "ALTER TABLE kv WITH auto_repair = {'full_enabled': false}");
+
+        script.await(
+                "the table is verified",
+                120,
+                () -> status(script, script.node(0)).real("verified_fraction") == 1);
+    }
 }

@@ -1,0 +1,11 @@
+/// Enforces column constraints on encoded rows. The plan of every INSERT and UPDATE passes each row that it encodes to
+/// [io.helenus.engine.query.constraint.TableConstraints], so batches, LWTs, transactions and the bulk writer need no
+/// checks of their own, and computed values are checked like bound ones.
+/// [io.helenus.engine.query.constraint.SSTableConstraints] does the same for the rows of a file that is loaded.
+///
+/// Replicas check nothing: hints, repair, streaming and restores copy rows that may be older than a constraint.
+/// A table without constraints has no checker. Any thread.
+@NullMarked
+package io.helenus.engine.query.constraint;
+
+import org.jspecify.annotations.NullMarked;
