@@ -91,13 +91,13 @@
 # min_free_space_per_drive: 50MiB
 
 # Warn when the data disk is 80 % full, take no new token ranges at 85 %, and reject writes other than deletions at
-# 95 %. A node with little data on a large disk needs less free space; see tools/DISKS.md.
+# 95 %. A node with little data on a large disk needs less free space; see manual/operate/disks.md.
 # disk_protection_enabled: true
 
 ## Memory. The values below are for a heap of 1 GiB.
 
 # The memory of the whole process, from which the launcher derives the heap. Default: follows the heap, which is -Xmx,
-# or half of the container or host. The next five settings are parts of it; see "Memory" in conf/README.md.
+# or half of the container or host. The next five settings are parts of it; see "Memory" in manual/operate/configuration.md.
 # memory_total: 1316MiB
 
 # Memtables. Default: a quarter of the heap. Flushing starts when half of it is used.
@@ -145,7 +145,7 @@
 # seeds: []
 
 # Whether the first of the seeds creates the cluster when it is new and the other seeds are not running, so
-# that nodes can start one after another. With false, it waits for all of them (tools/CLUSTERS.md).
+# that nodes can start one after another. With false, it waits for all of them (manual/operate/clusters.md).
 # first_seed_starts_alone: true
 
 # The failure detector's threshold for marking a node down, from 5 (fast, with more false positives) to
@@ -192,7 +192,7 @@
 # admin_address: 127.0.0.1
 # admin_port: 7199
 
-# /metrics for Prometheus, /health/live and /health/ready; see tools/MONITORING.md. The port is read-only and has
+# /metrics for Prometheus, /health/live and /health/ready; see manual/operate/monitor.md. The port is read-only and has
 # no authentication or TLS. start_metrics defaults to start_admin, and metrics_address to admin_address. Port 0
 # picks a free port, and is the default if admin_port is 0. If metrics_port is not set and 9180 is in use, the
 # node logs a warning and starts without it.
@@ -307,7 +307,7 @@
 # stream_throughput_outbound: 0/s
 
 # Run anti-entropy repair automatically: every range within a third of its table's gc_grace_seconds, and at
-# once after this node has missed writes. Tombstones are purged only after a repair; see tools/REPAIR.md.
+# once after this node has missed writes. Tombstones are purged only after a repair; see manual/operate/repair.md.
 # auto_repair_enabled: true
 
 # The most that all automatic repairs together read on this node; 0 sets no cap. They read more slowly if
@@ -324,7 +324,7 @@
 # whether they shadow data in other SSTables, so deleted data can reappear.
 # allow_unsafe_aggressive_sstable_expiration: false
 
-# Guardrails (tools/GUARDRAILS.md) warn about or refuse the requests of everybody but superusers.
+# Guardrails (manual/operate/guardrails.md) warn about or refuse the requests of everybody but superusers.
 # -1 is no limit; sizes have a unit, such as 1MiB.
 # keyspaces_warn_threshold: -1
 # keyspaces_fail_threshold: -1
@@ -363,7 +363,7 @@
 # write_consistency_levels_warned: []
 # write_consistency_levels_disallowed: []
 
-## TLS (see tools/SECURITY.md; helenus security init writes these sections and their files)
+## TLS (see manual/operate/secure.md; helenus security init writes these sections and their files)
 
 # TLS on the native protocol port. Files may be PEM, PKCS#12 or JKS; they are reloaded when they change.
 # A relative path starts at this file's folder. On the command line: --set section.name=value.
@@ -428,7 +428,7 @@
 #       private_key_password: ""
 #       trusted_certificates: ""
 
-# How clients log in (tools/AUTHENTICATION.md): AllowAllAuthenticator, PasswordAuthenticator,
+# How clients log in (manual/operate/authentication.md): AllowAllAuthenticator, PasswordAuthenticator,
 # MutualTlsAuthenticator or MutualTlsWithPasswordFallbackAuthenticator. The short form is
 # `authenticator: PasswordAuthenticator`.
 # authenticator:
@@ -441,7 +441,7 @@
 # permissions on data are not enforced. The node is not secure until this is false again.
 # auth_transitional_mode: false
 
-# Whether permissions are enforced (engine/ROLES.md): AllowAllAuthorizer or CassandraAuthorizer. The
+# Whether permissions are enforced (manual/cql/roles.md): AllowAllAuthorizer or CassandraAuthorizer. The
 # short form is `authorizer: CassandraAuthorizer`. It needs an authenticator, as the others below do.
 # authorizer:
 #   class_name: AllowAllAuthorizer
@@ -462,7 +462,7 @@
 #     cidr_authorizer_mode: MONITOR
 #     cidr_checks_for_superusers: false
 
-# The audit log, as JSON lines (tools/AUDIT.md).
+# The audit log, as JSON lines (manual/operate/audit.md).
 # audit_logging_options:
 #   enabled: false
 #   # Cassandra's BinAuditLogger is accepted too, and writes the same JSON lines.
@@ -484,7 +484,7 @@
 #   # The oldest files are deleted above this size.
 #   max_log_size: 16GiB
 
-# Encryption at rest (tools/ENCRYPTION.md). 'helenus encryption keygen FILE' creates a key.
+# Encryption at rest (manual/operate/encryption.md). 'helenus encryption keygen FILE' creates a key.
 # transparent_data_encryption_options:
 #   # Encrypt new files. With false, the keys below only serve to read files that are still encrypted.
 #   enabled: false
@@ -494,8 +494,8 @@
 #   # Keys that some files still have after a rotation; 'nodetool encryptionstatus' shows which.
 #   previous_key_files: []
 
-# The object store for backups, point-in-time restore and cold storage (tools/BACKUP.md), the same on all nodes:
-# file:///path or s3://bucket/prefix. tools/OBJECT_STORES.md describes endpoints and credentials.
+# The object store for backups, point-in-time restore and cold storage (manual/operate/backup.md), the same on all nodes:
+# file:///path or s3://bucket/prefix. manual/operate/object-stores.md describes endpoints and credentials.
 # backup_location: ""
 
 # The cluster takes a backup in each backup_interval, such as 1d; 0s for none. Scheduled backups are deleted after
@@ -504,10 +504,10 @@
 # backup_retention: 7d
 # backup_throughput: 64MiB/s
 
-# The disk cache for the blocks of SSTables in cold storage (tools/COLD_STORAGE.md), in the data directory.
+# The disk cache for the blocks of SSTables in cold storage (manual/operate/cold-storage.md), in the data directory.
 # cold_storage_cache_size: 1GiB
 
-# How far back RESTORE TABLE can go, at least (tools/RESTORE.md). With a backup_location, each node archives its
+# How far back RESTORE TABLE can go, at least (manual/operate/restore.md). With a backup_location, each node archives its
 # writes continuously; 0s turns that off.
 # archive_retention: 7d
 
@@ -521,7 +521,7 @@
 # free space, the node releases them and records a gap in the archive.
 # archive_max_backlog: 8GiB
 
-# Slow streaming and repair while they raise the p99 latency of clients by more than half; see tools/CLUSTERS.md.
+# Slow streaming and repair while they raise the p99 latency of clients by more than half; see manual/operate/clusters.md.
 # pacing_enabled: true
 
 # How often the node deletes snapshots whose TTL has passed. "nodetool expiresnapshots" does it at once.

@@ -1,5 +1,5 @@
 # Prometheus alert rules for Helenus. They tell clusters apart by the labels job and namespace.
-# tools/MONITORING.md says what to do about each alert.
+# manual/operate/monitor.md says what to do about each alert.
 groups:
   - name: helenus
     rules:

@@ -9,7 +9,7 @@
 #   test/bench/compare.sh --report DIR
 #
 # The workloads (write,read) run in the given order after a load of --rows (2 million), and every row is verified at the
-# end. They are those of tools/BENCH.md, with 128 requests in flight; latest20 must follow timeseries. There are two more:
+# end. They are those of tools/manual/operate/load-testing.md, with 128 requests in flight; latest20 must follow timeseries. There are two more:
 #
 #   uncached  Helenus's point reads after a restart with a block cache of a third of the table. It is compared with
 #             Cassandra's "read", which goes through the page cache anyway, and always runs last.

@@ -7,7 +7,7 @@ Four writers insert numbered rows at QUORUM, first into two.events (RF 2) for N 
 then into three.events (RF 3) while a node is killed. Each of the four drivers follows both tables, prepared
 and not, in pages of three rows, and must see every acknowledged write once and in order per partition. The
 delay from acknowledgement to consumer is printed, not checked. Meanwhile `helenus changes` and the recipe of
-tools/CHANGES.md are killed and resumed.
+tools/manual/cql/change-feed.md are killed and resumed.
 
 A driver's program prints "TABLE MODE ready" after its first response, then "TABLE MODE P N EPOCH_MILLIS" for
 each change. A negative P ends a table."""
@@ -232,7 +232,7 @@ def check_tool(acknowledged: dict[Key, float], failed: set[Key]) -> None:
 
 
 def recipe_block(language: str) -> str:
-    manual = (ROOT / "tools/CHANGES.md").read_text()
+    manual = (ROOT / "tools/manual/cql/change-feed.md").read_text()
     return re.findall(f"```{language}\n(.*?)```", manual[manual.index("<!-- recipe -->"):], re.S)[0]
 
 

@@ -114,7 +114,7 @@ def create_tables() -> None:
 
 def settings(**changes: object) -> dict[str, str]:
     """The manual's example with changes, whose names have underscores for dots."""
-    example = json.loads(re.findall("```json(.*?)```", (ROOT / "tools/KAFKA.md").read_text(), re.S)[0])
+    example = json.loads(re.findall("```json(.*?)```", (ROOT / "tools/manual/operate/kafka.md").read_text(), re.S)[0])
     changes = dict[str, object](
         helenus_hosts=f"{hosts[2]},{hosts[0]}", ssl_enabled=True, ssl_truststore_type="PEM",
         ssl_truststore_location=authority, exactly_once_support="required", max_batch_size=10,

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the steps of "Securing a running cluster" in tools/SECURITY.md on three nodes, under load at QUORUM
+# Runs the steps of "Securing a running cluster" in tools/manual/operate/secure.md on three nodes, under load at QUORUM
 # (UpgradeLoad.java). Exits with 1 if a request fails, a write is lost, or the cluster is not secure afterwards.
 #
 #   test/cluster/secure.sh [--first-address IP]
@@ -63,7 +63,7 @@ done
 start_load "${load[@]}"
 step 'up the cluster is open'
 
-sed -n '/^<!-- ci:secure -->$/,/^<!-- ci:end -->$/p' "$root/tools/SECURITY.md" | grep -v '^<!--\|^```' >manual.sh
+sed -n '/^<!-- ci:secure -->$/,/^<!-- ci:end -->$/p' "$root/tools/manual/operate/secure.md" | grep -v '^<!--\|^```' >manual.sh
 # shellcheck source=/dev/null
 . ./manual.sh
 step 'end all writes of the secure application were found'

@@ -1,6 +1,6 @@
 // Takes the README's picture of a cluster under a minute of varying load. Run it on an idle machine.
 //
-//   node test/console/picture.js FIRST_ADDRESS tools/console.png
+//   node test/console/picture.js FIRST_ADDRESS tools/manual/operate/console.png
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Cluster, launchBrowser, newTab } from './fixture.js';
 

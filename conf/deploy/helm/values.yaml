@@ -1,4 +1,4 @@
-# tools/KUBERNETES.md explains these values.
+# manual/operate/kubernetes.md explains these values.
 
 # An image that you have built and pushed.
 image: helenus

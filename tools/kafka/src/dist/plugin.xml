@@ -9,7 +9,7 @@
       <source>${root.dir}/LICENSE</source>
     </file>
     <file>
-      <source>${root.dir}/tools/KAFKA.md</source>
+      <source>${root.dir}/tools/manual/operate/kafka.md</source>
     </file>
     <file>
       <source>${project.build.directory}/helenus-kafka-connect.cdx.json</source>

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// schema, `DESCRIBE` and the feature level of a schema change are derived from it.
 ///
 /// To add an option, declare it here with [#since] and give [TableOptions] a component for it. Tests then name the entries
-/// that `engine/TABLE_OPTIONS.md` and the shell's completion lack. The order of the declarations is the order in
+/// that `tools/manual/cql/table-options.md` and the shell's completion lack. The order of the declarations is the order in
 /// `DESCRIBE` and in the stored bytes, so a new option goes last.
 final class TableOption<T> {
     /// Where an option appears. An option *is set* if it differs from its default.

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TableOptionTest {
     @Test
     void theManualHasEveryOptionAsItIsDeclared() throws IOException {
-        Path page = Path.of(System.getProperty("helenus.root"), "engine", "TABLE_OPTIONS.md");
+        Path page = Path.of(System.getProperty("helenus.root"), "tools/manual/cql/table-options.md");
         List<String> declared =
                 TableOption.ALL.stream()
                         .filter(option -> !option.isInternal())

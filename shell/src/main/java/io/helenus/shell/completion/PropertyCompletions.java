@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The completions after WITH: the options of tables, keyspaces and service levels, and their values. The shell does not
-/// depend on the engine, so a test compares the table options with `engine/TABLE_OPTIONS.md`.
+/// depend on the engine, so a test compares the table options with `tools/manual/cql/table-options.md`.
 final class PropertyCompletions {
     private static final Pattern BEFORE_NAME =
             Pattern.compile(

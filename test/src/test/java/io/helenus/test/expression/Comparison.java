@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Whether two servers answer alike, apart from the differences that `engine/DIFFERENCES.md` tells.
+/// Whether two servers answer alike, apart from the differences that `tools/manual/reference/differences.md` tells.
 final class Comparison {
     private static final int READ_FAILURE = 0x1300;
 

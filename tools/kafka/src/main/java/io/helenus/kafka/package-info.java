@@ -1,4 +1,4 @@
-/// The Kafka Connect source connector. `tools/KAFKA.md` is the manual.
+/// The Kafka Connect source connector. `tools/manual/operate/kafka.md` is the manual.
 ///
 /// Each table is divided into a fixed number of [TableRange]s. A range is a source partition of Connect, so its offset stays valid
 /// when it moves to another task. A [HelenusSourceTask] polls the [RangeReader]s of its ranges in turn, on the worker's thread.

@@ -1,5 +1,5 @@
 /// Restores tables from a backup, or from an archive at a moment. `RESTORE TABLE` and `helenus backup restore` both end
-/// here. `tools/RESTORE.md` is the manual.
+/// here. `tools/manual/operate/restore.md` is the manual.
 ///
 /// | class | job |
 /// |---|---|

@@ -146,7 +146,7 @@ final class ForkDetector {
         }
         return ("The metadata log has forked: at epoch %d it differs from that of %s, and only %d of %d nodes"
                         + " confirmed this node's log. A metadata member was probably restored from an old copy;"
-                        + " see \"A forked metadata log\" in SNAPSHOTS.md")
+                        + " see \"A forked metadata log\" in manual/operate/snapshots.md")
                 .formatted(forkEpoch, diverged.values(), agreeing, all.size());
     }
 }

@@ -30,7 +30,7 @@ public final class RestoreGuard implements ClusterListener {
             LOG.warn(
                     "The data directory was restored, copied or had its file attributes changed, so this node may"
                             + " have forgotten metadata votes. It does not vote until all other metadata members"
-                            + " have responded; {} exists until then (see SNAPSHOTS.md)",
+                            + " have responded; {} exists until then (see manual/operate/snapshots.md)",
                     detector.describeMarker());
             service.recoverVotes(this::recovered);
         }

@@ -1,5 +1,5 @@
 /// Authorization of statements, and the statements about roles. Error texts and the order of checks are Cassandra's;
-/// `engine/ROLES.md` has the rules. Any thread.
+/// `tools/manual/cql/roles.md` has the rules. Any thread.
 ///
 /// | class | job |
 /// |---|---|

@@ -1,4 +1,4 @@
-/// Plans and executes `SELECT … FROM CHANGES OF table SINCE …`. `tools/CHANGES.md` describes the result for users, and
+/// Plans and executes `SELECT … FROM CHANGES OF table SINCE …`. `tools/manual/cql/change-feed.md` describes the result for users, and
 /// [io.helenus.engine.replication.changefeed.read] reads the changes.
 ///
 /// | class | purpose |

@@ -1,5 +1,5 @@
 /// Plans and executes `BEGIN TRANSACTION … COMMIT TRANSACTION`. The protocol that makes it atomic and strictly
-/// serializable is in [io.helenus.engine.replication.transaction]; the manual is `tools/TRANSACTIONS.md`.
+/// serializable is in [io.helenus.engine.replication.transaction]; the manual is `tools/manual/cql/transactions.md`.
 ///
 /// | class | job |
 /// |---|---|

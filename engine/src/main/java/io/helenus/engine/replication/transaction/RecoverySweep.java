@@ -234,7 +234,7 @@ final class RecoverySweep {
         LOG.error(
                 "Cannot decode the transaction state in system.paxos with row_key = 0x{} and cf_id = {}: {}. It is"
                         + " replaced with another replica's copy if one is intact; otherwise requests for this partition"
-                        + " fail (see TRANSACTIONS.md)",
+                        + " fail (see manual/cql/transactions.md)",
                 HexFormat.of().formatHex(partition, RowKeys.PARTITION_KEY_OFFSET, partition.length),
                 key.table(),
                 cause.getMessage());

@@ -1,5 +1,5 @@
 /// The metrics port: `/metrics` for Prometheus, and the probes `/health/live` and `/health/ready`. Plain HTTP/1.1,
-/// read-only and without authentication. `tools/MONITORING.md` is the manual.
+/// read-only and without authentication. `tools/manual/operate/monitor.md` is the manual.
 ///
 /// | class | role |
 /// |---|---|

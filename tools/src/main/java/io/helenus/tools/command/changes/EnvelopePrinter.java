@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Prints changes, snapshot rows and heartbeats in Debezium's envelope. `tools/CHANGES.md` describes the members.
+/// Prints changes, snapshot rows and heartbeats in Debezium's envelope. `tools/manual/cql/change-feed.md` describes the members.
 final class EnvelopePrinter {
     private static final ValueWriter JSON = new ValueWriter(LiteralStyle.JSON);
 

@@ -11,7 +11,7 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// One event in Debezium's envelope: a snapshot row, or a row of the feed with its images. `tools/CHANGES.md` describes the
+/// One event in Debezium's envelope: a snapshot row, or a row of the feed with its images. `tools/manual/cql/change-feed.md` describes the
 /// members; a method returns null for a member that the event lacks.
 ///
 /// @param operation that of the feed, or `snapshot`

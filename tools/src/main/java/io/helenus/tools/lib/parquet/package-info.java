@@ -1,4 +1,4 @@
-/// Parquet files for `helenus bulk`, through the Hardwood library. `tools/PARQUET.md` has the mapping of types.
+/// Parquet files for `helenus bulk`, through the Hardwood library. `tools/manual/reference/parquet.md` has the mapping of types.
 /// Each object is used by one thread.
 ///
 /// | class           | job                                                                      |

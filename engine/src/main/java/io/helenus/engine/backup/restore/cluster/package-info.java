@@ -1,5 +1,5 @@
 /// The nodes' side of `helenus backup restore`: reads what a backup or the archive defines, and starts the restore of each
-/// table in [io.helenus.engine.backup.restore]. The tool creates everything else by CQL. `tools/BACKUP.md` is the manual.
+/// table in [io.helenus.engine.backup.restore]. The tool creates everything else by CQL. `tools/manual/operate/backup.md` is the manual.
 ///
 /// | class | job |
 /// |---|---|

@@ -1,4 +1,4 @@
-/// Change feeds (`tools/CHANGES.md`).
+/// Change feeds (`tools/manual/cql/change-feed.md`).
 ///
 /// | class | role |
 /// |---|---|

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
 
-/// Checks the promises of `tools/REPAIR.md` once the faults have stopped.
+/// Checks the promises of `tools/manual/operate/repair.md` once the faults have stopped.
 record RepairChecks(Scenario scenario, Replicas replicas) {
     /// Well below the five minutes after which the schedule repairs a new table anyway.
     private static final long PROMPT_NANOS = 60 * SECOND;

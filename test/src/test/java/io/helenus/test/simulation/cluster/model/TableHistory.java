@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The visibility rules of `engine/CONSISTENCY.md` for one table.
+/// The visibility rules of `tools/manual/cql/consistency.md` for one table.
 public final class TableHistory {
     /// A `TRUNCATE`, or a `DROP` with the next `CREATE`, including their retries.
     public final class Wipe {

@@ -56,7 +56,7 @@ record Derived(Scenario scenario, Workload base, boolean hasIndex, boolean hasVi
             }
         }
         if (hasView) {
-            // The cases that engine/VIEWS.md leaves to `viewcheck --repair`.
+            // The cases that tools/manual/cql/views.md leaves to `viewcheck --repair`.
             if (!scenario.losses.isEmpty()
                     || scenario.health.had(0, Long.MAX_VALUE, Disturbance.Kind.MOVEMENT)
                             && base.hasUnknownOutcomes()) {

@@ -1,4 +1,4 @@
-/// Tables with siblings (`tools/SIBLINGS.md`). A write *covers* the versions that were returned with its context.
+/// Tables with siblings (`tools/manual/cql/siblings.md`). A write *covers* the versions that were returned with its context.
 ///
 /// - A read returns every write that it must see, unless another write covers it. In the end, that one must have been applied.
 /// - It returns no version that is covered by a write that it must see.

@@ -1,4 +1,4 @@
-/// Workloads from a user's YAML profile; `tools/BENCH.md` describes the file.
+/// Workloads from a user's YAML profile; `tools/manual/operate/load-testing.md` describes the file.
 ///
 /// A profile's data set has numbered partitions, each with numbered rows. Every value is a function of its column's name
 /// and these two numbers, so reads can be checked without a record of the writes.
