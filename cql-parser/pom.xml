@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.helenus</groupId>
     <artifactId>helenus</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>helenus-cql-parser</artifactId>
   <name>Helenus: cql-parser</name>

@@ -33,7 +33,7 @@
     <dependency>
       <groupId>io.helenus</groupId>
       <artifactId>helenus-junit</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>1.0.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
