@@ -1,0 +1,156 @@
+#!/usr/bin/python3
+"""Runs the manual's examples, and compares the output that it shows. Uses the default ports of 127.0.0.x.
+
+    test/manual/examples.py [--home DIR] [--verbose] [PAGE...]
+
+DIR is an unpacked tarball, whose programs and manual are used in place of the checkout's."""
+
+import argparse
+import itertools
+import os
+import re
+import select
+import shlex
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+
+import pages
+from pages import Example, Page
+
+PAGE_SECONDS = 400
+CQL_ERROR = re.compile(r"^<stdin>:\d+:", re.M)
+CQL_MARKER = "SELECT key AS example_{} FROM system.local;\n"
+# The shell prints the marker of a CQL block as a table.
+MARKER = re.compile(r"^ *example_(\d+) *\n(?:-+\n *local\n\n\(1 rows\)\n)?", re.M)
+
+
+def here(command: str, text: str) -> str:
+    return f"{command} <<'END_OF_EXAMPLE'\n{text}END_OF_EXAMPLE\n"
+
+
+def commands(example: Example) -> str:
+    if example.file:
+        name = shlex.quote(example.file)
+        return here(f'mkdir -p "$(dirname {name})"; cat >{name}', example.text)
+    if example.language == "yaml":
+        return here("cat >example.yaml", example.text) + "helenus config check example.yaml\n"
+    return example.text
+
+
+def script(page: Page) -> str:
+    """Consecutive CQL blocks share a shell. A later shell continues in the keyspace of the last USE."""
+    text, use = "", ""
+    for is_cql, group in itertools.groupby(page.examples, lambda e: e.language == "cql" and not e.file):
+        if is_cql:
+            cql = use + "".join(CQL_MARKER.format(example.line) + example.text for example in group)
+            use = (re.findall(r"^USE \w+;\n", cql, re.M) or [""])[-1]
+            # 2 is the status after a failed statement, which the page may show.
+            text += here("{ cqlsh || [ $? = 2 ]; }", cql)
+        else:
+            text += "".join(f"echo; echo example_{example.line}\n{commands(example)}" for example in group)
+    return text
+
+
+class Sandbox:
+    """An empty home directory in which commands run."""
+
+    def __init__(self, home: Path, directory: Path) -> None:
+        self.directory = directory
+        inherited = {name: value for name, value in os.environ.items() if name != "HELENUS_DATA"}
+        self.environment = inherited | {
+            "HOME": str(directory),
+            "PATH": f"{home}/bin:{os.environ.get('JAVA_HOME', '/usr')}/bin:/usr/bin:{os.environ['PATH']}",
+            "HELENUS_JVM_OPTS": f"-Duser.home={directory} {os.environ.get('HELENUS_JVM_OPTS', '')}",
+            "AWS_EC2_METADATA_DISABLED": "true",
+            "TZ": "UTC",
+        }
+
+    def run(self, text: str) -> tuple[int, str]:
+        # Not a pipe, which background nodes would keep open.
+        with tempfile.TemporaryFile("w+") as output:
+            status = subprocess.run(
+                ["timeout", "--foreground", str(PAGE_SECONDS), "bash", "-ec", text], cwd=self.directory,
+                env=self.environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output).returncode
+            output.seek(0)
+            return status, output.read()
+
+    def end_processes(self) -> None:
+        """Nodes detach from the shell, so they are found by the home directory that they inherited."""
+        for file in Path("/proc").glob("[0-9]*/environ"):
+            with suppress(OSError):
+                if f"HOME={self.directory}".encode() in file.read_bytes().split(b"\0"):
+                    process = os.pidfd_open(int(file.parent.name))
+                    signal.pidfd_send_signal(process, signal.SIGKILL)
+                    select.select([process], [], [], 30)  # until its ports are free
+                    os.close(process)
+
+
+@contextmanager
+def sandbox(home: Path) -> Iterator[Sandbox]:
+    with tempfile.TemporaryDirectory(prefix="helenus-manual-") as directory:
+        created = Sandbox(home, Path(directory))
+        try:
+            yield created
+        finally:
+            created.end_processes()
+
+
+def problem(example: Example, printed: str) -> str:
+    for line in printed.splitlines():
+        if example.language == "cql" and CQL_ERROR.match(line):
+            error = CQL_ERROR.sub("", line)
+            if not any(shown.strip(". ") and pages.matches([shown], error) for shown in example.output):
+                return "a statement failed"
+    return "" if pages.matches(example.output, CQL_ERROR.sub("", printed)) else "the output differs"
+
+
+def check(page: Page, place: Sandbox, verbose: bool) -> bool:
+    begun = time.monotonic()
+    status, output = place.run(script(page))
+    parts = MARKER.split(output)
+    printed = dict(zip(map(int, parts[1::2]), parts[2::2]))
+    passed = status == 0 and len(printed) == len(page.examples)
+    if not passed:
+        print(f"{page.path}: status {status} after {len(printed)} examples:\n{output[-3000:]}")
+    for example in page.examples:
+        if example.line in printed:
+            wrong = problem(example, printed[example.line])
+            passed = passed and not wrong
+            if wrong or verbose:
+                print(f"{page.path}:{example.line}: {wrong}\n{printed[example.line][:5000]}")
+    print(f"{page.path.name}: {len(page.examples)} examples {'passed' if passed else 'FAILED'}"
+          f" in {time.monotonic() - begun:.0f} s", flush=True)
+    return passed
+
+
+def main() -> bool:
+    parser = argparse.ArgumentParser(usage=__doc__)
+    parser.add_argument("--home", type=Path, default=pages.ROOT / "tools")
+    parser.add_argument("--verbose", action="store_true")
+    parser.add_argument("pages", nargs="*", type=Path)
+    arguments = parser.parse_args()
+    home = arguments.home.resolve()
+    paths = arguments.pages or [pages.ROOT / "README.md", *sorted(home.glob("manual/**/*.md"))]
+    found = [page for page in map(pages.read, paths) if page.examples]
+    results = []
+    if shared := [page for page in found if not page.has_own_nodes]:
+        with sandbox(home) as place:
+            status, output = place.run((Path(__file__).parent / "shared-cluster.sh").read_text())
+            if status:
+                sys.exit(output)
+            results += [check(page, place, arguments.verbose) for page in shared]
+    for page in found:
+        if page.has_own_nodes:
+            with sandbox(home) as place:
+                results.append(check(page, place, arguments.verbose))
+    return bool(results) and all(results)
+
+
+if __name__ == "__main__":
+    sys.exit(not main())
