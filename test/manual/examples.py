@@ -46,12 +46,13 @@ def commands(example: Example) -> str:
 def script(page: Page) -> str:
     """Consecutive CQL blocks share a shell. A later shell continues in the keyspace of the last USE."""
     text, use = "", ""
+    level = "" if page.has_own_nodes else "CONSISTENCY QUORUM;\n"  # a read at ONE can miss a write
     for is_cql, group in itertools.groupby(page.examples, lambda e: e.language == "cql" and not e.file):
         if is_cql:
             cql = use + "".join(CQL_MARKER.format(example.line) + example.text for example in group)
             use = (re.findall(r"^USE \w+;\n", cql, re.M) or [""])[-1]
             # 2 is the status after a failed statement, which the page may show.
-            text += here("{ cqlsh || [ $? = 2 ]; }", cql)
+            text += here("{ cqlsh || [ $? = 2 ]; }", level + cql)
         else:
             text += "".join(f"echo; echo example_{example.line}\n{commands(example)}" for example in group)
     return text
