@@ -10,7 +10,7 @@ all_stages() {
   stage slow-tests packages
   # One lane has the steps that listen on 127.0.0.1. The others have addresses of their own; the longest come first.
   # The simulation has no deadlines, and uses the CPU time in which they wait.
-  local clusters='operations scaling soak backup upgrade-1a5a83f upgrade-780edd56 resize compression secure-switch migration secure-clients
+  local clusters='operations scaling soak backup upgrade-0.2 upgrade-0.3 resize compression secure-switch migration secure-clients
     encryption old-backups cold changes transactions large-requests monitoring chart console load spring host-limits'
   stage "nine-nodes drivers tour manual $clusters" "$clusters" 'simulation injected-bugs'
   stage start
@@ -128,8 +128,8 @@ step_lint() {
 
 step releases 1200 'builds the earlier releases, unless they are cached'
 step_releases() {
-  test/cluster/release.sh 1a5a83fc
-  test/cluster/release.sh 780edd56
+  test/cluster/release.sh 0.2
+  test/cluster/release.sh 0.3
 }
 
 step example 1200 'mvn install and the packages; two separate Maven projects that use the artifacts'
@@ -190,14 +190,14 @@ step_compression() { short_lived test/cluster/compression.sh 127.0.48.1; }
 step backup 1200 'backups to S3, restored into two nodes and into five'
 step_backup() { test/cluster/backup.py s3; }
 
-step old-backups 900 'restores a backup and an archive that release 780edd56 wrote'
+step old-backups 900 'restores a backup and an archive that release 0.3 wrote'
 step_old_backups() { test/cluster/old_backups.py 127.0.33.; }
 
-step upgrade-1a5a83f 900 'a rolling upgrade from release 1a5a83f under load'
-step_upgrade_1a5a83f() { test/cluster/upgrade.sh --release 1a5a83fc --first-address 127.0.21.1; }
+step upgrade-0.2 900 'a rolling upgrade from release 0.2 under load'
+step_upgrade_0.2() { test/cluster/upgrade.sh --release 0.2 --first-address 127.0.21.1; }
 
-step upgrade-780edd56 900 'a rolling upgrade from release 780edd56 under load'
-step_upgrade_780edd56() { test/cluster/upgrade.sh --release 780edd56 --first-address 127.0.22.1; }
+step upgrade-0.3 900 'a rolling upgrade from release 0.3 under load'
+step_upgrade_0.3() { test/cluster/upgrade.sh --release 0.3 --first-address 127.0.22.1; }
 
 step secure-switch 900 "the manual's switch of a running cluster to TLS and passwords"
 step_secure_switch() { test/cluster/secure.sh --first-address 127.0.23.1; }

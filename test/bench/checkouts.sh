@@ -3,15 +3,15 @@
 # then start time and idle memory. For the CPU, a node of each runs side by side, as in authentication.sh, and each round
 # starts new nodes. Ratios above 1 mean that this checkout costs more. Either number of rounds may be 0.
 #
-#   git worktree add ../baseline COMMIT
-#   test/bench/checkouts.sh --baseline ../baseline [--rounds N] [--slices N] [--start-rounds N] [--network 127.0.0]
+#   test/bench/checkouts.sh --baseline RELEASE|COMMIT|DIR [--rounds N] [--slices N] [--start-rounds N] [--network 127.0.0]
 set -euo pipefail
 start=$PWD
 cd "${BASH_SOURCE[0]%/*}/../.."
 baseline='' rounds=3 slices=300 start_rounds=3 network=127.0.0
 . test/bench/options.sh
-take_options 'rounds slices start-rounds network' baseline "$@"
-[ -x "$baseline/tools/bin/helenus" ] || { echo "--baseline must name a checkout of Helenus" >&2; exit 2; }
+take_options 'rounds slices start-rounds network baseline' '' "$@"
+[ -n "$baseline" ] || { echo "--baseline must name a release, a commit or a checkout" >&2; exit 2; }
+baseline=$(checkout_of "$baseline")
 . test/bench/java.sh
 . test/bench/paired.sh
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Throughput, latency and collection pauses of one node whose table is twice its block cache.
 #
-#   test/bench/large-table.sh [--profiles latest] [--baseline CHECKOUT] [--collectors Serial,Parallel,Z] [--rows N]
+#   test/bench/large-table.sh [--profiles latest] [--baseline RELEASE|DIR] [--collectors Serial,Parallel,Z] [--rows N]
 #                             [--heap SIZE] [--warmup SECONDS] [--seconds N] [--rate-seconds N] [--rate N]
 #                             [--results DIR] [--peer DIR] [--first-address IP]
 #
@@ -17,7 +17,8 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 . test/bench/options.sh
 . test/bench/servers.sh
 profiles=latest baseline='' collectors='' rows=4000000 heap=8g warmup=30 max_warmup=0 seconds=300 rate_seconds=120 rate=''
-take_options 'profiles collectors rows heap warmup seconds rate-seconds rate first-address' 'baseline results peer' "$@"
+take_options 'profiles collectors rows heap warmup seconds rate-seconds rate first-address baseline' 'results peer' "$@"
+[ -z "$baseline" ] || baseline=$(checkout_of "$baseline")
 connection=(--consistency LOCAL_ONE --rows "$rows" --value-size 1000)
 settings=(--set compaction_throughput=0MiB/s)
 

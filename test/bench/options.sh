@@ -6,6 +6,12 @@
 # puts each value into the variable of its option's name, as in flush_period. Options of the second list
 # name files or folders; as the scripts change theirs, these are made absolute: $start is where it began.
 
+# Prints the directory of a built checkout.
+checkout_of() { # release number, commit or directory
+  local script=$PWD/test/cluster/release.sh
+  (cd "${start:?}" && "$script" "$1")
+}
+
 take_options() { # names, names of paths, arguments
   local plain=" $1 " paths=" $2 " name
   shift 2

@@ -36,7 +36,7 @@ import java.util.function.IntConsumer;
 /// A driver cannot retry an LWT, a transaction or a counter update whose connection closes under it, so these avoid a
 /// coordinator that is about to stop. All other requests go wherever the driver sends them.
 ///
-/// A coordinator of release 1a5a83f fails a logged batch whose batchlog replica stops. As manual/operate/upgrade.md advises, such a
+/// A coordinator of release 0.2 fails a logged batch whose batchlog replica stops. As manual/operate/upgrade.md advises, such a
 /// batch is sent once more. The same failure from a coordinator of a later release ends the load.
 ///
 /// Each line of standard input is a step, and is acknowledged with a line of standard output:

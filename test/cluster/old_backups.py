@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Restores a backup and an archive that release 780edd56 wrote into nodes of this checkout.
+"""Restores a backup and an archive that release 0.3 wrote into nodes of this checkout.
 
 Three encrypted nodes of that release write plain, counter, transactional and sibling tables at RF 2, with an
 index, a view and a feed. They take a backup, write more, and stop. Two new nodes restore the archive,
@@ -71,7 +71,7 @@ def check(session: Any, expected: dict[str, Rows], value: int) -> None:
 
 
 def main() -> None:
-    release = Path(run(ROOT / "test/cluster/release.sh", "780edd56").strip())
+    release = Path(run(ROOT / "test/cluster/release.sh", "0.3").strip())
     with workspace() as (work, cleanup):
         location, key = f"file://{work}/store", work / "key"
         run(release / "tools/bin/helenus", "encryption", "keygen", key)
@@ -92,7 +92,7 @@ def main() -> None:
         session.execute("SELECT * FROM system_views.restorable_windows")  # makes the nodes upload their logs
         session.cluster.shutdown()
         old.stop()
-        say("release 780edd56 has written a backup and an archive")
+        say("release 0.3 has written a backup and an archive")
 
         # The archive first, while the location has no other cluster's.
         new = SecureCluster(cleanup, work / "new", [f"{PREFIX}{n}" for n in (11, 12)], *settings)

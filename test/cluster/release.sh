@@ -2,12 +2,26 @@
 # Prints the directory of a built checkout of an earlier release. The first call builds it from git history into the
 # user's cache, which all clones share.
 #
-#   test/cluster/release.sh COMMIT
+#   test/cluster/release.sh RELEASE
+#
+# RELEASE is a number such as 0.3, a commit, or the directory of a checkout, which is used as it is.
 set -euo pipefail
-[ $# = 1 ] || { echo "Usage: test/cluster/release.sh COMMIT" >&2; exit 2; }
+[ $# = 1 ] || { echo "Usage: test/cluster/release.sh RELEASE" >&2; exit 2; }
+if [ -x "$1/tools/bin/helenus" ]; then
+  realpath "$1"
+  exit
+fi
+case $1 in
+  0.1) revision=7462c9e ;;
+  0.2) revision=1a5a83fc ;;
+  0.3) revision=780edd56 ;;
+  [1-9]*.*.*) revision=v$1 ;;
+  [1-9]*.*) revision=v$1.0 ;;
+  *) revision=$1 ;;
+esac
 cd "${BASH_SOURCE[0]%/*}/../.."
-commit=$(git rev-parse --quiet --verify "$1^{commit}") ||
-  { echo "Commit $1 is not in this clone; fetch the full history" >&2; exit 1; }
+commit=$(git rev-parse --quiet --verify "$revision^{commit}") ||
+  { echo "'$1' is not a checkout, or a release or commit of this clone; fetch the full history and the tags" >&2; exit 1; }
 checkout=${XDG_CACHE_HOME:-$HOME/.cache}/helenus/release-$commit
 
 mkdir -p "${checkout%/*}"

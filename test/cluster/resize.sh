@@ -3,7 +3,7 @@
 # Exits with 1 if an acknowledged write or an imported row is lost, or if streaming has taken more than 1.2 times the
 # least possible bytes. Uses seven consecutive addresses, and about 600 bytes of disk per row.
 #
-#   test/cluster/resize.sh [--rows N] [--first-address IP] [--checkout DIR] [--set KEY=VALUE]...
+#   test/cluster/resize.sh [--rows N] [--first-address IP] [--checkout RELEASE|DIR] [--set KEY=VALUE]...
 #
 # N is 200000 by default. Settings and HELENUS_JVM_OPTS apply to all nodes. With --checkout, the nodes are those of
 # another release, and only grow.
@@ -14,7 +14,7 @@ while [ $# -gt 0 ]; do
   case $1 in
     --rows) rows=$2 ;;
     --first-address) first_address=$2 ;;
-    --checkout) checkout=$(realpath "$2") ;;
+    --checkout) checkout=$("${BASH_SOURCE[0]%/*}/release.sh" "$2") ;;
     --set) settings+=(--set "$2") ;;
     *) echo "Unknown option $1" >&2; exit 2 ;;
   esac

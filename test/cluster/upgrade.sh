@@ -3,11 +3,11 @@
 # The first node is also rolled back once. Exits with 1 if a request fails, a write is lost, the feature level
 # rises too early or not at all, or the old release can still enter the upgraded cluster.
 #
-#   test/cluster/upgrade.sh [--release 1a5a83fc|780edd56] [--old DIRECTORY] [--first-address IP]
+#   test/cluster/upgrade.sh [--release 0.2|0.3] [--old DIRECTORY] [--first-address IP]
 #
 # The default is the last release. DIRECTORY is a built checkout of it; without one, release.sh builds it.
 set -euo pipefail
-released=780edd56 old='' first_address=127.0.0.1
+released=0.3 old='' first_address=127.0.0.1
 while [ $# -gt 0 ]; do
   [ $# -ge 2 ] || { echo "Option $1 needs a value" >&2; exit 2; }
   case $1 in
@@ -23,9 +23,9 @@ cd "${BASH_SOURCE[0]%/*}"
 . ./rolling.sh
 
 case $released in
-  1a5a83fc) level=1 settings=() ;;
-  780edd56) level=5 settings=(--set "backup_location=file://$work/store" --set archive_upload_interval=1s) ;;
-  *) fail "Unknown release $released" ;;
+  0.2) level=1 settings=() ;;
+  0.3) level=5 settings=(--set "backup_location=file://$work/store" --set archive_upload_interval=1s) ;;
+  *) fail "Unknown release $released, must be 0.2 or 0.3" ;;
 esac
 [ -n "$old" ] || old=$(./release.sh "$released")
 use_nodes 4 # the last one never joins
@@ -65,7 +65,7 @@ for i in 0 1 2; do
 done
 shown=$(describe 2)
 grep -E 'supports feature level|^Feature level' <<<"$shown"
-if grep -q 'unknown (supports' <<<"$shown" || grep -qx "Feature level: $level" <<<"$shown"; then
+if grep -q "supports feature level $level)" <<<"$shown" || grep -qx "Feature level: $level" <<<"$shown"; then
   fail 'describecluster does not show the upgrade'
 fi
 step 'up the feature level has risen'

@@ -72,7 +72,7 @@ class ReleasedDataTest {
         }
     }
 
-    /// `data-v2.zip` is the directory of an embedded node of release 1a5a83f, with metadata log version 2. Keyspace
+    /// `data-v2.zip` is the directory of an embedded node of release 0.2, with metadata log version 2. Keyspace
     /// `ks` has a table with an index and a view; `big.t` has columns whose types exceed each of the type limits.
     @Test
     void whatTheSecondReleaseStoredIsThere() throws IOException {
