@@ -257,7 +257,7 @@ def mirror(*statements: str) -> None:
 
 def check_recipe() -> None:
     item = "INSERT INTO shop.items (id, name, stock) VALUES "
-    session.execute(recipe_block("sql"))
+    session.execute(recipe_block("cql"))
     session.execute(item + "(1, 'tea', 5)")
     start_recipe()
     mirror(item + "(2, 'rye', 1)", "UPDATE shop.items SET stock = 4 WHERE id = 1")
