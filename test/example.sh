@@ -50,6 +50,7 @@ for entry in "$lent"/* "$lent"/io/*; do
   esac
 done
 
+run "excerpts in the manual" test/manual/excerpts.py
 run "git clone" git clone -q --depth 1 "$url" "$work/helenus"
 skip=()
 if [ -n "$compiled" ] && [ -d test/junit/target/classes ] && [ -d tools/kafka/target/classes ]; then
