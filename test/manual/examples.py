@@ -58,13 +58,28 @@ def script(page: Page) -> str:
     return text
 
 
+def libraries(home: Path) -> dict[str, str]:
+    """The variables with which example programs find Helenus's jars and the drivers of test/drivers."""
+    jars = sorted([*home.glob("lib/*.jar"), *home.glob("target/lib/*.jar")])
+    return {
+        # Without a configuration, Logback prints debug messages.
+        "CLASSPATH": ":".join(str(jar) for jar in jars if not jar.name.startswith("logback")),
+        "NODE_PATH": str(pages.ROOT / "test/drivers/node/node_modules"),
+        "GOPATH": "/usr/share/gocode",
+        "GOCACHE": os.environ.get("GOCACHE", str(Path.home() / ".cache/go-build")),
+        "GO111MODULE": "off",
+        "GOFLAGS": "",
+        "CGO_ENABLED": "0",
+    }
+
+
 class Sandbox:
     """An empty home directory in which commands run."""
 
     def __init__(self, home: Path, directory: Path) -> None:
         self.directory = directory
         inherited = {name: value for name, value in os.environ.items() if name != "HELENUS_DATA"}
-        self.environment = inherited | {
+        self.environment = inherited | libraries(home) | {
             "HOME": str(directory),
             "PATH": f"{home}/bin:{os.environ.get('JAVA_HOME', '/usr')}/bin:/usr/bin:{os.environ['PATH']}",
             "HELENUS_JVM_OPTS": f"-Duser.home={directory} {os.environ.get('HELENUS_JVM_OPTS', '')}",
