@@ -1,5 +1,5 @@
 # Prometheus alert rules for Helenus. They tell clusters apart by the labels job and namespace.
-# manual/operate/monitor.md says what to do about each alert.
+# The annotation "runbook" names the entry of the installed manual that says what to do.
 groups:
   - name: helenus
     rules:
@@ -12,6 +12,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Prometheus cannot scrape {{ $labels.instance }}"
+          runbook: "manual/operate/alerts.md#helenusnodedown"
 
       # Unlike the rule above, this also fires for a node that service discovery has dropped, and for a network partition.
       - alert: HelenusPeerDown
@@ -20,6 +21,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} nodes consider {{ $labels.peer }} down"
+          runbook: "manual/operate/alerts.md#helenuspeerdown"
 
       - alert: HelenusNodeNotReady
         expr: helenus_ready == 0 unless on (job, instance) helenus_mode{mode="joining"}
@@ -27,6 +29,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} runs but is not ready; /health/ready gives the reason"
+          runbook: "manual/operate/alerts.md#helenusnodenotready"
 
       - alert: HelenusWritesRejected
         expr: helenus_writes_rejected == 1 and on (job, instance) helenus_mode{mode="normal"}
@@ -34,6 +37,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} rejects all writes; 'nodetool info' gives the reason"
+          runbook: "manual/operate/alerts.md#helenuswritesrejected"
 
       - alert: HelenusRequestsFailing
         expr: >-
@@ -43,6 +47,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.instance }} fail"
+          runbook: "manual/operate/alerts.md#helenusrequestsfailing"
 
       - alert: HelenusLatencyHigh
         expr: >-
@@ -52,6 +57,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The p99 {{ $labels.operation }} latency of {{ $labels.instance }} is {{ $value | humanizeDuration }}"
+          runbook: "manual/operate/alerts.md#helenuslatencyhigh"
 
       # Automatic repair verifies each range within a third of gc_grace_seconds.
       - alert: HelenusRepairOverdue
@@ -60,12 +66,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.keyspace }}.{{ $labels.table }} has not been repaired for {{ $value | humanizePercentage }} of its gc_grace_seconds"
+          runbook: "manual/operate/alerts.md#helenusrepairoverdue"
 
       - alert: HelenusHintsDropped
         expr: sum by (job, instance, reason) (increase(helenus_hints_dropped_total{reason=~"window|host_size|overloaded|disk"}[10m])) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} drops hints ({{ $labels.reason }}), so a replica needs repair"
+          runbook: "manual/operate/alerts.md#helenushintsdropped"
 
       # The offset skips nodes with too little history for a trend.
       - alert: HelenusDiskFilling
@@ -76,6 +84,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The {{ $labels.directory }} disk of {{ $labels.instance }} has less than 1 GiB free, or will be full within a day"
+          runbook: "manual/operate/alerts.md#helenusdiskfilling"
 
       - alert: HelenusDiskLow
         expr: sum by (job, instance) (helenus_disk_level{level=~"warning|no_new_ranges"}) == 1
@@ -83,6 +92,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The data disk of {{ $labels.instance }} is over 80 % full"
+          runbook: "manual/operate/alerts.md#helenusdisklow"
 
       - alert: HelenusDiskFull
         expr: helenus_disk_level{level="full"} == 1
@@ -90,6 +100,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The data disk of {{ $labels.instance }} is over 95 % full, so it rejects writes other than deletions"
+          runbook: "manual/operate/alerts.md#helenusdiskfull"
 
       - alert: HelenusCompactionBacklog
         expr: sum by (job, instance) (helenus_table_pending_compactions) > 100
@@ -97,6 +108,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} compactions are pending on {{ $labels.instance }}"
+          runbook: "manual/operate/alerts.md#helenuscompactionbacklog"
 
       - alert: HelenusCorruptSSTable
         expr: helenus_table_corrupt_sstables > 0
@@ -104,6 +116,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.keyspace }}.{{ $labels.table }} has a corrupt SSTable on {{ $labels.instance }}"
+          runbook: "manual/operate/alerts.md#helenuscorruptsstable"
 
       - alert: HelenusGarbageCollectionHigh
         expr: >-
@@ -113,12 +126,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time in garbage collection pauses"
+          runbook: "manual/operate/alerts.md#helenusgarbagecollectionhigh"
 
       - alert: HelenusBackupFailed
         expr: increase(helenus_backups_total{outcome="failed"}[1h]) > 0
         labels: {severity: warning}
         annotations:
           summary: "A backup that {{ $labels.instance }} coordinated has failed"
+          runbook: "manual/operate/alerts.md#helenusbackupfailed"
 
       - alert: HelenusBackupOverdue
         expr: time() - max by (job, namespace) (helenus_backup_last_success_timestamp_seconds > 0) > 2 * 86400
@@ -126,6 +141,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The latest complete backup is {{ $value | humanizeDuration }} old"
+          runbook: "manual/operate/alerts.md#helenusbackupoverdue"
 
       - alert: HelenusBackupLocationDown
         expr: helenus_backup_location_mounted == 0
@@ -133,6 +149,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The directory of backup_location is not mounted on {{ $labels.instance }}"
+          runbook: "manual/operate/alerts.md#helenusbackuplocationdown"
 
       - alert: HelenusArchiveLagging
         expr: helenus_archive_lag_seconds > 600
@@ -140,12 +157,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The archive of {{ $labels.instance }} is {{ $value | humanizeDuration }} behind"
+          runbook: "manual/operate/alerts.md#helenusarchivelagging"
 
       - alert: HelenusArchiveGap
         expr: increase(helenus_archive_gaps_total[1h]) > 0
         labels: {severity: warning}
         annotations:
           summary: "The archive of {{ $labels.instance }} has a new gap"
+          runbook: "manual/operate/alerts.md#helenusarchivegap"
 
       - alert: HelenusArchiveKeyMissing
         expr: max by (job, namespace) (helenus_archive_missing_keys) > 0
@@ -153,6 +172,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The archive needs {{ $value }} encryption keys that no live node has"
+          runbook: "manual/operate/alerts.md#helenusarchivekeymissing"
 
       - alert: HelenusColdReadsFailing
         expr: increase(helenus_cold_read_failures_total[5m]) > 0
@@ -160,6 +180,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot read cold SSTables from the object store"
+          runbook: "manual/operate/alerts.md#helenuscoldreadsfailing"
 
       - alert: HelenusColdMovesFailing
         expr: increase(helenus_cold_move_failures_total[30m]) > 0
@@ -167,3 +188,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot move SSTables to or from cold storage"
+          runbook: "manual/operate/alerts.md#helenuscoldmovesfailing"

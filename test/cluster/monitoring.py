@@ -63,6 +63,13 @@ def query(expression: str) -> list[Any]:
     return [series for series in response["data"]["result"] if not math.isnan(float(series["value"][1]))]
 
 
+def check_configuration(work: Path) -> None:
+    """The manual's example, and the rules that it loads."""
+    example = (ROOT / "tools/manual/operate/monitor.md").read_text().split("```yaml")[1].split("```")[0]
+    (work / "example.yaml").write_text(example.replace(RULES.name, str(RULES)))
+    run("promtool", "check", "config", work / "example.yaml")
+
+
 def start_prometheus(work: Path) -> "subprocess.Popen[bytes]":
     """The rules are the shipped ones without their waiting times."""
     (work / "alerts.yaml").write_text(re.sub(r"(?m)^ +for: .*\n", "", RULES.read_text()))
@@ -154,8 +161,8 @@ def check_alerts(cluster: SecureCluster) -> None:
 
 
 def main() -> None:
-    run("promtool", "check", "rules", RULES)
     with workspace() as (work, cleanup):
+        check_configuration(work)
         prometheus = cleanup.enter_context(start_prometheus(work))
         cleanup.callback(prometheus.kill)
         cluster = SecureCluster(cleanup, work / "cluster", NODES, f"backup_location=file://{work}/backups",
