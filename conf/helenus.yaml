@@ -3,6 +3,7 @@
 # Every setting is listed with its default, commented out: remove the "# " to change it. Names are
 # Cassandra's where the meaning is the same. helenus server --set name=value overrides this file.
 # An unknown name or an out-of-range value fails startup with an error that names it.
+# Defaults that depend on the machine are shown for a heap of 1 GiB and two processors.
 # Sizes: 512KiB, 32MiB, 8GiB. Durations: 500us, 10ms, 10s, 5m, 2h, 1d.
 
 ## Cluster and topology
@@ -15,7 +16,7 @@
 # rack: rack1
 
 # How the node determines its own location; its peers learn it from the node. SimpleSnitch: datacenter1,
-# rack1. GossipingPropertyFileSnitch: the two settings above or, if they are unset, the lines dc=NAME and
+# rack1. GossipingPropertyFileSnitch: data_center and rack or, if they are unset, the lines dc=NAME and
 # rack=NAME of cassandra-rackdc.properties next to this file. No other snitch exists. Default: SimpleSnitch
 # if the node is in datacenter1, rack1, otherwise GossipingPropertyFileSnitch.
 # endpoint_snitch: SimpleSnitch
@@ -42,8 +43,8 @@
 # The node's data directory, as a list with one element. SSTables are in its subdirectory "data".
 # data_file_directories: [~/.helenus/data]
 
-# Default: "commitlog" in the data directory. On a separate disk, the commit log does not compete with
-# flushes.
+# Where the commit log is stored. Default: "commitlog" in the data directory. On a separate disk, it does
+# not compete with flushes.
 # commitlog_directory: ~/.helenus/data/commitlog
 
 # When a write is acknowledged. periodic: immediately; the log is fsynced every commitlog_sync_period, so
@@ -56,7 +57,8 @@
 # Size of a commit log segment. One mutation can be at most half as large.
 # commitlog_segment_size: 32MiB
 
-# Above this size, the tables with the oldest unflushed writes are flushed to free their segments.
+# When the commit log exceeds this size, the tables with the oldest unflushed writes are flushed to free
+# their segments.
 # commitlog_total_space: 8GiB
 
 # How segments are written. mapped: Chronicle Bytes. memory_segment: java.lang.foreign, which needs no
@@ -67,7 +69,7 @@
 # version. Unreadable writes are lost. Each corrupt segment is logged and kept with the suffix .damaged.
 # commitlog_ignore_replay_errors: false
 
-# Take a snapshot before DROP and TRUNCATE. helenus node clearsnapshot deletes it.
+# Take a snapshot before DROP and TRUNCATE. nodetool clearsnapshot deletes it.
 # auto_snapshot: true
 
 # How long automatic snapshots are kept; 0s keeps them forever.
@@ -77,7 +79,7 @@
 # these links.
 # incremental_backups: false
 
-# The reaction to a disk error. stop: stop serving clients; helenus node still works. stop_paranoid: also
+# The reaction to a disk error. stop: stop serving clients; nodetool still works. stop_paranoid: also
 # stop for a single corrupt SSTable, and refuse to start with one. die: exit the process. best_effort and
 # ignore: fail only the requests that need the affected files, as stop does for a corrupt SSTable.
 # disk_failure_policy: stop
@@ -94,24 +96,24 @@
 # 95 %. A node with little data on a large disk needs less free space; see manual/operate/disks.md.
 # disk_protection_enabled: true
 
-## Memory. The values below are for a heap of 1 GiB.
+## Memory
 
 # The memory of the whole process, from which the launcher derives the heap. Default: follows the heap, which is -Xmx,
 # or half of the container or host. The next five settings are parts of it; see "Memory" in manual/operate/configuration.md.
 # memory_total: 1316MiB
 
-# Memtables. Default: a quarter of the heap. Flushing starts when half of it is used.
+# Memory for memtables. Default: a quarter of the heap. Flushing starts when half of it is used.
 # memtable_space: 256MiB
 
 # The SSTable block cache. Default: a quarter of the heap. Scans bypass it, and get an eighth of its
 # size for read-ahead. Vector search can borrow up to three quarters of it.
 # block_cache_size: 256MiB
 
-# Client requests in flight. Default: a sixteenth of the heap. Above it the node applies backpressure:
-# it stops reading from clients.
+# Memory for client requests in flight. Default: a sixteenth of the heap. Above it the node applies
+# backpressure: it stops reading from clients.
 # native_transport_max_request_data_in_flight: 64MiB
 
-# Results that are being built or sent. Default: a sixteenth of the heap. Pages shrink from 8MiB to
+# Memory for results that are being built or sent. Default: a sixteenth of the heap. Pages shrink from 8MiB to
 # 64KiB as it fills, and reads wait when it is full. One client can use at most half of it. An unpaged
 # result fails if it needs more than half, or if it cannot get its memory within 5 seconds.
 # native_transport_max_result_data_in_flight: 64MiB
@@ -120,7 +122,7 @@
 # Default: an eighth of the heap, and at least 32MiB. When it is in use, large requests wait up to 10 seconds.
 # request_memory_budget: 128MiB
 
-# The most of it that one request can use. A request that needs more fails with Invalid.
+# The most of request_memory_budget that one request can use. A request that needs more fails with Invalid.
 # Default: three quarters of request_memory_budget.
 # max_request_memory: 96MiB
 
@@ -184,7 +186,7 @@
 
 ## Administration
 
-# The HTTP admin API, used by helenus node (nodetool). It follows authenticator, authorizer and
+# The HTTP admin API, used by nodetool. It follows authenticator, authorizer and
 # client_encryption_options. Without an authenticator, keep it on loopback.
 # admin_address defaults to listen_address if that is a loopback address, otherwise to 127.0.0.1. Port 0
 # picks a free port, and is the default if native_transport_port is 0.
@@ -205,17 +207,27 @@
 
 ## Timeouts
 
-# How long the coordinator waits for the replicas that the consistency level requires, before it returns a
-# timeout error. In order: partition reads, range reads, writes, counter updates, contention between
-# lightweight transactions, TRUNCATE.
+# How long the coordinator of a read by partition key waits for the replicas that the consistency level
+# requires, before it returns a timeout error.
 # read_request_timeout: 5s
+
+# The timeout of a read that scans a range of partitions.
 # range_request_timeout: 10s
+
+# The timeout of a write.
 # write_request_timeout: 2s
+
+# The timeout of a counter update.
 # counter_write_request_timeout: 5s
+
+# How long a lightweight transaction retries its Paxos rounds when others contend for the partition.
 # cas_contention_timeout: 1800ms
+
+# The timeout of TRUNCATE.
 # truncate_request_timeout: 1m
 
-# All other requests. A schema change returns within four fifths of it, before the driver times out.
+# The timeout of all other requests. A schema change returns within four fifths of it, before the driver
+# times out.
 # request_timeout: 10s
 
 ## Hinted handoff
@@ -233,7 +245,7 @@
 # hinted_handoff_throttle: 1MiB
 # max_hints_delivery_threads: 2
 
-# Default: "hints" in the data directory. min_free_space_per_drive also applies to this disk.
+# Where hints are stored. Default: "hints" in the data directory. min_free_space_per_drive also applies to this disk.
 # hints_directory: ~/.helenus/data/hints
 
 # How often hint files are fsynced. A power loss can lose the hints of this period. A process crash loses
@@ -264,7 +276,8 @@
 # tombstone_warn_threshold: 1000
 # tombstone_failure_threshold: 100000
 
-# The same for the bytes that a read scans (local) and returns (coordinator). 0 disables a threshold.
+# A read causes a warning, or fails, if it scans (local) or returns (coordinator) more bytes than this.
+# 0 disables a threshold.
 # local_read_size_warn_threshold: 0
 # local_read_size_fail_threshold: 0
 # coordinator_read_size_warn_threshold: 0
@@ -294,7 +307,7 @@
 # Allow MASKED WITH in CREATE TABLE and ALTER TABLE. Existing masks are kept either way.
 # dynamic_data_masking_enabled: false
 
-## Compaction and streaming
+## Compaction, streaming and repair
 
 # Concurrent compactions. Default: half the number of processors, between 2 and 8.
 # concurrent_compactors: 2
@@ -324,8 +337,10 @@
 # whether they shadow data in other SSTables, so deleted data can reappear.
 # allow_unsafe_aggressive_sstable_expiration: false
 
+## Guardrails
+
 # Guardrails (manual/operate/guardrails.md) warn about or refuse the requests of everybody but superusers.
-# -1 is no limit; sizes have a unit, such as 1MiB.
+# -1 is no limit. These limit the number of schema objects; views count as tables.
 # keyspaces_warn_threshold: -1
 # keyspaces_fail_threshold: -1
 # tables_warn_threshold: -1
@@ -338,34 +353,52 @@
 # materialized_views_per_table_fail_threshold: -1
 # fields_per_udt_warn_threshold: -1
 # fields_per_udt_fail_threshold: -1
+
+# The replication factor of a keyspace in each data centre that has replicas.
 # minimum_replication_factor_warn_threshold: -1
 # minimum_replication_factor_fail_threshold: -1
 # maximum_replication_factor_warn_threshold: -1
 # maximum_replication_factor_fail_threshold: -1
+
+# The rows per page that a client requests.
 # page_size_warn_threshold: -1
 # page_size_fail_threshold: -1
+
+# The distinct partition keys of a SELECT with IN.
 # partition_keys_in_select_warn_threshold: -1
 # partition_keys_in_select_fail_threshold: -1
+
+# The elements and the size, such as 1MiB, of a collection that one statement assigns or adds.
 # items_per_collection_warn_threshold: -1
 # items_per_collection_fail_threshold: -1
 # collection_size_warn_threshold: -1
 # collection_size_fail_threshold: -1
+
+# The disk usage of the replicas of a write (manual/operate/disks.md).
 # data_disk_usage_percentage_warn_threshold: -1
 # data_disk_usage_percentage_fail_threshold: -1
+
+# The capacity from which disk usage is computed, if it is less than the disk's.
 # data_disk_usage_max_disk_size: -1
+
+# With false, the node refuses ALLOW FILTERING, DROP TABLE and TRUNCATE, DROP KEYSPACE, CREATE INDEX, or
+# keyspaces with SimpleStrategy.
 # allow_filtering_enabled: true
 # drop_truncate_table_enabled: true
 # drop_keyspace_enabled: true
 # secondary_indexes_enabled: true
 # simplestrategy_enabled: true
+
+# Consistency levels that cause a warning or are refused, such as [ANY, ALL].
 # read_consistency_levels_warned: []
 # read_consistency_levels_disallowed: []
 # write_consistency_levels_warned: []
 # write_consistency_levels_disallowed: []
 
-## TLS (see manual/operate/secure.md; helenus security init writes these sections and their files)
+## TLS
 
-# TLS on the native protocol port. Files may be PEM, PKCS#12 or JKS; they are reloaded when they change.
+# TLS on the native protocol and admin ports (manual/operate/secure.md). "helenus security init" writes both
+# TLS sections and their files. Files may be PEM, PKCS#12 or JKS; they are reloaded when they change.
 # A relative path starts at this file's folder. On the command line: --set section.name=value.
 # client_encryption_options:
 #   enabled: false
@@ -397,7 +430,7 @@
 #       private_key_password: ""
 #       trusted_certificates: ""
 
-# TLS between nodes, on storage_port. Settings without a comment are as above.
+# TLS between nodes, on storage_port. Settings without a comment are as in client_encryption_options.
 # server_encryption_options:
 #   # Which connections this node encrypts: none, rack (to other racks), dc (to other data centres) or all.
 #   internode_encryption: none
@@ -427,6 +460,8 @@
 #       private_key: ""
 #       private_key_password: ""
 #       trusted_certificates: ""
+
+## Authentication and permissions
 
 # How clients log in (manual/operate/authentication.md): AllowAllAuthenticator, PasswordAuthenticator,
 # MutualTlsAuthenticator or MutualTlsWithPasswordFallbackAuthenticator. The short form is
@@ -462,6 +497,8 @@
 #     cidr_authorizer_mode: MONITOR
 #     cidr_checks_for_superusers: false
 
+## Audit log
+
 # The audit log, as JSON lines (manual/operate/audit.md).
 # audit_logging_options:
 #   enabled: false
@@ -484,6 +521,8 @@
 #   # The oldest files are deleted above this size.
 #   max_log_size: 16GiB
 
+## Encryption at rest
+
 # Encryption at rest (manual/operate/encryption.md). 'helenus encryption keygen FILE' creates a key.
 # transparent_data_encryption_options:
 #   # Encrypt new files. With false, the keys below only serve to read files that are still encrypted.
@@ -493,6 +532,8 @@
 #   key_command: ""
 #   # Keys that some files still have after a rotation; 'nodetool encryptionstatus' shows which.
 #   previous_key_files: []
+
+## Backups, archive and cold storage
 
 # The object store for backups, point-in-time restore and cold storage (manual/operate/backup.md), the same on all nodes:
 # file:///path or s3://bucket/prefix. manual/operate/object-stores.md describes endpoints and credentials.
@@ -521,13 +562,13 @@
 # free space, the node releases them and records a gap in the archive.
 # archive_max_backlog: 8GiB
 
+## Unattended operations
+
 # Slow streaming and repair while they raise the p99 latency of clients by more than half; see manual/operate/clusters.md.
 # pacing_enabled: true
 
 # How often the node deletes snapshots whose TTL has passed. "nodetool expiresnapshots" does it at once.
 # snapshot_expiry_interval: 10s
-
-## Unattended operations
 
 # New nodes bootstrap as one group once no further one has started for this long. They wait at least 4 s, and
 # one second for each GiB of the fullest node up to 2 minutes.
@@ -536,19 +577,20 @@
 # How long a member of a bootstrap group may be down before the others continue without it.
 # bootstrap_group_timeout: 10m
 
-# A new node holds no data, and waits to replace a dead node of its rack. A node that has joined ignores this.
+# Make a new node a spare: it holds no data, and waits to replace a dead node of its rack.
+# A node that has joined ignores this.
 # spare: false
 
 # How long a node must be down before this spare replaces it.
 # auto_replace_after: 30m
 
-# A node that starts with an empty directory at the address of a member replaces that member.
+# Whether a node that starts with an empty directory at the address of a member replaces that member.
 # auto_replace_wiped: false
 
 # Shift tokens when a node has more than its share of bytes or requests. Set it on all nodes.
 # auto_balance: false
 
-# How often auto_balance measures. It acts after 6 intervals of imbalance, and then rests for 288.
+# How often auto_balance measures. It acts after 6 intervals of imbalance, and then pauses for 288 intervals.
 # auto_balance_interval: 5m
 
 # After tokens have moved, make the Java, Python and Go drivers reread them, by ending some connections.

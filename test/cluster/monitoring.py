@@ -129,9 +129,7 @@ def check_metrics() -> None:
         run("promtool", "check", "metrics", stdin=text)
         assert "\nhelenus_failed_metric_sources 0.0\n" in text, node
         names.update(re.findall(r"(?m)^# TYPE (\S+)", text))
-    pages = ("MONITORING", "BACKUP", "RESTORE", "COLD_STORAGE", "OBJECT_STORES", "ENCRYPTION")
-    listed = re.findall(r"`(\w+)", "".join((ROOT / f"tools/{page}.md").read_text() for page in pages))
-    unlisted = names - {prefix + name for name in listed for prefix in ("", "helenus_", "helenus_archive_")}
+    unlisted = names - set(re.findall(r"`(\w+)`", (ROOT / "tools/manual/reference/metrics.md").read_text()))
     assert not unlisted, f"the manual does not list {unlisted}"
     used = set(re.findall(r"\b((?:helenus|jvm)_\w+?)(?:_bucket)?\b", RULES.read_text()))
     assert used <= names, f"the rules use unknown metrics: {used - names}"

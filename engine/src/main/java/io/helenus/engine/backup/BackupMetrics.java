@@ -37,20 +37,25 @@ final class BackupMetrics {
     }
 
     void collect(MetricSnapshot out, long pendingBytes) {
-        out.counter("helenus_backups_total", "Backups that this node has coordinated.", "outcome")
+        out.counter(
+                        "helenus_backups_total",
+                        "Backups that this node has coordinated: complete or failed.",
+                        "outcome")
                 .add(completed.sum(), "complete")
                 .add(failed.sum(), "failed");
         out.counter(
                         "helenus_backup_bytes_total",
-                        "SSTable bytes that backups have uploaded, or found in the store.",
+                        "SSTable bytes of backups: uploaded, or reused from the object store.",
                         "outcome")
                 .add(uploadedBytes.sum(), "uploaded")
                 .add(reusedBytes.sum(), "reused");
-        out.gauge("helenus_backup_pending_bytes", "SSTable bytes that running backups have left.")
+        out.gauge(
+                        "helenus_backup_pending_bytes",
+                        "SSTable bytes that running backups have yet to upload.")
                 .add(pendingBytes);
         out.gauge(
                         "helenus_backup_last_success_timestamp_seconds",
-                        "When the latest complete backup known to this node was taken; 0 for none.")
+                        "When the latest complete backup known to this node was taken; 0 for none. Use the maximum over all nodes.")
                 .add(latestMillis.get() / MILLIS_PER_SECOND);
     }
 }

@@ -25,18 +25,28 @@ public final class BackupRoutes {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get(PATH + "/status", _ -> service().status()),
-                route("GET", PATH, _ -> service().list()),
-                route("POST", PATH, request -> service().create(name(request), false), "name"),
+                AdminRoute.get(
+                        PATH + "/status",
+                        "The location, and the progress of the backup operations started on this node.",
+                        _ -> service().status()),
+                route("GET", PATH, "The backups in `backup_location`.", _ -> service().list()),
+                route(
+                        "POST",
+                        PATH,
+                        "Create or resume a backup. It continues if the client disconnects.",
+                        request -> service().create(name(request), false),
+                        "name"),
                 route(
                         "POST",
                         PATH + "/verify",
+                        "Verify a backup.",
                         request -> service().verify(name(request), request.flag("quick")),
                         "name",
                         "quick"),
                 route(
                         "DELETE",
                         PATH,
+                        "Delete a backup.",
                         request -> service().delete(name(request), request.flag("force")),
                         "name",
                         "force"));
@@ -45,11 +55,13 @@ public final class BackupRoutes {
     private static AdminRoute route(
             String method,
             String path,
+            String help,
             Function<AdminRequest, CompletionStage<Json>> action,
             String... parameters) {
         return new AdminRoute(
                 method,
                 path,
+                help,
                 Set.of(parameters),
                 request -> action.apply(request).exceptionallyCompose(BackupRoutes::explained));
     }

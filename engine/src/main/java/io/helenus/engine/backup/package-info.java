@@ -87,14 +87,6 @@
 ///
 /// A request returns when its work has ended, and the work continues if the client disconnects.
 ///
-/// | method | path | parameters | action |
-/// |---|---|---|---|
-/// | GET | `/v1/backups` | | list the backups of the location |
-/// | POST | `/v1/backups` | name | create or resume a backup |
-/// | DELETE | `/v1/backups` | name, force | delete one |
-/// | POST | `/v1/backups/verify` | name, quick | verify one |
-/// | GET | `/v1/backups/status` | | the location, and the progress of the operations started on this node |
-///
 /// **Threads.** All work blocks, on the workers of the `BackupEnvironment`. The verb's handler only looks up or starts a
 /// task, and runs on an event loop.
 @NullMarked

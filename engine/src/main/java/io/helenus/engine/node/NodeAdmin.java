@@ -32,6 +32,7 @@ import io.helenus.engine.server.admin.routes.NodeRoutes;
 import io.helenus.engine.server.admin.routes.ProcessRoutes;
 import io.helenus.engine.server.admin.routes.RangeRoutes;
 import io.helenus.engine.server.admin.routes.RingRoutes;
+import io.helenus.engine.server.admin.routes.RouteIndex;
 import io.helenus.engine.server.admin.routes.SSTableRoutes;
 import io.helenus.engine.server.admin.routes.SnapshotRoutes;
 import io.helenus.engine.server.admin.routes.TableRoutes;
@@ -185,6 +186,7 @@ final class NodeAdmin implements NodeService {
         List<AdminRoute> routes = services.routes(control);
         List<AdminRoute> all = new ArrayList<>(routes);
         all.add(collector.share(routes, control));
+        all.add(new RouteIndex(all).route());
         AdminServer started =
                 AdminServer.start(
                         address,

@@ -186,11 +186,11 @@ public final class Archiver {
                         .reduce(logUploader.uploadedThrough(), Math::min);
         out.gauge(
                         "helenus_archive_lag_seconds",
-                        "Time since the last moment that the archive has in full.")
+                        "Age of the latest point in time up to which this node has archived all writes.")
                 .add(Math.max(0, environment.nowMillis() - through) / 1e3);
         out.gauge(
                         "helenus_archive_backlog_bytes",
-                        "Disk space that is held until its upload to the archive.")
+                        "Disk space of the files that wait for their upload to the archive.")
                 .add(timeline == null ? 0 : backlog.bytes(timeline));
         out.gauge(
                         "helenus_archive_tables_without_base",
@@ -202,7 +202,7 @@ public final class Archiver {
                 .add(recorder.gaps());
         out.counter(
                         "helenus_archive_abandoned_bases_total",
-                        "Uploads of a base that were given up because the backlog exceeded its limit.")
+                        "Uploads of a base that were restarted because the backlog exceeded its limit.")
                 .add(backlog.abandonedBases());
         out.counter(
                         "helenus_archive_uploaded_bytes_total",

@@ -326,7 +326,9 @@ public final class ColdStorage {
                         "direction")
                 .add(moved.sum(), "to_store")
                 .add(recalled.sum(), "to_disk");
-        out.counter("helenus_cold_move_failures_total", "Failed moves, recalls and releases.")
+        out.counter(
+                        "helenus_cold_move_failures_total",
+                        "Failed attempts to move, recall or release a cold SSTable.")
                 .add(failures.sum());
     }
 }

@@ -19,8 +19,14 @@ public final class ColdStorageRoutes {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/v1/cold-storage", _ -> status()),
-                AdminRoute.post("/v1/cold-storage/move", _ -> move()));
+                AdminRoute.get(
+                        "/v1/cold-storage",
+                        "Each table's bytes and SSTables by cold storage state, and the last errors.",
+                        _ -> status()),
+                AdminRoute.post(
+                        "/v1/cold-storage/move",
+                        "Move SSTables to and from cold storage now; counts those `moved`, `recalled` and `released`.",
+                        _ -> move()));
     }
 
     private Json.Members status() {

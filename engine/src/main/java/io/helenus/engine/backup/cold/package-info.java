@@ -31,13 +31,6 @@
 /// later pass finds the entries of `cold/references` that have no stub, releases them in the store, collects garbage,
 /// and then deletes the entries. A node releases only what it has an entry for.
 ///
-/// # Routes
-///
-/// | method | path | response |
-/// |---|---|---|
-/// | GET | `/v1/cold-storage` | `has_backup_location`, the last `errors`, and for each of `tables` its bytes and SSTables by state |
-/// | POST | `/v1/cold-storage/move` | the same after a pass, with the counts `moved`, `recalled` and `released` |
-///
 /// # Repair
 ///
 /// An SSTable moves only after anti-entropy repair has verified it, so every replica has its content and later repairs

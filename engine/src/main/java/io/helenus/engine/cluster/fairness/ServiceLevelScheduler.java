@@ -231,17 +231,17 @@ public final class ServiceLevelScheduler {
             String name = level.definition().name();
             out.counter(
                             "helenus_service_level_work_seconds_total",
-                            "Time spent on the level's requests, as coordinator and as replica.",
+                            "Time spent on a service level's requests, as coordinator and as replica.",
                             "service_level")
                     .add(level.workNanos.sum() / 1e9, name);
             out.gauge(
                             "helenus_service_level_queued_tasks",
-                            "Requests that wait for their level's turn.",
+                            "Requests that wait in a service level's queue.",
                             "service_level")
                     .add(level.queued.sum(), name);
             out.counter(
                             "helenus_service_level_rejected_total",
-                            "Requests rejected for the level's quota or a full replica queue.",
+                            "Rejected requests of a service level: quota, or queue_full on a replica.",
                             "service_level",
                             "reason")
                     .add(level.quota.rejected.sum(), name, "quota")

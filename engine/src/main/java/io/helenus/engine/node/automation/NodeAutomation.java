@@ -106,8 +106,11 @@ public final class NodeAutomation implements NodeService {
     @Override
     public List<AdminRoute> routes(NodeControl control) {
         return List.of(
-                AdminRoute.post(PAUSE, _ -> setPaused(true)),
-                AdminRoute.post(RESUME, _ -> setPaused(false)));
+                AdminRoute.post(
+                        PAUSE,
+                        "Pause unattended operations in the whole cluster.",
+                        _ -> setPaused(true)),
+                AdminRoute.post(RESUME, "Resume unattended operations.", _ -> setPaused(false)));
     }
 
     private CompletionStage<Json> setPaused(boolean isPaused) {
@@ -152,7 +155,10 @@ public final class NodeAutomation implements NodeService {
         }
         out.gauge("helenus_automation_paused", "1 while unattended operations are paused.")
                 .add(state.automation().isPaused() ? 1 : 0);
-        out.gauge("helenus_standby_nodes", "Live nodes that wait outside the ring.", "role")
+        out.gauge(
+                        "helenus_standby_nodes",
+                        "Live nodes outside the ring: spare, or joiner while it waits to bootstrap.",
+                        "role")
                 .add(standby.spares(state).size(), "spare")
                 .add(standby.joiners(state).size(), "joiner");
         out.gauge("helenus_group_nodes", "Nodes that join, leave or shift tokens as a group.")

@@ -186,10 +186,12 @@ public final class NodeBalancing implements NodeService {
                 new AdminRoute(
                         "GET",
                         PATH,
+                        "The token shifts that would balance the nodes' disks.",
                         Set.of(),
                         TopologyRoutes.checked(_ -> plan(control).thenApply(NodeBalancing::json))),
                 AdminRoute.post(
                         PATH,
+                        "Shift tokens to balance the nodes' disks.",
                         TopologyRoutes.checked(_ ->
                                 plan(control)
                                         .thenCompose(this::run)

@@ -72,6 +72,7 @@ public final class SafeStop implements NodeService {
         return List.of(
                 AdminRoute.post(
                         "/v1/safestop",
+                        "Wait for a stop permit, disconnect the clients and drain.",
                         TopologyRoutes.checked(request -> prepareStop(own, request)),
                         "timeout_seconds",
                         "allow_quorum_loss"));

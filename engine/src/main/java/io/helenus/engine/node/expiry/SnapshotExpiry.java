@@ -70,7 +70,10 @@ public final class SnapshotExpiry implements NodeService {
     public List<AdminRoute> routes(NodeControl control) {
         return List.of(
                 AdminRoute.change(
-                        "POST", PATH, _ -> Json.object().put("deleted", deleteExpired())));
+                        "POST",
+                        PATH,
+                        "Delete the snapshots whose TTL has passed.",
+                        _ -> Json.object().put("deleted", deleteExpired())));
     }
 
     @Override

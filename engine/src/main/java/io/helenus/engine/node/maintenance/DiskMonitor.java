@@ -80,9 +80,11 @@ public final class DiskMonitor implements NodeService {
     @Override
     public void collect(MetricSnapshot out) {
         DiskUsage usage = node.disks().local();
-        out.gauge("helenus_disk_capacity_bytes", "Size of the data disk, or its configured limit.")
+        out.gauge(
+                        "helenus_disk_capacity_bytes",
+                        "Size of the data disk, at most data_disk_usage_max_disk_size.")
                 .add(usage.capacityBytes());
-        out.gauge("helenus_disk_used_ratio", "The share of that capacity that is not free.")
+        out.gauge("helenus_disk_used_ratio", "The used share of helenus_disk_capacity_bytes.")
                 .add(usage.usedShare());
         MetricFamily levels =
                 out.gauge(

@@ -111,9 +111,12 @@ public final class NodePacing implements NodeService {
     @Override
     public List<AdminRoute> routes(NodeControl control) {
         return List.of(
-                AdminRoute.get(PATH, _ -> json()),
-                AdminRoute.change("POST", PATH + "/enable", _ -> setEnabled(true)),
-                AdminRoute.change("POST", PATH + "/disable", _ -> setEnabled(false)));
+                AdminRoute.get(
+                        PATH, "The state of the pacing of streaming and repair.", _ -> json()),
+                AdminRoute.change(
+                        "POST", PATH + "/enable", "Turn pacing on.", _ -> setEnabled(true)),
+                AdminRoute.change(
+                        "POST", PATH + "/disable", "Turn pacing off.", _ -> setEnabled(false)));
     }
 
     private Json setEnabled(boolean wanted) {
@@ -136,7 +139,7 @@ public final class NodePacing implements NodeService {
         LatencyPacer.Status status = pacer.status();
         out.gauge(
                         "helenus_pacing_limit_bytes_per_second",
-                        "The rate of streaming and repair that client latency allows; 0 for any.")
+                        "The rate of streaming and repair that client latency allows; 0 for no limit.")
                 .add(status.limitBytesPerSecond());
         out.gauge("helenus_pacing_target_seconds", "The client p99 latency that pacing aims at.")
                 .add(status.targetMicros() / 1e6);

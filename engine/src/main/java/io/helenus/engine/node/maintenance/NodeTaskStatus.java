@@ -29,7 +29,9 @@ public final class NodeTaskStatus implements NodeService {
 
     @Override
     public List<AdminRoute> routes(NodeControl control) {
-        return List.of(AdminRoute.get("/v1/tasks", _ -> json(statuses())));
+        return List.of(
+                AdminRoute.get(
+                        "/v1/tasks", "The status of the background tasks.", _ -> json(statuses())));
     }
 
     private List<TaskStatus> statuses() {

@@ -20,7 +20,8 @@
 /// 3. Import the service in `Node`, and add it to the list there. Its position decides when it starts and stops.
 /// 4. Name the feature in `META-INF/services/io.helenus.engine.config.Feature`.
 ///
-/// Document the settings at the end of `conf/helenus.yaml` and the metrics in `manual/operate/monitor.md`; tests check both.
+/// Document the settings at the end of `conf/helenus.yaml`. Then regenerate the manual's reference: run `ReferenceTest`
+/// with `-Dhelenus.update-reference=true`.
 ///
 /// A table in `system_views` also needs its definition in `NodeVirtualTables.systemViews`, because the schema is read
 /// before any service exists.

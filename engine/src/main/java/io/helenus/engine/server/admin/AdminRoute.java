@@ -9,12 +9,18 @@ import java.util.concurrent.CompletionStage;
 /// One endpoint of the admin API.
 ///
 /// @param method the HTTP method: GET reads, POST acts, DELETE removes
+/// @param help what it returns or does, in Markdown, for `GET /v1/routes` and the manual
 /// @param parameters the accepted parameter names; others are refused
 /// @param isRestricted whether only a superuser may use it; its response is then not logged
 public record AdminRoute(
-        String method, String path, Set<String> parameters, Action action, boolean isRestricted) {
+        String method,
+        String path,
+        String help,
+        Set<String> parameters,
+        Action action,
+        boolean isRestricted) {
 
-    /// Does it. Runs on an admin thread, which may do I/O; what takes long is given back as a stage.
+    /// Handles a request on an admin thread, which may do I/O. Long work continues in the returned stage.
     @FunctionalInterface
     public interface Action {
         /// @throws AdminException if it is refused
@@ -25,34 +31,35 @@ public record AdminRoute(
         parameters = Set.copyOf(parameters);
     }
 
-    public AdminRoute(String method, String path, Set<String> parameters, Action action) {
-        this(method, path, parameters, action, false);
+    public AdminRoute(
+            String method, String path, String help, Set<String> parameters, Action action) {
+        this(method, path, help, parameters, action, false);
     }
 
     public AdminRoute restricted() {
-        return new AdminRoute(method, path, parameters, action, true);
+        return new AdminRoute(method, path, help, parameters, action, true);
     }
 
-    /// Something to look at, which is there at once.
-    public static AdminRoute get(String path, Immediate look, String... parameters) {
-        return new AdminRoute("GET", path, Set.of(parameters), at(look));
+    /// A route that reads state synchronously.
+    public static AdminRoute get(String path, String help, Immediate read, String... parameters) {
+        return new AdminRoute("GET", path, help, Set.of(parameters), at(read));
     }
 
-    public static AdminRoute post(String path, Action action, String... parameters) {
-        return new AdminRoute("POST", path, Set.of(parameters), action);
+    public static AdminRoute post(String path, String help, Action action, String... parameters) {
+        return new AdminRoute("POST", path, help, Set.of(parameters), action);
     }
 
-    /// Something that is done when the call returns.
+    /// A route that changes state synchronously.
     public static AdminRoute change(
-            String method, String path, Immediate change, String... parameters) {
-        return new AdminRoute(method, path, Set.of(parameters), at(change));
+            String method, String path, String help, Immediate change, String... parameters) {
+        return new AdminRoute(method, path, help, Set.of(parameters), at(change));
     }
 
     private static Action at(Immediate immediate) {
         return request -> CompletableFuture.completedStage(immediate.answer(request));
     }
 
-    /// Done when it returns.
+    /// A synchronous [Action].
     @FunctionalInterface
     public interface Immediate {
         Json answer(AdminRequest request) throws IOException;

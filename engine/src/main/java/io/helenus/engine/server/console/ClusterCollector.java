@@ -82,6 +82,7 @@ public final class ClusterCollector {
         return new AdminRoute(
                 "GET",
                 "/v1/nodes",
+                "Reports from every node: `compactions`, `hot_partitions`, `info`, `repair`, `requests`, `slow_queries`, `streams`, `tables`.",
                 Set.of("reports"),
                 request -> collect(self, request.texts("reports")));
     }

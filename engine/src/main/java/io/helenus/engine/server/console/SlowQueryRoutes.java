@@ -16,6 +16,7 @@ public final class SlowQueryRoutes {
                 new AdminRoute(
                         "GET",
                         "/v1/slow-queries",
+                        "The latest 100 distinct slow statements.",
                         Set.of(),
                         _ -> CompletableFuture.completedStage(json(slow))));
     }

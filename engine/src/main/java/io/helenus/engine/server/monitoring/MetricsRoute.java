@@ -17,6 +17,7 @@ public record MetricsRoute(MetricRegistry registry) {
                 new AdminRoute(
                         "GET",
                         "/v1/metrics",
+                        "The node's metrics, including histogram buckets.",
                         Set.of("prefix"),
                         request ->
                                 CompletableFuture.completedStage(
@@ -38,6 +39,7 @@ public record MetricsRoute(MetricRegistry registry) {
                 .put("name", family.name())
                 .put("type", family.type().text())
                 .put("help", family.help())
+                .putTexts("label_names", family.labels())
                 .put("series", new Json.Items(series));
     }
 

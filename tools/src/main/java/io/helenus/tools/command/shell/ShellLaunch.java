@@ -15,6 +15,7 @@ public final class ShellLaunch implements Command {
     public int run(List<String> arguments, Context context) {
         return new CommandLine(new ShellCommand())
                 .setCommandName("helenus shell")
+                .setOut(context.outWriter())
                 .execute(arguments.toArray(String[]::new));
     }
 

@@ -51,15 +51,33 @@ public record RecoveryRoutes(
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get(PATH, _ -> status()).restricted(),
-                post(PATH + "/plan", this::plan, "keyspaces", "tables", "resume"),
-                post(PATH, this::start, "keyspace", "table", "rate", "ignore"));
+                AdminRoute.get(
+                                PATH,
+                                "The nodes, the feature level and the state of each restored table.",
+                                _ -> status())
+                        .restricted(),
+                post(
+                        PATH + "/plan",
+                        "Return the cluster, time, definitions and tables of a restore's source. Changes nothing.",
+                        this::plan,
+                        "keyspaces",
+                        "tables",
+                        "resume"),
+                post(
+                        PATH,
+                        "Start or resume the restore of a table. `ignore` lists host ids.",
+                        this::start,
+                        "keyspace",
+                        "table",
+                        "rate",
+                        "ignore"));
     }
 
-    private static AdminRoute post(String path, AdminRoute.Action action, String... parameters) {
+    private static AdminRoute post(
+            String path, String help, AdminRoute.Action action, String... parameters) {
         Set<String> all = new HashSet<>(RecoveryRequest.PARAMETERS);
         all.addAll(List.of(parameters));
-        return new AdminRoute("POST", path, all, action).restricted();
+        return new AdminRoute("POST", path, help, all, action).restricted();
     }
 
     private Json status() {

@@ -11,15 +11,7 @@
 /// All routes need a superuser: they read any location with the node's credentials, and return password hashes. None
 /// keeps state. The progress of a table is in its definition, so any node can continue a restore.
 ///
-/// | method | path | parameters | action |
-/// |---|---|---|---|
-/// | GET | `/v1/restores` | | the node's host id, the feature level, the nodes, and the state of each restored table |
-/// | POST | `/v1/restores/plan` | source, keyspaces, tables, merge, resume | the cluster, moment, definitions and tables of a source; changes nothing |
-/// | POST | `/v1/restores` | source, keyspace, table, merge, rate, ignore (host ids) | starts or resumes the restore of a table |
-///
-/// A source is `from` (default: `backup_location`), `master_keys` (Base64), and either `name` or `at` (ISO 8601 or, for a
-/// plan, `latest`) with `cluster`. If the nodes cannot read it, the plan has only the member `unreadable`, with the cause.
-/// The plan of a backup that cannot be restored has only `backup_id` and `refusal`.
+/// `manual/reference/admin-api.md` describes their parameters.
 ///
 /// `FIND_RESTORE_SOURCE` (internode version 7) has the payload text location · text backup name · uuid cluster; an empty
 /// text means `backup_location`, or the archive. The response is empty, or failure 256 with the cause.

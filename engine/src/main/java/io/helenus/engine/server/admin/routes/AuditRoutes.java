@@ -21,10 +21,11 @@ public record AuditRoutes(AuditLog log) {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get(PATH, _ -> state()),
+                AdminRoute.get(PATH, "The options of the audit log.", _ -> state()),
                 AdminRoute.change(
                         "POST",
                         PATH + "/enable",
+                        "Turn the audit log on, with these `audit_logging_options`.",
                         this::enable,
                         "included_keyspaces",
                         "excluded_keyspaces",
@@ -36,7 +37,8 @@ public record AuditRoutes(AuditLog log) {
                         "block",
                         "max_queue_weight",
                         "max_log_size"),
-                AdminRoute.change("POST", PATH + "/disable", _ -> disable()));
+                AdminRoute.change(
+                        "POST", PATH + "/disable", "Turn the audit log off.", _ -> disable()));
     }
 
     private Json state() {

@@ -23,11 +23,21 @@ public record CidrRoutes(Roles roles) {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get(PATH, _ -> groups()),
-                AdminRoute.get(PATH + "/cidrs", this::cidrs, "group"),
-                AdminRoute.get(PATH + "/of-address", this::groupsOf, "address"),
-                AdminRoute.post(PATH + "/update", this::update, "group", "cidrs"),
-                AdminRoute.post(PATH + "/drop", this::drop, "group"));
+                AdminRoute.get(PATH, "The names of the CIDR groups.", _ -> groups()),
+                AdminRoute.get(PATH + "/cidrs", "The CIDRs of a group.", this::cidrs, "group"),
+                AdminRoute.get(
+                        PATH + "/of-address",
+                        "The CIDR groups that match an address best.",
+                        this::groupsOf,
+                        "address"),
+                AdminRoute.post(
+                        PATH + "/update",
+                        "Create or replace a CIDR group, on all nodes.",
+                        this::update,
+                        "group",
+                        "cidrs"),
+                AdminRoute.post(
+                        PATH + "/drop", "Drop a CIDR group, on all nodes.", this::drop, "group"));
     }
 
     private Json groups() {

@@ -29,41 +29,79 @@ public record CompactionRoutes(Compactions compactions, TableSelection tables) {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.post("/v1/compact", this::compact, "keyspace", "tables", "split_output"),
-                AdminRoute.post("/v1/compact/files", this::compactFiles, "files"),
+                AdminRoute.post(
+                        "/v1/compact",
+                        "Run a major compaction. `damaged` lists the skipped corrupt SSTables.",
+                        this::compact,
+                        "keyspace",
+                        "tables",
+                        "split_output"),
+                AdminRoute.post(
+                        "/v1/compact/files",
+                        "Compact the given SSTables.",
+                        this::compactFiles,
+                        "files"),
                 AdminRoute.post(
                         "/v1/garbagecollect",
+                        "Drop data that newer SSTables shadow, by `row` or `cell`. `damaged` lists the skipped SSTables.",
                         this::garbageCollect,
                         "keyspace",
                         "tables",
                         "granularity"),
                 AdminRoute.post(
                         "/v1/cleanup",
+                        "Drop data that the node does not own. `damaged` lists the skipped SSTables.",
                         request -> namingDamaged(request, compactions::cleanup),
                         "keyspace",
                         "tables"),
-                AdminRoute.get("/v1/compactions", _ -> state()),
-                AdminRoute.get("/v1/compactions/history", _ -> history()),
-                AdminRoute.change("POST", "/v1/compactions/stop", this::stop, "kind", "id"),
-                AdminRoute.get("/v1/compactions/throughput", _ -> throughput()),
+                AdminRoute.get(
+                        "/v1/compactions", "The running and pending compactions.", _ -> state()),
+                AdminRoute.get(
+                        "/v1/compactions/history", "The completed compactions.", _ -> history()),
+                AdminRoute.change(
+                        "POST",
+                        "/v1/compactions/stop",
+                        "Stop compactions by `kind` or `id`.",
+                        this::stop,
+                        "kind",
+                        "id"),
+                AdminRoute.get(
+                        "/v1/compactions/throughput",
+                        "The limit on compaction throughput.",
+                        _ -> throughput()),
                 AdminRoute.change(
                         "POST",
                         "/v1/compactions/throughput",
+                        "Limit compaction throughput; 0 sets no limit.",
                         this::setThroughput,
                         "mib_per_second"),
-                AdminRoute.get("/v1/compactions/concurrency", _ -> concurrency()),
+                AdminRoute.get(
+                        "/v1/compactions/concurrency",
+                        "The limit on concurrent compactions.",
+                        _ -> concurrency()),
                 AdminRoute.change(
-                        "POST", "/v1/compactions/concurrency", this::setConcurrency, "compactors"),
-                AdminRoute.get("/v1/autocompaction", this::auto, "keyspace", "tables"),
+                        "POST",
+                        "/v1/compactions/concurrency",
+                        "Set `concurrent_compactors`.",
+                        this::setConcurrency,
+                        "compactors"),
+                AdminRoute.get(
+                        "/v1/autocompaction",
+                        "Whether automatic compaction is on.",
+                        this::auto,
+                        "keyspace",
+                        "tables"),
                 AdminRoute.change(
                         "POST",
                         "/v1/autocompaction/enable",
+                        "Turn automatic compaction on.",
                         request -> setAuto(request, true),
                         "keyspace",
                         "tables"),
                 AdminRoute.change(
                         "POST",
                         "/v1/autocompaction/disable",
+                        "Turn automatic compaction off.",
                         request -> setAuto(request, false),
                         "keyspace",
                         "tables"));

@@ -20,8 +20,16 @@ public record DamageRoutes(StorageEngine storage, TableSelection tables) {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/v1/sstables/damaged", _ -> damaged()),
-                AdminRoute.change("POST", "/v1/sstables/recheck", this::recheck, "files"));
+                AdminRoute.get(
+                        "/v1/sstables/damaged",
+                        "The SSTables known to be corrupt.",
+                        _ -> damaged()),
+                AdminRoute.change(
+                        "POST",
+                        "/v1/sstables/recheck",
+                        "Verify corrupt SSTables again, and return intact ones to service.",
+                        this::recheck,
+                        "files"));
     }
 
     private Json damaged() {

@@ -65,8 +65,16 @@ public final class EncryptionRoutes {
 
     public List<AdminRoute> routes() {
         return List.of(
-                new AdminRoute("GET", "/v1/encryption", Set.of(), _ -> status()),
-                AdminRoute.post("/v1/encryption/reencrypt", _ -> reencrypt()));
+                new AdminRoute(
+                        "GET",
+                        "/v1/encryption",
+                        "The keys with which the node's files are encrypted.",
+                        Set.of(),
+                        _ -> status()),
+                AdminRoute.post(
+                        "/v1/encryption/reencrypt",
+                        "Bring the node's files to the current encryption key.",
+                        _ -> reencrypt()));
     }
 
     /// The local files first: a key can pass from them to the store, but not back.

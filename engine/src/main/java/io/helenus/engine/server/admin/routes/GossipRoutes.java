@@ -20,10 +20,19 @@ public record GossipRoutes(NodeControl node, LongSupplier readRepairs) {
 
     public List<AdminRoute> routes() {
         return List.of(
-                new AdminRoute("GET", "/v1/gossip", Set.of(), _ -> gossip()),
-                AdminRoute.post("/v1/gossip/enable", _ -> setGossiping(true)),
-                AdminRoute.post("/v1/gossip/disable", _ -> setGossiping(false)),
-                AdminRoute.get("/v1/messages", _ -> messages()));
+                new AdminRoute(
+                        "GET",
+                        "/v1/gossip",
+                        "The gossip state of all nodes.",
+                        Set.of(),
+                        _ -> gossip()),
+                AdminRoute.post("/v1/gossip/enable", "Resume gossip.", _ -> setGossiping(true)),
+                AdminRoute.post(
+                        "/v1/gossip/disable",
+                        "Stop gossip, so that other nodes mark this one as down.",
+                        _ -> setGossiping(false)),
+                AdminRoute.get(
+                        "/v1/messages", "Statistics of internode messages.", _ -> messages()));
     }
 
     private CompletionStage<Json> setGossiping(boolean wanted) {

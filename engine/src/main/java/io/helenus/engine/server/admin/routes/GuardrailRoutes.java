@@ -22,8 +22,8 @@ public record GuardrailRoutes(
     public List<AdminRoute> routes() {
         String[] names = guardrails.limits().settings().keySet().toArray(String[]::new);
         return List.of(
-                AdminRoute.get(PATH, _ -> settings()),
-                AdminRoute.change("POST", PATH, this::change, names));
+                AdminRoute.get(PATH, "The guardrail settings.", _ -> settings()),
+                AdminRoute.change("POST", PATH, "Change guardrail settings.", this::change, names));
     }
 
     private Json settings() {

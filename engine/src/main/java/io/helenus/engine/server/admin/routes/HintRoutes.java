@@ -30,20 +30,42 @@ public record HintRoutes(NodeControl node, Hints hints) {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/v1/hints", _ -> state()),
-                new AdminRoute("DELETE", "/v1/hints", Set.of("endpoints"), this::truncate),
+                AdminRoute.get(
+                        "/v1/hints",
+                        "The pending hints by node, and hint statistics.",
+                        _ -> state()),
+                new AdminRoute(
+                        "DELETE",
+                        "/v1/hints",
+                        "Delete the hints for all or some nodes.",
+                        Set.of("endpoints"),
+                        this::truncate),
                 AdminRoute.change(
-                        "POST", "/v1/hints/enable", request -> enable(request, true), "datacenter"),
+                        "POST",
+                        "/v1/hints/enable",
+                        "Store hints, for all data centres or one.",
+                        request -> enable(request, true),
+                        "datacenter"),
                 AdminRoute.change(
                         "POST",
                         "/v1/hints/disable",
+                        "Stop storing hints, for all data centres or one.",
                         request -> enable(request, false),
                         "datacenter"),
-                AdminRoute.change("POST", "/v1/hints/pause", _ -> pause()),
-                AdminRoute.change("POST", "/v1/hints/resume", _ -> resume()),
-                AdminRoute.change("POST", "/v1/hints/window", this::setWindow, "millis"),
+                AdminRoute.change("POST", "/v1/hints/pause", "Pause hint replay.", _ -> pause()),
+                AdminRoute.change("POST", "/v1/hints/resume", "Resume hint replay.", _ -> resume()),
                 AdminRoute.change(
-                        "POST", "/v1/hints/throttle", this::setThrottle, "kib_per_second"));
+                        "POST",
+                        "/v1/hints/window",
+                        "Set `max_hint_window`.",
+                        this::setWindow,
+                        "millis"),
+                AdminRoute.change(
+                        "POST",
+                        "/v1/hints/throttle",
+                        "Limit the rate of hint replay; 0 sets no limit.",
+                        this::setThrottle,
+                        "kib_per_second"));
     }
 
     private Json state() {

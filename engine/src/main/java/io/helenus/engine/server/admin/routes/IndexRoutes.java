@@ -18,7 +18,12 @@ public record IndexRoutes(TableSelection tables) {
     public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.post(
-                        "/v1/indexes/rebuild", this::rebuild, "keyspace", "table", "indexes"));
+                        "/v1/indexes/rebuild",
+                        "Rebuild secondary indexes.",
+                        this::rebuild,
+                        "keyspace",
+                        "table",
+                        "indexes"));
     }
 
     private CompletionStage<Json> rebuild(AdminRequest request) throws IOException {

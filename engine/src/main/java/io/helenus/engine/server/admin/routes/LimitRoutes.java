@@ -59,11 +59,28 @@ public final class LimitRoutes {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/v1/timeouts", request -> timeout(type(request)), "type"),
-                AdminRoute.change("POST", "/v1/timeouts", this::setTimeout, "type", "millis"),
-                AdminRoute.get("/v1/streams/throughput", _ -> throughput()),
+                AdminRoute.get(
+                        "/v1/timeouts",
+                        "The `read`, `range`, `write`, `counterwrite`, `cascontention` or `truncate` timeout.",
+                        request -> timeout(type(request)),
+                        "type"),
                 AdminRoute.change(
-                        "POST", "/v1/streams/throughput", this::setThroughput, "bytes_per_second"));
+                        "POST",
+                        "/v1/timeouts",
+                        "Set a request timeout.",
+                        this::setTimeout,
+                        "type",
+                        "millis"),
+                AdminRoute.get(
+                        "/v1/streams/throughput",
+                        "The limit on streaming to this node.",
+                        _ -> throughput()),
+                AdminRoute.change(
+                        "POST",
+                        "/v1/streams/throughput",
+                        "Limit streaming to this node; 0 sets no limit.",
+                        this::setThroughput,
+                        "bytes_per_second"));
     }
 
     private static Type type(AdminRequest request) {

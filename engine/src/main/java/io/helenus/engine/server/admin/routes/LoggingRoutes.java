@@ -13,8 +13,14 @@ public final class LoggingRoutes {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/v1/logging", _ -> levels(find())),
-                AdminRoute.change("POST", "/v1/logging", LoggingRoutes::change, "logger", "level"));
+                AdminRoute.get("/v1/logging", "The levels of the loggers.", _ -> levels(find())),
+                AdminRoute.change(
+                        "POST",
+                        "/v1/logging",
+                        "Set a logger's level. Without `level` it inherits its parent's; without parameters, all are reset.",
+                        LoggingRoutes::change,
+                        "logger",
+                        "level"));
     }
 
     private static LogLevels find() {

@@ -14,8 +14,16 @@ public record MembershipRoutes(NodeControl node) {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.post("/v1/decommission", this::decommission, "force"),
-                AdminRoute.post("/v1/removenode", this::removeNode, "host_id"));
+                AdminRoute.post(
+                        "/v1/decommission",
+                        "Stream this node's data to other nodes and leave the ring.",
+                        this::decommission,
+                        "force"),
+                AdminRoute.post(
+                        "/v1/removenode",
+                        "Remove a dead node, and stream its ranges to new replicas.",
+                        this::removeNode,
+                        "host_id"));
     }
 
     private CompletionStage<Json> decommission(AdminRequest request) {

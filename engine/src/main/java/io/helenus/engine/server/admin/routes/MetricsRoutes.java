@@ -56,12 +56,22 @@ public final class MetricsRoutes {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/v1/histograms", _ -> ofNode()),
-                AdminRoute.get("/v1/tables/histograms", this::ofTable, "keyspace", "table"),
-                AdminRoute.get("/v1/pools", _ -> pools()),
+                AdminRoute.get(
+                        "/v1/histograms",
+                        "The latencies of the requests that this node coordinates.",
+                        _ -> ofNode()),
+                AdminRoute.get(
+                        "/v1/tables/histograms",
+                        "A table's recent read and write latencies and sizes.",
+                        this::ofTable,
+                        "keyspace",
+                        "table"),
+                AdminRoute.get(
+                        "/v1/pools", "The thread pools and their pending tasks.", _ -> pools()),
                 new AdminRoute(
                         "GET",
                         "/v1/toppartitions",
+                        "Sample requests for `duration_ms`, and return the most active partitions.",
                         Set.of("keyspace", "table", "duration_ms", "top", "capacity", "samplers"),
                         this::topPartitions));
     }

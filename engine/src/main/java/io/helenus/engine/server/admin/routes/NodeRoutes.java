@@ -29,16 +29,37 @@ public record NodeRoutes(NodeControl node, StorageEngine storage, TableSelection
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/v1/version", _ -> version()),
-                AdminRoute.get("/v1/info", _ -> info()),
-                AdminRoute.get("/v1/clients", _ -> clients()),
-                AdminRoute.post("/v1/flush", this::flush, "keyspace", "tables"),
-                AdminRoute.post("/v1/drain", _ -> drain()),
-                AdminRoute.get("/v1/native-transport", _ -> nativeTransport()),
+                AdminRoute.get(
+                        "/v1/version",
+                        "The Cassandra version that the node reports to drivers.",
+                        _ -> version()),
+                AdminRoute.get(
+                        "/v1/info", "The node's identity, state and resource use.", _ -> info()),
+                AdminRoute.get("/v1/clients", "The connected clients.", _ -> clients()),
+                AdminRoute.post(
+                        "/v1/flush",
+                        "Flush memtables to SSTables.",
+                        this::flush,
+                        "keyspace",
+                        "tables"),
+                AdminRoute.post(
+                        "/v1/drain",
+                        "Stop serving clients and accepting writes, and flush all tables.",
+                        _ -> drain()),
+                AdminRoute.get(
+                        "/v1/native-transport",
+                        "Whether the node serves CQL clients.",
+                        _ -> nativeTransport()),
                 AdminRoute.change(
-                        "POST", "/v1/native-transport/enable", _ -> enableNativeTransport()),
+                        "POST",
+                        "/v1/native-transport/enable",
+                        "Start serving CQL clients.",
+                        _ -> enableNativeTransport()),
                 AdminRoute.change(
-                        "POST", "/v1/native-transport/disable", _ -> disableNativeTransport()));
+                        "POST",
+                        "/v1/native-transport/disable",
+                        "Stop serving CQL clients.",
+                        _ -> disableNativeTransport()));
     }
 
     private Json version() {

@@ -20,9 +20,20 @@ public final class ProcessRoutes {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.change("POST", "/v1/gc-statistics", _ -> collections.takeInterval()),
-                AdminRoute.get("/v1/seeds", _ -> Json.object().putTexts("seeds", seeds)),
-                AdminRoute.change("POST", "/v1/stop", _ -> stop()));
+                AdminRoute.change(
+                        "POST",
+                        "/v1/gc-statistics",
+                        "Return and reset the garbage collection statistics.",
+                        _ -> collections.takeInterval()),
+                AdminRoute.get(
+                        "/v1/seeds",
+                        "The configured seeds other than this node.",
+                        _ -> Json.object().putTexts("seeds", seeds)),
+                AdminRoute.change(
+                        "POST",
+                        "/v1/stop",
+                        "End the server process, as SIGTERM does.",
+                        _ -> stop()));
     }
 
     private static Json stop() {

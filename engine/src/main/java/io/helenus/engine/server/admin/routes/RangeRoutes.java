@@ -19,7 +19,12 @@ import java.util.Objects;
 public record RangeRoutes(NodeControl node) {
 
     public List<AdminRoute> routes() {
-        return List.of(AdminRoute.get("/v1/ring/ranges", this::ranges, "keyspace"));
+        return List.of(
+                AdminRoute.get(
+                        "/v1/ring/ranges",
+                        "Each token range with its replicas.",
+                        this::ranges,
+                        "keyspace"));
     }
 
     private Json ranges(AdminRequest request) {

@@ -25,13 +25,17 @@ public record RebuildRoutes(NodeControl node, Rebuild rebuild) {
         return List.of(
                 AdminRoute.post(
                         "/v1/rebuild",
+                        "Stream this node's ranges from other replicas again.",
                         TopologyRoutes.checked(this::rebuild),
                         "source_dc",
                         "keyspace",
                         "tokens",
                         "sources",
                         "exclude_local_dc"),
-                AdminRoute.post("/v1/rebuild/abort", TopologyRoutes.checked(_ -> abort())));
+                AdminRoute.post(
+                        "/v1/rebuild/abort",
+                        "Abort the rebuild.",
+                        TopologyRoutes.checked(_ -> abort())));
     }
 
     private CompletionStage<Json> rebuild(AdminRequest request) throws IOException {

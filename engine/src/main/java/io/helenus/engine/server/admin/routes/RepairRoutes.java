@@ -46,6 +46,7 @@ public final class RepairRoutes {
         return List.of(
                 AdminRoute.post(
                         "/v1/repair",
+                        "Run anti-entropy repair. Tokens are strings. With `background`, returns the job's `id` at once.",
                         this::repair,
                         "keyspace",
                         "tables",
@@ -58,14 +59,32 @@ public final class RepairRoutes {
                         "preview",
                         "threads",
                         "background"),
-                AdminRoute.post("/v1/repair/await", this::await, "id"),
+                AdminRoute.post(
+                        "/v1/repair/await",
+                        "Return a repair job's result, or its progress after 5 s.",
+                        this::await,
+                        "id"),
                 AdminRoute.change(
                         "POST",
                         "/v1/repair/cancel",
+                        "Cancel the repairs that an operator has started.",
                         _ -> Json.object().put("cancelled", repair.cancel())),
-                AdminRoute.get("/v1/repair", this::status, "keyspace", "tables"),
-                AdminRoute.change("POST", "/v1/repair/enable", _ -> setAutomatic(true)),
-                AdminRoute.change("POST", "/v1/repair/disable", _ -> setAutomatic(false)));
+                AdminRoute.get(
+                        "/v1/repair",
+                        "The repair status of tables, and the latest jobs.",
+                        this::status,
+                        "keyspace",
+                        "tables"),
+                AdminRoute.change(
+                        "POST",
+                        "/v1/repair/enable",
+                        "Turn automatic repair on.",
+                        _ -> setAutomatic(true)),
+                AdminRoute.change(
+                        "POST",
+                        "/v1/repair/disable",
+                        "Turn automatic repair off.",
+                        _ -> setAutomatic(false)));
     }
 
     private List<TableSchema> selected(AdminRequest request) {

@@ -38,10 +38,26 @@ public record RingRoutes(NodeControl node, Supplier<List<String>> notices) {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/v1/status", request -> status(request), "keyspace"),
-                AdminRoute.get("/v1/ring", this::ring, "keyspace"),
-                new AdminRoute("GET", "/v1/cluster", Set.of(), _ -> cluster()),
-                AdminRoute.get("/v1/endpoints", this::endpoints, "keyspace", "table", "key"));
+                AdminRoute.get(
+                        "/v1/status",
+                        "The nodes by data centre, with their state, load and ownership.",
+                        request -> status(request),
+                        "keyspace"),
+                AdminRoute.get(
+                        "/v1/ring", "The nodes with all their tokens.", this::ring, "keyspace"),
+                new AdminRoute(
+                        "GET",
+                        "/v1/cluster",
+                        "The cluster's versions, node counts and keyspaces.",
+                        Set.of(),
+                        _ -> cluster()),
+                AdminRoute.get(
+                        "/v1/endpoints",
+                        "The replicas of a partition key.",
+                        this::endpoints,
+                        "keyspace",
+                        "table",
+                        "key"));
     }
 
     private Json.Members status(AdminRequest request) {

@@ -30,9 +30,15 @@ public record SSTableRoutes(TableSelection tables, Compactions compactions) {
     public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.change(
-                        "POST", "/v1/sstables/verify", this::verify, "keyspace", "tables"),
+                        "POST",
+                        "/v1/sstables/verify",
+                        "Read all SSTables in full, and list the corrupt ones.",
+                        this::verify,
+                        "keyspace",
+                        "tables"),
                 AdminRoute.post(
                         "/v1/sstables/upgrade",
+                        "Rewrite the SSTables of older format versions, or `all`.",
                         this::upgrade,
                         "keyspace",
                         "tables",
@@ -40,6 +46,7 @@ public record SSTableRoutes(TableSelection tables, Compactions compactions) {
                         "before_millis"),
                 AdminRoute.get(
                         "/v1/sstables/of-partition",
+                        "The SSTables that hold part of a partition.",
                         this::ofPartition,
                         "keyspace",
                         "table",
@@ -47,6 +54,7 @@ public record SSTableRoutes(TableSelection tables, Compactions compactions) {
                         "hex"),
                 AdminRoute.post(
                         "/v1/compact/range",
+                        "Compact the SSTables that overlap a token range or a partition key.",
                         this::compactRange,
                         "keyspace",
                         "tables",

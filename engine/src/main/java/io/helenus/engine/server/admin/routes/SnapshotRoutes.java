@@ -70,9 +70,13 @@ public final class SnapshotRoutes {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/v1/snapshots", _ -> list()),
+                AdminRoute.get(
+                        "/v1/snapshots",
+                        "The snapshots, including those of dropped tables.",
+                        _ -> list()),
                 AdminRoute.post(
                         "/v1/snapshots",
+                        "Snapshot everything, `keyspaces`, one `table` of a keyspace, or `tables` by qualified name.",
                         this::create,
                         "tag",
                         "keyspaces",
@@ -83,16 +87,24 @@ public final class SnapshotRoutes {
                 AdminRoute.change(
                         "DELETE",
                         "/v1/snapshots",
+                        "Delete the snapshots with a `tag`, or `all`, which can be limited by age or creation time.",
                         this::delete,
                         "tag",
                         "all",
                         "keyspaces",
                         "older_than_seconds",
                         "older_than_timestamp"),
-                AdminRoute.change("POST", "/v1/refresh", this::refresh, "keyspace", "table"),
+                AdminRoute.change(
+                        "POST",
+                        "/v1/refresh",
+                        "Import SSTables from the table's directory and its `lost+found`. `failed` lists corrupt files and those with rows of other nodes.",
+                        this::refresh,
+                        "keyspace",
+                        "table"),
                 AdminRoute.change(
                         "POST",
                         "/v1/import",
+                        "Import SSTable files or directories, each atomically. Deletes the source without `copy`, and rejects rows of other nodes without `no_tokens`.",
                         this::importFiles,
                         "keyspace",
                         "table",
@@ -102,10 +114,24 @@ public final class SnapshotRoutes {
                         "no_tokens",
                         "copy"),
                 AdminRoute.change(
-                        "POST", "/v1/discard", this::discard, "keyspace", "table", "file"),
-                AdminRoute.get("/v1/backup", _ -> backup()),
-                AdminRoute.change("POST", "/v1/backup/enable", _ -> setBackup(true)),
-                AdminRoute.change("POST", "/v1/backup/disable", _ -> setBackup(false)));
+                        "POST",
+                        "/v1/discard",
+                        "Move a corrupt SSTable to `lost+found`.",
+                        this::discard,
+                        "keyspace",
+                        "table",
+                        "file"),
+                AdminRoute.get("/v1/backup", "Whether `incremental_backups` is on.", _ -> backup()),
+                AdminRoute.change(
+                        "POST",
+                        "/v1/backup/enable",
+                        "Turn `incremental_backups` on.",
+                        _ -> setBackup(true)),
+                AdminRoute.change(
+                        "POST",
+                        "/v1/backup/disable",
+                        "Turn `incremental_backups` off.",
+                        _ -> setBackup(false)));
     }
 
     // ---- Snapshots

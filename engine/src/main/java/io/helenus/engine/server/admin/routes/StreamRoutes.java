@@ -21,8 +21,13 @@ public record StreamRoutes(@Nullable Transfers transfers) {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/v1/streams", _ -> local()),
-                new AdminRoute("GET", "/v1/streams/cluster", Set.of(), _ -> cluster()));
+                AdminRoute.get("/v1/streams", "The streams to and from this node.", _ -> local()),
+                new AdminRoute(
+                        "GET",
+                        "/v1/streams/cluster",
+                        "The streams to all nodes.",
+                        Set.of(),
+                        _ -> cluster()));
     }
 
     private Json local() {

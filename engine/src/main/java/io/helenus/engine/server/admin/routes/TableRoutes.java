@@ -37,8 +37,19 @@ public record TableRoutes(
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/v1/tables", this::tables, "keyspace", "tables", "names"),
-                AdminRoute.get("/v1/tables/thresholds", this::thresholds, "keyspace", "table"));
+                AdminRoute.get(
+                        "/v1/tables",
+                        "Table statistics, by `keyspace` and `tables` or by qualified `names`.",
+                        this::tables,
+                        "keyspace",
+                        "tables",
+                        "names"),
+                AdminRoute.get(
+                        "/v1/tables/thresholds",
+                        "A table's compaction thresholds.",
+                        this::thresholds,
+                        "keyspace",
+                        "table"));
     }
 
     private Json tables(AdminRequest request) throws IOException {

@@ -18,7 +18,12 @@ public final class TlsRoutes {
     }
 
     public List<AdminRoute> routes() {
-        return List.of(AdminRoute.change("POST", "/v1/tls/reload", _ -> reload()));
+        return List.of(
+                AdminRoute.change(
+                        "POST",
+                        "/v1/tls/reload",
+                        "Reload keystores and truststores.",
+                        _ -> reload()));
     }
 
     private Json reload() {

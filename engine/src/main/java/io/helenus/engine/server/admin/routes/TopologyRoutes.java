@@ -31,13 +31,39 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
     public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get(
-                        "/v1/operations", _ -> Json.object().put("operations", json(state()))),
-                AdminRoute.post("/v1/operations/abort", checked(this::abort), "operation", "node"),
-                AdminRoute.post("/v1/decommission/group", checked(this::decommission), "nodes"),
-                AdminRoute.post("/v1/move", checked(this::move), "token"),
-                AdminRoute.post("/v1/assassinate", checked(this::assassinate), "node"),
-                AdminRoute.post("/v1/removenode/force", checked(_ -> forceRemoval())),
-                AdminRoute.post("/v1/metadata/recover", checked(this::recover), "lost"));
+                        "/v1/operations",
+                        "The topology operations in progress.",
+                        _ -> Json.object().put("operations", json(state()))),
+                AdminRoute.post(
+                        "/v1/operations/abort",
+                        "Abort a `bootstrap`, `decommission`, `removal`, `move` or `balancing`.",
+                        checked(this::abort),
+                        "operation",
+                        "node"),
+                AdminRoute.post(
+                        "/v1/decommission/group",
+                        "Decommission several nodes together.",
+                        checked(this::decommission),
+                        "nodes"),
+                AdminRoute.post(
+                        "/v1/move",
+                        "Move this node to another token.",
+                        checked(this::move),
+                        "token"),
+                AdminRoute.post(
+                        "/v1/assassinate",
+                        "Remove a dead node without streaming.",
+                        checked(this::assassinate),
+                        "node"),
+                AdminRoute.post(
+                        "/v1/removenode/force",
+                        "Finish a removal without streaming.",
+                        checked(_ -> forceRemoval())),
+                AdminRoute.post(
+                        "/v1/metadata/recover",
+                        "Recover from a lost metadata majority; `lost` lists the dead nodes.",
+                        checked(this::recover),
+                        "lost"));
     }
 
     /// Reports a refusal by the cluster state as a conflict, whether it is thrown or fails the stage.

@@ -12,8 +12,14 @@ public record TracingRoutes(TraceSampling sampling) {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/v1/tracing", _ -> state()),
-                AdminRoute.change("POST", "/v1/tracing", this::set, "probability"));
+                AdminRoute.get(
+                        "/v1/tracing", "The probability that a request is traced.", _ -> state()),
+                AdminRoute.change(
+                        "POST",
+                        "/v1/tracing",
+                        "Set the trace probability, from 0 to 1.",
+                        this::set,
+                        "probability"));
     }
 
     private Json state() {

@@ -24,7 +24,13 @@ public record ViewCheckRoutes(Supplier<Schema> schema, Checks checks) {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.post("/v1/views/check", this::check, "keyspace", "view", "repair"));
+                AdminRoute.post(
+                        "/v1/views/check",
+                        "Compare a view with its base table, and optionally repair it.",
+                        this::check,
+                        "keyspace",
+                        "view",
+                        "repair"));
     }
 
     private CompletionStage<Json> check(AdminRequest request) {

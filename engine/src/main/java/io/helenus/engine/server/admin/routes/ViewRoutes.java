@@ -14,7 +14,13 @@ import java.util.List;
 public record ViewRoutes(NodeControl node, TableSelection tables) {
 
     public List<AdminRoute> routes() {
-        return List.of(AdminRoute.get("/v1/views/build", this::build, "keyspace", "view"));
+        return List.of(
+                AdminRoute.get(
+                        "/v1/views/build",
+                        "The build status of a view on each node.",
+                        this::build,
+                        "keyspace",
+                        "view"));
     }
 
     private Json build(AdminRequest request) {

@@ -33,7 +33,12 @@ public record HotPartitionReport(TopPartitions top, Supplier<Schema> schema)
     }
 
     public List<AdminRoute> routes() {
-        return List.of(AdminRoute.get("/v1/hotpartitions", this::json, "top"));
+        return List.of(
+                AdminRoute.get(
+                        "/v1/hotpartitions",
+                        "The partitions that have had the most requests lately.",
+                        this::json,
+                        "top"));
     }
 
     /// The metrics have no keys, because `/metrics` needs no login and the number of series must be bounded.
@@ -42,7 +47,7 @@ public record HotPartitionReport(TopPartitions top, Supplier<Schema> schema)
         MetricFamily hot =
                 out.gauge(
                         "helenus_hot_partition_requests_per_second",
-                        "Request rate of the partitions for which this node coordinates the most requests.",
+                        "Request rate of the three partitions for which this node coordinates the most requests.",
                         "operation",
                         "rank",
                         "keyspace",
@@ -65,7 +70,7 @@ public record HotPartitionReport(TopPartitions top, Supplier<Schema> schema)
         }
         out.counter(
                         "helenus_shared_reads_total",
-                        "Reads answered with the result of an identical concurrent read.")
+                        "Reads that shared the result of an identical concurrent read.")
                 .add((double) top.sharedReads());
     }
 

@@ -29,7 +29,7 @@ record ClusterSource(NodeSources.Components components) implements MetricSource 
         if (state != null) { // null until a new node has reached a seed
             out.gauge(
                             "helenus_metadata_epoch",
-                            "The last metadata log entry that this node has applied.")
+                            "The last change of schema, topology or roles that this node has applied; equal on all nodes at rest.")
                     .add(state.epoch());
             gossip(out, components.node().cluster());
             pendingHints(out, state);
@@ -54,7 +54,10 @@ record ClusterSource(NodeSources.Components components) implements MetricSource 
                         "peer",
                         "peer_datacenter");
         MetricFamily nodes =
-                out.gauge("helenus_cluster_nodes", "Members of the cluster, by state.", "state");
+                out.gauge(
+                        "helenus_cluster_nodes",
+                        "Members of the cluster by state, such as normal, joining or leaving.",
+                        "state");
         for (ClusterView.Seen seen : view.nodes()) {
             ClusterNode node = seen.node();
             nodes.add(1, Labels.of(node.state().shown()));
@@ -85,7 +88,10 @@ record ClusterSource(NodeSources.Components components) implements MetricSource 
                 out.counter(
                         "helenus_internode_bytes_total", "Internode traffic.", "peer", "direction");
         MetricFamily queued =
-                out.gauge("helenus_internode_queued_bytes", "Bytes that wait to be sent.", "peer");
+                out.gauge(
+                        "helenus_internode_queued_bytes",
+                        "Bytes that wait to be sent to a peer.",
+                        "peer");
         for (PeerStatistics peer : components.node().messages()) {
             String name = Labels.of(peer.peer());
             for (PeerStatistics.LaneStatistics lane : peer.lanes()) {
@@ -112,7 +118,10 @@ record ClusterSource(NodeSources.Components components) implements MetricSource 
     }
 
     private static void hints(MetricSnapshot out, HintStatistics hints) {
-        out.counter("helenus_hints_total", "Hints, by what happened to them.", "event")
+        out.counter(
+                        "helenus_hints_total",
+                        "Hints that were stored, delivered, rejected or expired.",
+                        "event")
                 .add(hints.kept(), "stored")
                 .add(hints.delivered(), "delivered")
                 .add(hints.refused(), "rejected")
@@ -157,7 +166,7 @@ record ClusterSource(NodeSources.Components components) implements MetricSource 
         MetricFamily events =
                 out.counter(
                         "helenus_paxos_events_total",
-                        "Phases and outcomes of the Paxos requests that this node has coordinated.",
+                        "Paxos on this coordinator: prepare and propose rounds, contention, unfinished_commit; LWTs applied or with condition_not_met. A sole replica needs no Paxos.",
                         "event");
         for (PaxosStatistics.Event event : PaxosStatistics.Event.values()) {
             events.add(paxos.count(event), Labels.of(event));
@@ -167,7 +176,7 @@ record ClusterSource(NodeSources.Components components) implements MetricSource 
     private static void changeFeeds(MetricSnapshot out, ChangeOrder order) {
         out.gauge(
                         "helenus_change_feed_horizon_lag_seconds",
-                        "How far the change feed queries of the last minute ended behind the present, for the slowest feed.")
+                        "How far the slowest change feed's queries of the last minute ended behind the present. Excludes a consumer's own backlog.")
                 .add(order.lagMicros() / 1e6);
         out.gauge(
                         "helenus_change_feed_holds",
@@ -175,11 +184,11 @@ record ClusterSource(NodeSources.Components components) implements MetricSource 
                 .add(order.holds());
         out.counter(
                         "helenus_change_feed_resolved_holds_total",
-                        "Holds that this replica has resolved because their coordinators did not release them.")
+                        "LWTs and transactions that this replica had to finish or abort because they held a change feed back.")
                 .add(order.statistics().resolvedHolds());
         out.counter(
                         "helenus_change_feed_fenced_writes_total",
-                        "Writes that this replica did not acknowledge because consumers had passed their time.")
+                        "Writes that this replica did not acknowledge because change feed consumers had already read past their time.")
                 .add(order.statistics().fencedWrites());
     }
 

@@ -46,7 +46,8 @@ public final class JvmSource implements MetricSource {
     }
 
     private static void memory(MetricSnapshot out, MemoryUsage usage, String area) {
-        out.gauge("jvm_memory_used_bytes", "Memory in use.", "area").add(usage.getUsed(), area);
+        out.gauge("jvm_memory_used_bytes", "Memory in use: heap or nonheap.", "area")
+                .add(usage.getUsed(), area);
         out.gauge(
                         "jvm_memory_committed_bytes",
                         "Memory obtained from the operating system.",

@@ -102,7 +102,7 @@ final class RequestSource implements MetricSource {
         MetricFamily errors =
                 target.counter(
                         "helenus_request_errors_total",
-                        "Client requests that failed, by the native protocol's error code.",
+                        "Client requests that failed, by error, such as read_timeout or unavailable.",
                         "keyspace",
                         "table",
                         "operation",

@@ -14,7 +14,10 @@ import java.util.Locale;
 record ServerSource(NodeSources.Components components) implements MetricSource {
     @Override
     public void collect(MetricSnapshot out) {
-        out.gauge("helenus_mode", "1 for the node's operation mode.", "mode")
+        out.gauge(
+                        "helenus_mode",
+                        "1 for the node's operation mode, such as joining, normal, leaving or drained.",
+                        "mode")
                 .add(1, components.node().mode().toLowerCase(Locale.ROOT));
         ClientPort clients = components.clients();
         NativeServer server = clients == null ? null : clients.server();
@@ -38,7 +41,9 @@ record ServerSource(NodeSources.Components components) implements MetricSource {
         TransportMetrics metrics = server.metrics();
         out.gauge("helenus_client_connections", "Open native protocol connections.")
                 .add(metrics.connections());
-        out.counter("helenus_client_rejected_connections_total", "Connections beyond the limit.")
+        out.counter(
+                        "helenus_client_rejected_connections_total",
+                        "Connections closed because of native_transport_max_concurrent_connections.")
                 .add(metrics.refusedConnections());
         out.counter("helenus_client_messages_total", "Native protocol requests of all kinds.")
                 .add(metrics.requests());

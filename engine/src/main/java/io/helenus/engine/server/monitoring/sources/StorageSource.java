@@ -18,7 +18,9 @@ record StorageSource(NodeSources.Components components) implements MetricSource 
     public void collect(MetricSnapshot out) {
         StorageEngine storage = components.storage();
         out.gauge("helenus_memtable_bytes", "Size of all memtables.").add(storage.memtableBytes());
-        out.gauge("helenus_memtable_limit_bytes", "The limit on the size of all memtables.")
+        out.gauge(
+                        "helenus_memtable_limit_bytes",
+                        "The limit on the size of all memtables, memtable_space.")
                 .add(storage.options().memtableBytesMax());
         out.gauge("helenus_writes_rejected", "1 while the node rejects all writes.")
                 .add(storage.writeRefusal() == null ? 0 : 1);
@@ -39,12 +41,17 @@ record StorageSource(NodeSources.Components components) implements MetricSource 
                         "Bytes that are appended and not fsynced yet.")
                 .add(log.unforcedBytes());
         out.counter("helenus_commitlog_syncs_total", "Fsyncs of the commit log.").add(log.forces());
-        out.counter("helenus_commitlog_sync_seconds_total", "Time spent in these fsyncs.")
+        out.counter(
+                        "helenus_commitlog_sync_seconds_total",
+                        "Time spent in fsyncs of the commit log.")
                 .add(log.forceNanos() / NANOS_PER_SECOND);
     }
 
     private static void cache(MetricSnapshot out, BlockCache.Statistics cache) {
-        out.counter("helenus_block_cache_lookups_total", "Lookups in the block cache.", "result")
+        out.counter(
+                        "helenus_block_cache_lookups_total",
+                        "Lookups in the block cache: hit or miss.",
+                        "result")
                 .add(cache.hits(), "hit")
                 .add(cache.misses(), "miss");
         out.counter("helenus_block_cache_evictions_total", "Blocks evicted from the block cache.")
@@ -56,7 +63,10 @@ record StorageSource(NodeSources.Components components) implements MetricSource 
 
     private static void compaction(MetricSnapshot out, Compactions compactions) {
         Compactions.Totals totals = compactions.totals();
-        out.counter("helenus_compactions_total", "Compactions that have ended.", "outcome")
+        out.counter(
+                        "helenus_compactions_total",
+                        "Compactions that were completed or aborted.",
+                        "outcome")
                 .add(totals.completed(), "completed")
                 .add(totals.aborted(), "aborted");
         out.counter("helenus_compaction_read_bytes_total", "Bytes read by compactions.")
@@ -69,7 +79,7 @@ record StorageSource(NodeSources.Components components) implements MetricSource 
         MetricFamily free =
                 out.gauge(
                         "helenus_disk_free_bytes",
-                        "Free space on a directory's disk.",
+                        "Free space on the disk of the data or commitlog directory.",
                         "directory");
         try {
             free.add(storage.files().usableBytes(components.dataDirectory()), "data");

@@ -44,13 +44,24 @@ final class TableSource implements MetricSource {
 
     @Override
     public void collect(MetricSnapshot out) {
+        MetricFamily sstables =
+                gauge(
+                        out,
+                        "helenus_table_sstables_per_read_p99",
+                        "SSTables per read that this node has coordinated in the last minutes; absent without reads.");
+        MetricFamily tombstones =
+                gauge(
+                        out,
+                        "helenus_table_tombstones_per_read_p99",
+                        "Tombstones per read that this node has coordinated in the last minutes; absent without reads.");
         Map<TableStore, Integer> pending = components.compactions().pending();
         for (TableStore table : components.storage().tables()) {
             String[] labels = series.labels(table.name());
             sizes(out, table, labels);
-            gauge(out, "helenus_table_pending_compactions", "Estimated compactions that wait.")
+            gauge(out, "helenus_table_pending_compactions", "Estimated pending compactions.")
                     .add(pending.getOrDefault(table, 0), labels);
-            reads(out, table, labels);
+            readPercentile(sstables, table, Measure.SSTABLES_PER_READ, labels);
+            readPercentile(tombstones, table, Measure.TOMBSTONES_PER_READ, labels);
         }
         ClusterState state = components.metadata().current();
         if (state != null) {
@@ -62,28 +73,19 @@ final class TableSource implements MetricSource {
         List<SSTable> sstables = table.sstables();
         gauge(out, "helenus_table_disk_bytes", "Size of the live SSTables on the local disk.")
                 .add(diskBytes(table), labels);
-        gauge(out, "helenus_table_memtable_bytes", "Size of the memtables.")
+        gauge(out, "helenus_table_memtable_bytes", "Size of the memtables, in steps of 4 KiB.")
                 .add(table.memtableBytes(), labels);
         gauge(out, "helenus_table_sstables", "Live SSTables.").add(sstables.size(), labels);
         gauge(out, "helenus_table_corrupt_sstables", "SSTables that are known to be corrupt.")
                 .add(sstables.stream().filter(SSTable::isDamaged).count(), labels);
     }
 
-    private void reads(MetricSnapshot out, TableStore table, String[] labels) {
-        Distribution sstables =
-                components.metrics().distribution(table.metrics(), Measure.SSTABLES_PER_READ);
-        if (sstables.isEmpty()) {
-            return;
+    private void readPercentile(
+            MetricFamily family, TableStore table, Measure measure, String[] labels) {
+        Distribution reads = components.metrics().distribution(table.metrics(), measure);
+        if (!reads.isEmpty()) {
+            family.max((double) reads.percentile(P99), labels);
         }
-        Distribution tombstones =
-                components.metrics().distribution(table.metrics(), Measure.TOMBSTONES_PER_READ);
-        gauge(out, "helenus_table_sstables_per_read_p99", "SSTables per read, in the last minutes.")
-                .max((double) sstables.percentile(P99), labels);
-        gauge(
-                        out,
-                        "helenus_table_tombstones_per_read_p99",
-                        "Tombstones per read, in the last minutes.")
-                .max((double) tombstones.percentile(P99), labels);
     }
 
     private void repair(MetricSnapshot out, ClusterState state) {
@@ -91,7 +93,7 @@ final class TableSource implements MetricSource {
                 gauge(
                         out,
                         "helenus_table_repair_age_seconds",
-                        "Time since repair verified the least recently verified range of this node.");
+                        "Time since repair verified this node's least recently verified range.");
         MetricFamily ratios =
                 gauge(
                         out,

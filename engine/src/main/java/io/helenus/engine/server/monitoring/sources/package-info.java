@@ -1,6 +1,6 @@
 /// Reads the node's components into the [metric registry][io.helenus.engine.util.metrics.registry.MetricRegistry]. The
 /// sources use the same counters as the admin routes and the `system_views` tables. They run on the thread that takes a
-/// snapshot, and are loaded by the first one. `tools/manual/operate/monitor.md` lists the metrics.
+/// snapshot, and are loaded by the first one. `tools/manual/reference/metrics.md` lists the metrics.
 ///
 /// | class | metrics |
 /// |---|---|
