@@ -1,0 +1,29 @@
+#!/usr/bin/env bash
+# Builds the manual's site. Fails on any warning of MkDocs, on a page that the navigation or the index omits, and on a
+# script, style or image from another host.
+#
+#   test/manual/site.sh [DIR]     by default tools/target/site; an earlier site in DIR is replaced
+set -euo pipefail
+tools=$(realpath "${BASH_SOURCE[0]%/*}/../../tools")
+site=$(realpath -m "${1:-$tools/target/site}")
+cd "$tools/manual"
+
+fail() {
+  echo "FAILED: $1" >&2
+  exit 1
+}
+
+command -v mkdocs >/dev/null || fail "there is no mkdocs on the PATH; install Debian's package mkdocs"
+# MkDocs empties the directory.
+[ -e "$site/search/search_index.json" ] || ! compgen -G "$site/*" >/dev/null || fail "$site is neither empty nor a site"
+
+shopt -s globstar
+for page in **/*.md; do
+  grep -q " $page\$" ../mkdocs.yml || fail "$page is not in the navigation of tools/mkdocs.yml"
+  [ "$page" = index.md ] || grep -qF "]($page)" index.md || fail "$page is not in tools/manual/index.md"
+done
+mkdocs build --strict --config-file ../mkdocs.yml --site-dir "$site"
+if grep -E '<(script|link|img) [^>]*"(https?:)?//' "$site"/**/*.html; then
+  fail 'the site loads files from another host'
+fi
+echo "To read and search it: python3 -m http.server --bind 127.0.0.1 --directory $site"
