@@ -2,12 +2,12 @@
 #
 #   docker compose up --wait
 #
-# The nodes start together. With depends_on they can also start one after another, beginning with the first seed.
+# The nodes start together. To start them one after another with depends_on, remove first_seed_starts_alone=false.
 name: helenus
 
 x-node: &node
   image: helenus
-  command: [helenus, server, --set, metrics_address=0.0.0.0]
+  command: [helenus, server, --set, metrics_address=0.0.0.0, --set, first_seed_starts_alone=false]
   environment:
     CASSANDRA_SEEDS: node1,node2,node3
     CASSANDRA_DC: dc1

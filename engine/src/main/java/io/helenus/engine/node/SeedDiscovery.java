@@ -45,10 +45,10 @@ final class SeedDiscovery {
     /// A new node waits this many times longer for a name than for a seed: DNS caches failures.
     private static final int UNRESOLVED_FACTOR = 4;
 
-    /// The failures of a connection to a host or port where nothing runs. After a timeout or a failed handshake, a
+    /// The failure of a connection to a port where nothing runs. After a timeout, a routing error or a failed handshake, a
     /// cluster may be running there.
     private static final Pattern NOT_RUNNING =
-            Pattern.compile("(?i)connection refused|no route to host");
+            Pattern.compile("(?i)connection refused");
 
     private static final String ADVICE =
             "To create a new cluster, start all seeds together, or start the first node with only itself in 'seeds' (CASSANDRA_SEEDS)";
