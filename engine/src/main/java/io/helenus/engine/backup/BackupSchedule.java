@@ -163,10 +163,8 @@ public final class BackupSchedule {
         boolean hasDeleted = false;
         for (String name : expired.reversed()) {
             if (!repository.deleteHeader(name)) {
-                LOG.info(
-                        "Keeping the expired backups from {} on: the store refuses their deletion",
-                        name);
-                break;
+                LOG.info("Keeping the expired backup {}: the store refuses its deletion", name);
+                continue; // a legal hold on one backup must not keep the later ones
             }
             hasDeleted = true;
             LOG.info("Deleted backup {}, which is past backup_retention or incomplete", name);
