@@ -112,9 +112,19 @@ final class ServerValidation extends X509ExtendedTrustManager {
             }
             // Anybody can get a public authority's certificate for a name, and point the name at
             // any address.
-            if (source == null || !hasNameOf(chain[0], host)) {
+            if (source == null || !hasNameOf(chain[0], host) || isPublic(chain, authType)) {
                 throw new Rejection("is for %s, not for %s".formatted(names(chain[0]), host), e);
             }
+        }
+    }
+
+    /// Whether Java's own authorities trust the chain: the user's file may be a bundle of public ones.
+    private static boolean isPublic(X509Certificate[] chain, String authType) {
+        try {
+            Objects.requireNonNull(trusting(null, null).jdk).checkServerTrusted(chain, authType);
+            return true;
+        } catch (GeneralSecurityException _) {
+            return false;
         }
     }
 
