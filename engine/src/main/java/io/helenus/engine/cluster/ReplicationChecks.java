@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks topology operations against every replication that is in effect. During a [Relocation] a keyspace has two, and
 /// an acknowledged write may exist only on replicas of either: on an old replica until it has been streamed, or on the new
-/// replicas of a data centre that had none (`LOCAL_QUORUM`). A change of the ring streams for only one of the two.
+/// replicas of a data centre that had none (`LOCAL_QUORUM` through a coordinator before release 1.0).
+/// A change of the ring streams for only one of the two.
 ///
 /// | operation | during a replication change |
 /// |---|---|

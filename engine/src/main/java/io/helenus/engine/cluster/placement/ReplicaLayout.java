@@ -83,8 +83,8 @@ public final class ReplicaLayout {
         return !isAlone || (writable >>> level.code() & 1) != 0;
     }
 
-    /// How many have to take a write: as many more as are about to have the keys. While rows go from one replication to
-    /// another, quorums of both have to find it, as other nodes may still read by the one before, or already by the next.
+    /// The acknowledgements that a write needs: those of its level, plus one per pending replica. During a replication change,
+    /// quorums of both replications must find the write, because other nodes may read with either.
     int requiredForWrite(ReplicaSet replicas, ConsistencyLevel level) {
         int required = counts.required(level);
         ReplicaCounts moving = others;
@@ -92,7 +92,10 @@ public final class ReplicaLayout {
             return required + replicas.pending(level);
         }
         int smaller = Math.min(required, moving.required(level));
-        return Math.max(required, replicas.writes(level) - smaller + 1);
+        // Pending replicas never suffice: their data is discarded if the change is
+        // superseded or the ring changes first.
+        int atLeast = Math.max(required, replicas.pending(level) + 1);
+        return Math.max(atLeast, replicas.writes(level) - smaller + 1);
     }
 
     private static boolean isQuorum(ConsistencyLevel level) {

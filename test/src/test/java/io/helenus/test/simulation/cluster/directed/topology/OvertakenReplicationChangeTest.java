@@ -67,18 +67,28 @@ final class OvertakenReplicationChangeTest {
         assertNoRowIsLostWhen(script, () -> !single.isMember());
     }
 
-    /// The only old replica is down, so the change cannot finish, and only the new replicas get the rows.
-    private static void addDatacenterAndWriteThere(Script script) {
+    /// The only old replica is down, so the change cannot finish.
+    private static void beginAddingDatacenter(Script script) {
         SimulatedNode single = start(script, 0);
         script.sleep(15 * SECOND); // automatic cleanup
+        script.insert(single, LOCAL_QUORUM, ROWS);
         script.stop(single);
         script.define(alter(1, 1));
+    }
+
+    @Test
+    void pendingReplicasAloneDoNotAcknowledgeAWrite(Script script) {
+        beginAddingDatacenter(script);
+        assertThat(script.failure(script.node(1), LOCAL_QUORUM, Script.INSERT, 0, 0).message())
+                .contains("Cannot achieve consistency level LOCAL_QUORUM");
+        script.startAll();
+        script.topology.awaitMovement();
         script.insert(script.node(1), LOCAL_QUORUM, ROWS);
     }
 
     @Test
     void aDecommissionWaitsUntilItsDatacenterIsAdded(Script script) {
-        addDatacenterAndWriteThere(script);
+        beginAddingDatacenter(script);
         SimulatedNode leaving = script.node(2);
 
         // Without force, the command is refused while a node is down.
@@ -93,7 +103,7 @@ final class OvertakenReplicationChangeTest {
 
     @Test
     void aBootstrapWaitsUntilItsDatacenterIsAdded(Script script) {
-        addDatacenterAndWriteThere(script);
+        beginAddingDatacenter(script);
 
         SimulatedNode joining = script.topology.beginBootstrap();
         script.sleep(10 * SECOND);
@@ -104,7 +114,7 @@ final class OvertakenReplicationChangeTest {
 
     @Test
     void aDatacenterCannotBeDroppedUntilItIsAdded(Script script) {
-        addDatacenterAndWriteThere(script);
+        beginAddingDatacenter(script);
 
         assertThat(script.failure(script.node(1), QUORUM, alter(1, 0)).message())
                 .contains("keyspace ks is still adding data centre dc1");
