@@ -6,13 +6,13 @@ all_stages() {
   ! has_failed || exit 1
   stage tests
   # The example reads the compiled classes, which the slow tests replace.
-  stage example 'lint releases'
+  stage example 'lint site releases'
   stage slow-tests packages
   # One lane has the steps that listen on 127.0.0.1. The others have addresses of their own; the longest come first.
   # The simulation has no deadlines, and uses the CPU time in which they wait.
-  local clusters='operations scaling soak backup upgrade-0.2 upgrade-0.3 resize compression secure-switch migration secure-clients
+  local clusters='operations scaling soak backup kafka upgrade-0.2 upgrade-0.3 resize compression secure-switch migration secure-clients
     encryption old-backups cold changes transactions large-requests monitoring chart console load spring host-limits'
-  stage "nine-nodes drivers tour manual $clusters" "$clusters" 'simulation injected-bugs'
+  stage "manual nine-nodes drivers $clusters" "$clusters" 'simulation injected-bugs'
   stage start
 }
 
@@ -47,32 +47,10 @@ as_root() {
   if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
 }
 
-# The fenced blocks of a language between "<!-- ci:NAME -->" and "<!-- ci:end -->" in the manual.
-blocks() { # name, language
-  awk -v marker="<!-- ci:$1 -->" -v fence="\`\`\`$2" '
-    $0 == marker { inside = 1 }
-    $0 == "<!-- ci:end -->" { inside = 0 }
-    /^```/ { if (block) { block = 0; next } if (inside && $0 == fence) { block = 1; next } }
-    block { print }' README.md ./*/*.md
-}
-
-# Runs a script of the manual; each line that the manual shows as output must be in its output.
-run_manual() { # name
-  local name=$1 line
-  blocks "$name" sh >"${work:?}/$name.sh"
-  [ -s "$work/$name.sh" ] || { echo "The manual has no commands for $name"; exit 1; }
-  bash -eu "$work/$name.sh" >"$work/$name.out" 2>&1 || {
-    cat "$work/$name.out"
-    echo "The manual's commands for $name failed"
-    exit 1
-  }
-  cat "$work/$name.out"
-  blocks "$name" text | while IFS= read -r line; do
-    [ -z "${line// /}" ] || grep -qF -- "$line" "$work/$name.out" || {
-      echo "The manual shows this output for $name, which is missing: $line"
-      exit 1
-    }
-  done
+# Runs the shell block between "<!-- ci:NAME -->" and "<!-- ci:end -->" in the README.
+run_readme() { # name
+  sed -n "/^<!-- ci:$1 -->$/,/^<!-- ci:end -->$/p" README.md | grep -v '^<!--\|^```' >"${work:?}/$1.sh"
+  bash -eu "$work/$1.sh"
 }
 
 step prerequisites 1200 'installs the programs that other steps need'
@@ -95,15 +73,13 @@ step_prerequisites() {
 
 step quickstart 900 "the README's first command"
 step_quickstart() {
-  run_manual quickstart <<<'SELECT cluster_name FROM system.local;'
+  set -o pipefail
+  run_readme quickstart <<<'SELECT cluster_name FROM system.local;' | tee "$work/quickstart.out"
   grep -q Helenus "$work/quickstart.out"
 }
 
 step tests 1500 "the README's second command, mvn verify"
-step_tests() {
-  blocks test sh >"$work/test.sh"
-  bash -eu "$work/test.sh"
-}
+step_tests() { run_readme test; }
 
 step slow-tests 3000 'Error Prone, NullAway, formatting, and the tests that mvn verify omits or samples'
 step_slow_tests() {
@@ -143,7 +119,6 @@ step packages 1200 'the packages of the example step, installed in an empty Debi
 step_packages() {
   [ -d .cache/packages ] || step_example
   test/packages.sh --made "$PWD/.cache/packages"
-  rm -r .cache/packages
 }
 
 step nine-nodes 900 'three data centres through three drivers, at every consistency level'
@@ -161,15 +136,17 @@ step_drivers() {
   stop_node server
 }
 
-step tour 300 "the README's tour"
-step_tour() { PATH=/usr/bin:$PATH run_manual tour; }
-
-step manual 900 "the manual's commands for bulk import, backups, snapshots and encryption"
+step manual 1800 "the manual's examples, with the tarball of the example step unpacked outside the checkout"
 step_manual() {
-  local name
-  for name in bulk backup snapshots encryption; do
-    run_manual "$name"
-  done
+  [ -d .cache/packages ] || step_example
+  tar -xf .cache/packages/helenus-*-linux-*.tar.gz -C "$work"
+  short_lived test/manual/examples.py --home "$work"/helenus-*
+}
+
+step site 600 "the links of all pages, and the manual's site"
+step_site() {
+  test/manual/links.py
+  test/manual/site.sh
 }
 
 step soak 1800 'two minutes of all features under random operations and faults, seeded by the commit'
@@ -216,6 +193,9 @@ step_cold() { test/cluster/cold.py --network 127.0.32; }
 
 step changes 600 'a change feed through four drivers'
 step_changes() { test/cluster/changes.py; }
+
+step kafka 1200 'the connector in a Kafka Connect worker, with a node and the worker killed'
+step_kafka() { test/cluster/kafka_connect.py; }
 
 step transactions 600 'transfers while nodes are killed and paused'
 step_transactions() { test/cluster/transactions.py; }

@@ -40,7 +40,7 @@ def read(path: Path) -> Page:
             if path.name not in (ROOT / comment.removeprefix("run by ")).read_text():
                 raise ValueError(f"{path}:{line}: is not {comment}, which does not read this page")
             last = None
-        elif comment == "needs other hosts":
+        elif comment in ("needs other hosts", "ci:quickstart", "ci:test"):
             last = None
         elif comment.startswith("file: "):
             examples.append(Example(line, language, body, comment.removeprefix("file: ")))
