@@ -25,7 +25,7 @@ disk-reads           5  disk-reads.sh
 cores                4  cores.sh
 tls                  8  tls.sh --warmup 10 --seconds 15 --peer PEER --results RESULTS
 replicated          15  replicated.sh --warmup 10 --max-warmup 60 --seconds 10 --peer PEER --results RESULTS
-transactions         8  transactions.sh --peer PEER --results RESULTS
+transactions         8  transactions.sh --sizes 2 --max-warmup 40 --peer PEER --results RESULTS
 round-trips          5  round_trips.py --cassandra --repetitions 5
 first-minute         3  first-minute.sh --results RESULTS
 projection           2  projection.py --rounds 15
@@ -51,7 +51,7 @@ repair-paced         5  repair.py --rows 1000000 --seconds 72 --throughput 4MiB/
 pacing               4  pacing.py --rows 8000000 --seconds 30
 tables              15  tables.py
 floor                1  floor.sh
-start                1  ../../.ci/measure-start 2
+start                1  ../../.ci/measure-start 3
 parser               2  jmh.sh Pars
 ten-million          3  ten-million.sh
 bulk-import          4  bulk-twenty-million.sh
