@@ -144,6 +144,15 @@ public final class NodeAutomation implements NodeService {
                 .forEach(joiner ->
                         lines.add("Node %s waits to bootstrap".formatted(joiner.endpoint())));
         Optional.ofNullable(replacement.status()).ifPresent(lines::add);
+        state.relocations()
+                .forEach((keyspace, change) ->
+                        lines.add(
+                                "Replication change of keyspace %s: %s"
+                                        .formatted(
+                                                keyspace,
+                                                change.hasMoved()
+                                                        ? "finishing"
+                                                        : "streaming is not complete")));
         return lines;
     }
 

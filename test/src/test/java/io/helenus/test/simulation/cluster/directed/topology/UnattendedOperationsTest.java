@@ -206,4 +206,16 @@ final class UnattendedOperationsTest {
         assertThat(IntStream.range(0, ROWS))
                 .allMatch(k -> script.finds(script.node(first), ONE, k));
     }
+
+    @Test
+    void statusShowsAReplicationChangeUntilItEnds(Script script) {
+        script.start(4);
+        script.stop(script.node(3));
+        script.topology.beginAlter(4);
+        assertThat(notices(script, script.node(0)))
+                .contains("Replication change of keyspace ks: streaming is not complete");
+        script.startAll();
+        script.topology.awaitMovement();
+        assertThat(notices(script, script.node(0))).doesNotContain("Replication change");
+    }
 }
