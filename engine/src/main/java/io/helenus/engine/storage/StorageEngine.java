@@ -26,6 +26,7 @@ import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -459,7 +460,7 @@ public final class StorageEngine implements AutoCloseable {
     }
 
     /// Lets go of what the log has of a table that was dropped while a write was on its way.
-    void releaseDropped(UUID id) {
+    public void releaseDropped(UUID id) {
         if (started && !refused.contains(id)) {
             markClean(id, logPosition());
         }
@@ -471,7 +472,7 @@ public final class StorageEngine implements AutoCloseable {
         filesListener = listener;
     }
 
-    void filesChanged(TableStore table) {
+    public void filesChanged(TableStore table) {
         filesListener.accept(table);
     }
 
@@ -554,7 +555,7 @@ public final class StorageEngine implements AutoCloseable {
     }
 
     /// Until all is replayed, those who apply it also flush.
-    Executor executor() {
+    public Executor executor() {
         return started ? environment.executor() : replayWorkers;
     }
 
@@ -596,5 +597,15 @@ public final class StorageEngine implements AutoCloseable {
         if (failure != null) {
             throw failure;
         }
+    }
+
+    // ---- Only for programs that were compiled against release 0.3
+
+    public void markClean(TableStore table, long upTo) {
+        markClean(table.name().id(), upTo);
+    }
+
+    public Instant now() {
+        return resources.now();
     }
 }

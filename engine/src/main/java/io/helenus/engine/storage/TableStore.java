@@ -288,7 +288,7 @@ public final class TableStore {
         return isTruncated ? engine.nanoTime() - truncatedNanos : Long.MAX_VALUE;
     }
 
-    void noteTruncation() {
+    public void noteTruncation() {
         truncatedNanos = engine.nanoTime();
         isTruncated = true;
     }
@@ -596,5 +596,27 @@ public final class TableStore {
             }
         }
         return found;
+    }
+
+    // ---- Only for programs that were compiled against release 0.3
+
+    public long activeBytes() {
+        return tracker.view().active().bytes();
+    }
+
+    public Object fileLock() {
+        return tracker.fileLock();
+    }
+
+    public Object viewLock() {
+        return tracker.viewLock();
+    }
+
+    public void setReplayPosition(long position) throws IOException {
+        tracker.setReplayPosition(position);
+    }
+
+    public void reportDamage(Path file, RuntimeException damage) {
+        engine.listener().onDamage(this, file, damage);
     }
 }

@@ -51,6 +51,9 @@
 /// numbered each table's SSTables from 1. At startup, a `<generation>.sst` that is not in the manifest is deleted
 /// only if the previous process left it behind. A file that was copied into the directory is moved to `lost+found`,
 /// and the log explains how to import it.
+///
+/// `StorageEngine` is one job, the entry point to a node's data, and `TableStore` is one job, that to a table's. Both
+/// belong to the embedded API, so their released methods cannot move to other classes.
 @NullMarked
 package io.helenus.engine.storage;
 
