@@ -4,61 +4,91 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.junit.HelenusTest;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.SortedSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Programs that embed a node go on to work with this release, without being compiled again: whatever
-/// `embedded-api.txt` names is there. It has what the first release had, printed by [PublicMembers].
+/// Checks that the embedded API is compatible with every release. `embedded-api.txt` has the stable types, and the
+/// [PublicMembers] that they had in any release. `-Dhelenus.record-api=true` adds the current ones, and removes none.
 class EmbeddedApiTest {
-    /// Type, and its members as [PublicMembers] writes them.
-    private static final Map<String, List<String>> RELEASED = new LinkedHashMap<>();
+    private static final Path ROOT = Path.of(System.getProperty("helenus.root", ".."));
+    private static final Path BASELINE = ROOT.resolve("test/src/test/resources/embedded-api.txt");
+    private static final Pattern OWN_TYPE = Pattern.compile("io\\.helenus(\\.[\\w$]+)+");
+    private static final Map<String, Set<String>> RELEASED = new LinkedHashMap<>();
 
     @BeforeAll
     static void read() throws IOException {
-        try (InputStream in = EmbeddedApiTest.class.getResourceAsStream("/embedded-api.txt")) {
-            byte[] bytes = Objects.requireNonNull(in).readAllBytes();
-            List<String> members = new ArrayList<>();
-            for (String line : new String(bytes, StandardCharsets.UTF_8).lines().toList()) {
-                if (line.startsWith(" ")) {
-                    members.add(line.strip());
-                } else {
-                    members = new ArrayList<>();
-                    RELEASED.put(line, members);
-                }
+        Set<String> members = new TreeSet<>();
+        for (String line : Files.readAllLines(BASELINE)) {
+            if (line.startsWith(" ")) {
+                members.add(line.strip());
+            } else {
+                members = new TreeSet<>();
+                RELEASED.put(line, members);
             }
         }
     }
 
+    @AfterAll
+    static void recordIfRequested() throws IOException, ReflectiveOperationException {
+        if (!Boolean.getBoolean("helenus.record-api")) {
+            return;
+        }
+        List<String> lines = new ArrayList<>();
+        for (var type : RELEASED.entrySet()) {
+            PublicMembers.of(Class.forName(type.getKey())).stream()
+                    .filter(EmbeddedApiTest::namesOnlyStableTypes)
+                    .forEach(type.getValue()::add);
+            lines.add(type.getKey());
+            type.getValue().forEach(member -> lines.add("  " + member));
+        }
+        Files.write(BASELINE, lines);
+    }
+
+    private static boolean namesOnlyStableTypes(String member) {
+        return OWN_TYPE.matcher(member)
+                .results()
+                .allMatch(type -> RELEASED.containsKey(type.group()));
+    }
+
     @Test
-    void hasAllTypesAndMembersOfTheFirstRelease() {
+    void hasAllReleasedTypesAndMembers() throws ReflectiveOperationException {
         List<String> missing = new ArrayList<>();
-        RELEASED.forEach((name, members) -> {
-            try {
-                SortedSet<String> present = PublicMembers.of(Class.forName(name));
-                members.stream()
-                        .filter(member -> !present.contains(member))
-                        .forEach(member -> missing.add(name + " " + member));
-            } catch (ClassNotFoundException e) {
-                missing.add(name);
-            }
-        });
-        assertThat(missing).isEmpty();
+        for (var type : RELEASED.entrySet()) {
+            Set<String> present = PublicMembers.of(Class.forName(type.getKey()));
+            type.getValue().stream()
+                    .filter(member -> !present.contains(member))
+                    .forEach(member -> missing.add(type.getKey() + " " + member));
+        }
+        assertThat(missing).as("released API that was removed or changed").isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {RequestHandler.Completion.class, WriteCallback.class})
-    void asksForNothingNewWhereProgramsImplementIt(Class<?> type) {
-        assertThat(RELEASED.get(type.getName())).containsAll(PublicMembers.toImplement(type));
+    @ValueSource(
+            classes = {RequestHandler.Completion.class, WriteCallback.class, HelenusTest.class})
+    void requiresNothingNewOfPrograms(Class<?> type) {
+        assertThat(PublicMembers.toImplement(type)).isSubsetOf(RELEASED.get(type.getName()));
+    }
+
+    @Test
+    void theManualListsEveryStableType() throws IOException {
+        assertThat(Files.readString(ROOT.resolve("tools/manual/reference/stability.md")))
+                .contains(
+                        RELEASED.keySet().stream()
+                                .map(name -> "`" + name.replaceAll(".*\\.|\\$.*", "") + "`")
+                                .toList());
     }
 }
