@@ -70,6 +70,10 @@ listen_as_systemd() {
   until [ -S /tmp/notify ]; do sleep 0.02; done
 }
 
+has_manual() { # folder
+  has '](operate/upgrade.md)' as ada cat "$1/manual/index.md" "$1/manual/operate/upgrade.md"
+}
+
 first_command() { # helenus
   (as ada "$1" quickstart) <<<'SELECT cluster_name FROM system.local;' >/tmp/out 2>&1 || fail "$(cat /tmp/out)"
   grep -q ' Helenus$' /tmp/out || fail "quickstart does not answer: $(cat /tmp/out)"
@@ -87,7 +91,7 @@ bulk_load() { # folder of the programs, port
 # The same package, but of an earlier version, with a jar that is gone since, and another comment in its settings.
 earlier_package() { # deb
   dpkg-deb --raw-extract "$1" /tmp/earlier
-  sed -i 's/^Version: .*/Version: 0.0.1/' /tmp/earlier/DEBIAN/control
+  sed -i 's/^Version: .*/Version: 0.1.0~SNAPSHOT/' /tmp/earlier/DEBIAN/control
   sed -i '1s/$/ Early ones./' /tmp/earlier/etc/helenus/helenus.yaml
   touch /tmp/earlier/usr/lib/helenus/lib/gone.jar
   dpkg-deb --build -Znone /tmp/earlier /tmp/earlier.deb >/dev/null
@@ -101,6 +105,8 @@ try_deb() {
   apt-get install -qq -y /tmp/earlier.deb >/tmp/out 2>&1 || fail "apt install: $(cat /tmp/out)"
   seen "apt install of an earlier version: $(du -sm /usr/lib/helenus | cut -f 1) MiB"
   has 'pkg:maven/io.netty/netty-handler@' cat /usr/lib/helenus/helenus.cdx.json
+  has_manual /usr/share/doc/helenus
+  has '# ' cat "$(sed -n 's/^Documentation=file://p' /lib/systemd/system/helenus.service)"
   first_command helenus
   seen "  helenus quickstart, as any user"
   sed -i 's/^# native_transport_port: .*/native_transport_port: 9043/' /etc/helenus/helenus.yaml
@@ -117,6 +123,7 @@ try_deb() {
 
   apt-get install -qq -y -o Dpkg::Options::=--force-confold "$package" >/tmp/out 2>&1 || fail "upgrade: $(cat /tmp/out)"
   [ ! -e /usr/lib/helenus/lib/gone.jar ] || fail 'the upgrade leaves jars of the earlier version'
+  has "Helenus $(dpkg-deb --field "$package" Version | tr '~' -)" helenus version
   start helenus helenus server
   has ' 20000' cqlsh 127.0.0.1 9043 -e 'SELECT count(*) FROM shop.people'
   stop
@@ -138,7 +145,9 @@ try_container() {
   user=$(sed -n 's/^USER //p' /packages/Dockerfile)
   read -r -a command <<<"$(sed -n 's/^CMD \[\(.*\)\]$/\1/p' /packages/Dockerfile | tr -d '",')"
   [ -n "$steps" ] || fail 'the container file has no steps'
+  echo 'path-exclude /usr/share/doc/*' >/etc/dpkg/dpkg.cfg.d/slim # as in the base image
   bash -euc "$steps" >/tmp/out 2>&1 || fail "$steps: $(cat /tmp/out)"
+  has_manual /usr/share/doc/helenus
   start "$(id -un "$user")" env "$(sed -n 's/^ENV //p' /packages/Dockerfile)" MAX_HEAP_SIZE=512M "${command[@]}"
   has '0.0.0.0' cqlsh -e "SELECT value FROM system_views.settings WHERE name = 'rpc_address'"
   has ' 20000' cqlsh -e 'SELECT count(*) FROM shop.people'
@@ -150,6 +159,7 @@ try_container() {
 try_tarball() { # file, folder
   mkdir -p "$2"
   tar -xzf "$1" -C "$2" --strip-components 1
+  has_manual "$2"
   ln -sfn "$2/bin/helenus" /usr/local/bin/helenus
 }
 
@@ -229,7 +239,7 @@ if [ "${1:-}" = --made ]; then
 else
   packages=$PWD/tools/target/dist
   tools/bin/helenus version # builds what is older than its sources
-  newest=$(find "$packages"/*.deb tools/target/helenus-tools-*.jar tools/target/lib/helenus-*.jar \
+  newest=$(find "$packages"/*.deb tools/target/helenus-tools-*.jar tools/target/lib/helenus-*.jar tools/manual \
     -printf '%T@ %p\n' 2>/dev/null | sort -n | tail -n 1) || true
   if [[ $newest != *.deb ]]; then
     mvn -q -Pdist -Dmaven.test.skip=true -pl tools -am package

@@ -104,7 +104,7 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <!-- Otherwise the old version of an updated library would stay on the class path. -->
+        <!-- Otherwise an earlier version of Helenus or of a library would stay on the class path. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -119,6 +119,15 @@
               <filesets>
                 <fileset>
                   <directory>${project.build.directory}/lib</directory>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>${project.artifactId}-*.jar</include>
+                  </includes>
+                  <excludes>
+                    <exclude>${project.build.finalName}.jar</exclude>
+                  </excludes>
                 </fileset>
               </filesets>
             </configuration>
@@ -139,7 +148,6 @@
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <includeScope>runtime</includeScope>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
         </executions>
@@ -200,7 +208,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Packages in target/dist; PACKAGES.md tells what they hold. -->
+      <!-- Packages in target/dist; manual/start/install.md describes them. -->
       <id>dist</id>
       <build>
         <plugins>
@@ -307,7 +315,7 @@
                     <data>
                       <type>archive</type>
                       <src>${project.build.directory}/dist/helenus-${project.version}-${package.platform}.tar.gz</src>
-                      <excludes>*/conf/**,*/LICENSE,*/PACKAGES.md</excludes>
+                      <excludes>*/conf/**,*/LICENSE</excludes>
                       <mapper>
                         <type>perm</type>
                         <strip>1</strip>
@@ -340,9 +348,9 @@
                       <dst>/usr/share/doc/helenus/copyright</dst>
                     </data>
                     <data>
-                      <type>file</type>
-                      <src>${project.basedir}/PACKAGES.md</src>
-                      <dst>/usr/share/doc/helenus/PACKAGES.md</dst>
+                      <type>link</type>
+                      <linkName>/usr/share/doc/helenus/manual</linkName>
+                      <linkTarget>../../../lib/helenus/manual</linkTarget>
                     </data>
                     <data>
                       <type>template</type>

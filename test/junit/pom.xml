@@ -58,6 +58,28 @@
   <build>
     <plugins>
       <plugin>
+        <!-- Otherwise the jar would also contain earlier versions of the child's libraries. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>child-jars</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${child.jars}</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
@@ -115,7 +137,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${child.jars}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
               <outputFile>${child.jars}/classpath.txt</outputFile>
               <prefix>lib</prefix>
               <fileSeparator>/</fileSeparator>

@@ -5,7 +5,8 @@
 #
 # There are no passwords yet: publish the port only where everybody may do everything.
 FROM debian:stable-slim
-RUN --mount=type=bind,target=/packages dpkg --install /packages/helenus_*.deb && [ "$(id -u helenus)" = 999 ]
+# The base image omits documentation, but log messages cite the manual.
+RUN --mount=type=bind,target=/packages dpkg --path-include='/usr/share/doc/helenus/*' --install /packages/helenus_*.deb && [ "$(id -u helenus)" = 999 ]
 # By number, so that Kubernetes can verify runAsNonRoot.
 USER 999
 VOLUME /var/lib/helenus

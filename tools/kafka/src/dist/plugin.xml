@@ -9,12 +9,15 @@
       <source>${root.dir}/LICENSE</source>
     </file>
     <file>
-      <source>${root.dir}/tools/manual/operate/kafka.md</source>
-    </file>
-    <file>
       <source>${project.build.directory}/helenus-kafka-connect.cdx.json</source>
     </file>
   </files>
+  <fileSets>
+    <fileSet>
+      <directory>${root.dir}/tools/manual</directory>
+      <outputDirectory>manual</outputDirectory>
+    </fileSet>
+  </fileSets>
   <dependencySets>
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
