@@ -4,7 +4,8 @@
 There is one bank at RF 3 with 16 clients and one at RF 2 with 4. A client repeats a transfer with its request
 token until it gets a result, and sometimes once more. The script fails unless every read sees the same total,
 every client makes progress whenever its bank has a quorum, and the final balances are the sum of the applied
-transfers. Needs python3-cassandra.
+transfers. The bank at RF 2 has `mixed_reads`, and the other a view that must end up equal to its table.
+Needs python3-cassandra.
 
     test/cluster/transactions.py [ADDRESS_PREFIX]      (default: 127.0.46.)
 """
@@ -21,9 +22,9 @@ from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any
 
-from harness import DEADLINE_SECONDS, SecureCluster, say, workspace
+from harness import DEADLINE_SECONDS, SecureCluster, say, wait_until, workspace
 
-from cassandra import OperationTimedOut, RequestExecutionException
+from cassandra import ConsistencyLevel, OperationTimedOut, RequestExecutionException
 from cassandra.cluster import NoHostAvailable
 from cassandra.connection import ConnectionException
 from cassandra.policies import ConstantReconnectionPolicy, FallthroughRetryPolicy
@@ -60,6 +61,7 @@ class Bank:
             lets=" ".join(f"LET a{i} = (SELECT * FROM {table} WHERE id = {i});" for i in ACCOUNTS),
             references=", ".join(f"a{i}.balance AS b{i}" for i in ACCOUNTS)))
         self.read_in = session.prepare(f"SELECT balance FROM {table} WHERE id IN ?")
+        self.read_in.consistency_level = ConsistencyLevel.SERIAL if replicas == 2 else ConsistencyLevel.ONE
         self.hosts = session.cluster.metadata.all_hosts()
         self.lock = threading.Lock()
         self.expected = [OPENING_BALANCE for _ in ACCOUNTS]
@@ -139,12 +141,14 @@ def await_progress(phase: str, banks: list[Bank], running: list[Future[None]]) -
 
 def create_schema(session: Any, password: str) -> None:
     session.execute("CREATE ROLE teller WITH LOGIN = true AND PASSWORD = %s", [password])
-    for replicas in 3, 2:
+    for replicas, mode in (3, "full"), (2, "mixed_reads"):
         session.execute(f"CREATE KEYSPACE rf{replicas} WITH replication = "
                         f"{{'class': 'NetworkTopologyStrategy', 'dc1': {replicas}}}")
         session.execute(f"CREATE TABLE rf{replicas}.accounts (id int PRIMARY KEY, balance bigint) "
-                        "WITH transactional_mode = 'full'")
-        session.execute(f"GRANT SELECT, MODIFY ON rf{replicas}.accounts TO teller")
+                        f"WITH transactional_mode = '{mode}'")
+        session.execute(f"GRANT SELECT, MODIFY ON KEYSPACE rf{replicas} TO teller")
+    session.execute("CREATE MATERIALIZED VIEW rf3.by_balance AS SELECT * FROM rf3.accounts "
+                    "WHERE balance IS NOT NULL AND id IS NOT NULL PRIMARY KEY (balance, id)")
 
 
 def main() -> None:
@@ -175,6 +179,10 @@ def main() -> None:
         for bank in banks:
             assert bank.balances() == bank.expected, (bank.name, bank.balances(), bank.expected)
             say(f"{bank.name}: the balances match the results; {dict(bank.events)}")
+        view = session.prepare("SELECT id, balance FROM rf3.by_balance")
+        view.consistency_level = ConsistencyLevel.ALL
+        wait_until("the view has the final balances and no others",
+                   lambda: sorted(banks[0].execute(view)) == list(enumerate(banks[0].expected)))
 
 
 if __name__ == "__main__":

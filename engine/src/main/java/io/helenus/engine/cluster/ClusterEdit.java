@@ -93,11 +93,7 @@ final class ClusterEdit {
     }
 
     void apply(ClusterTransformation transformation) {
-        if (transformation.requiredFeatureLevel() > featureLevel) {
-            throw new InvalidTransformationException(
-                    "This change requires feature level %d, but the cluster is at level %d: upgrade all nodes first"
-                            .formatted(transformation.requiredFeatureLevel(), featureLevel));
-        }
+        requireLevel(transformation.requiredFeatureLevel());
         switch (transformation) {
             case RaiseFeatureLevel(int level) -> raiseFeatureLevel(level);
             case ChangeSchema(SchemaTransformation change) -> change(change);
@@ -148,6 +144,20 @@ final class ClusterEdit {
         }
     }
 
+    private void requireLevel(int level) {
+        if (level > featureLevel) {
+            throw new InvalidTransformationException(
+                    "This change requires feature level %d, but the cluster is at level %d: upgrade all nodes first"
+                            .formatted(level, featureLevel));
+        }
+    }
+
+    private static boolean hasViewOfTransactionalTable(KeyspaceSchema keyspace) {
+        return keyspace.tables().values().stream()
+                .anyMatch(table ->
+                        table.options().isTransactional() && !keyspace.viewsOf(table).isEmpty());
+    }
+
     private void raiseFeatureLevel(int level) {
         if (level <= featureLevel || level > FeatureLevel.CURRENT) {
             throw new InvalidTransformationException(
@@ -181,6 +191,11 @@ final class ClusterEdit {
             schema = before.apply(change);
         } catch (IllegalStateException | IllegalArgumentException | CqlException e) {
             throw new InvalidTransformationException(String.valueOf(e.getMessage()), e);
+        }
+        if (featureLevel < FeatureLevel.SIX
+                && schema.keyspaces().values().stream()
+                        .anyMatch(ClusterEdit::hasViewOfTransactionalTable)) {
+            requireLevel(FeatureLevel.SIX);
         }
         if (!(change instanceof SchemaTransformation.CreateTable)) {
             roles = roles.withoutDropped(before, schema);
