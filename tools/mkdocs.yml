@@ -45,7 +45,6 @@ nav:
   - Operate:
       - operate/checklist.md
       - operate/configuration.md
-      - operate/clusters.md
       - operate/kubernetes.md
       - operate/large-clusters.md
       - operate/grow.md
