@@ -1,4 +1,4 @@
-# A Helenus cluster of three nodes; see manual/operate/monitor.md. Build the image (manual/start/install.md), then:
+# A Helenus cluster of three nodes; see manual/operate/kubernetes.md. Build the image (manual/start/install.md), then:
 #
 #   docker compose up --wait
 #
