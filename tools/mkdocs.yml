@@ -10,6 +10,7 @@ theme:
   navigation_depth: 2
 markdown_extensions:
   - toc: {permalink: true}
+validation: {omitted_files: warn, absolute_links: warn, unrecognized_links: warn, anchors: warn}
 nav:
   - Contents: index.md
   - Start:

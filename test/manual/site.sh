@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the manual's site. Fails on any warning of MkDocs, on a page that the navigation or the index omits, and on a
-# script, style or image from another host.
+# script, style or image from another host. Installs MkDocs from conda-forge, unless $MKDOCS names the program.
 #
 #   test/manual/site.sh [DIR]     by default tools/target/site; an earlier site in DIR is replaced
 set -euo pipefail
@@ -13,16 +13,23 @@ fail() {
   exit 1
 }
 
-command -v mkdocs >/dev/null || fail "there is no mkdocs on the PATH; install Debian's package mkdocs"
+if [ -z "${MKDOCS:-}" ]; then
+  version=1.6.1 # Debian 12's lacks scripts of the theme
+  prefix=${XDG_CACHE_HOME:-$HOME/.cache}/helenus/mkdocs-$version
+  MKDOCS=$prefix/bin/mkdocs
+  if [ ! -x "$MKDOCS" ]; then
+    command -v micromamba >/dev/null || fail "install micromamba, or set MKDOCS to an MkDocs $version"
+    micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "mkdocs=$version"
+  fi
+fi
 # MkDocs empties the directory.
 [ -e "$site/search/search_index.json" ] || ! compgen -G "$site/*" >/dev/null || fail "$site is neither empty nor a site"
 
 shopt -s globstar
 for page in **/*.md; do
-  grep -q " $page\$" ../mkdocs.yml || fail "$page is not in the navigation of tools/mkdocs.yml"
   [ "$page" = index.md ] || grep -qF "]($page)" index.md || fail "$page is not in tools/manual/index.md"
 done
-mkdocs build --strict --config-file ../mkdocs.yml --site-dir "$site"
+"$MKDOCS" build --strict --config-file ../mkdocs.yml --site-dir "$site"
 if grep -E '<(script|link|img) [^>]*"(https?:)?//' "$site"/**/*.html; then
   fail 'the site loads files from another host'
 fi
