@@ -11,13 +11,13 @@
 # Reported to clients. Nodes with different cluster names do not join each other.
 # cluster_name: Helenus
 
-# The node's location, as used in replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 1}.
+# The node's location, as used in `replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 1}`.
 # data_center: datacenter1
 # rack: rack1
 
 # How the node determines its own location; its peers learn it from the node. SimpleSnitch: datacenter1,
 # rack1. GossipingPropertyFileSnitch: data_center and rack or, if they are unset, the lines dc=NAME and
-# rack=NAME of cassandra-rackdc.properties next to this file. No other snitch exists. Default: SimpleSnitch
+# rack=NAME of cassandra-rackdc.properties next to helenus.yaml. No other snitch exists. Default: SimpleSnitch
 # if the node is in datacenter1, rack1, otherwise GossipingPropertyFileSnitch.
 # endpoint_snitch: SimpleSnitch
 
@@ -147,7 +147,7 @@
 # seeds: []
 
 # Whether the first of the seeds creates the cluster when it is new and the other seeds are not running, so
-# that nodes can start one after another. With false, it waits for all of them (manual/operate/clusters.md).
+# that nodes can start one after another. With false, it waits for all of them.
 # first_seed_starts_alone: true
 
 # The failure detector's threshold for marking a node down, from 5 (fast, with more false positives) to
@@ -399,7 +399,7 @@
 
 # TLS on the native protocol and admin ports (manual/operate/secure.md). "helenus security init" writes both
 # TLS sections and their files. Files may be PEM, PKCS#12 or JKS; they are reloaded when they change.
-# A relative path starts at this file's folder. On the command line: --set section.name=value.
+# A relative path starts at the folder of helenus.yaml. On the command line: --set section.name=value.
 # client_encryption_options:
 #   enabled: false
 #   # Accept both TLS and plain connections. Default: true if there is a keystore and TLS is not enabled.
@@ -422,7 +422,7 @@
 #   protocol: TLS
 #   accepted_protocols: []
 #   cipher_suites: []
-#   # Cassandra's form for PEM text in this file, in place of keystore and truststore.
+#   # Cassandra's form for PEM text in helenus.yaml, in place of keystore and truststore.
 #   ssl_context_factory:
 #     class_name: DefaultSslContextFactory
 #     parameters:
@@ -513,10 +513,11 @@
 #   excluded_categories: []
 #   included_users: []
 #   excluded_users: []
-#   # MINUTELY, HOURLY or DAILY.
+#   # How often a new file begins: MINUTELY, HOURLY or DAILY.
 #   roll_cycle: HOURLY
 #   # When the queue is full, delay requests (true) or drop their records (false).
 #   block: true
+#   # Memory for records that are not written yet.
 #   max_queue_weight: 16MiB
 #   # The oldest files are deleted above this size.
 #   max_log_size: 16GiB
@@ -564,7 +565,7 @@
 
 ## Unattended operations
 
-# Slow streaming and repair while they raise the p99 latency of clients by more than half; see manual/operate/clusters.md.
+# Slow streaming and repair while they raise the p99 latency of clients by more than half; see manual/operate/streaming.md.
 # pacing_enabled: true
 
 # How often the node deletes snapshots whose TTL has passed. "nodetool expiresnapshots" does it at once.

@@ -3,6 +3,7 @@ package io.helenus.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
+import io.helenus.engine.util.json.Json;
 import io.helenus.testing.Reserved;
 import io.helenus.tools.command.nodetool.NodeToolReference;
 import io.helenus.tools.lib.admin.AdminClient;
@@ -14,6 +15,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,8 +68,28 @@ final class ReferenceTest {
                     new AdminClient("127.0.0.1", node.adminAddress().orElseThrow().getPort(), 0);
 
             assertCurrent("admin-api.md", NodeReference.ofRoutes(admin.get("/v1/routes")));
-            assertCurrent("metrics.md", NodeReference.ofMetrics(admin.get("/v1/metrics")));
+            Json.Members metrics = admin.get("/v1/metrics");
+            assertThat(metrics.objects("metrics"))
+                    .extracting(metric -> metric.text("name"))
+                    .as("a metric must be declared even while it has no series")
+                    .containsAll(metricsInSources());
+            assertCurrent("metrics.md", NodeReference.ofMetrics(metrics));
         }
+    }
+
+    private static List<String> metricsInSources() throws IOException {
+        Pattern declaration = Pattern.compile("\"(helenus_\\w+)\",\\s+\"");
+        List<String> names = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(ROOT.resolve("engine/src/main/java"))) {
+            for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                declaration
+                        .matcher(Files.readString(file))
+                        .results()
+                        .forEach(match -> names.add(match.group(1)));
+            }
+        }
+        assertThat(names).contains("helenus_requests_total");
+        return names;
     }
 
     private static String output(String arguments) {

@@ -11,9 +11,10 @@ public final class Markdown {
     /// The longest run of whole words that fits a line, or one longer word.
     private static final Pattern LINE = Pattern.compile("\\S.{0,127}(?= |$)|\\S+");
 
-    /// A page of the manual (group 1), or else an option, a variable or a name with an underscore.
+    /// A page of the manual (group 1), or else quoted code, an option or a name with an underscore.
     private static final Pattern LITERAL =
-            Pattern.compile("manual/([\\w/-]+\\.md)|(?<![\\w-])--?[a-zA-Z][\\w-]*|\\$?\\w+_\\w+");
+            Pattern.compile(
+                    "manual/([\\w/-]+\\.md)|`[^`]+`|(?<![\\w-])--?[a-zA-Z][\\w-]*|\\$?\\w+_\\w+");
 
     private final StringBuilder text = new StringBuilder();
 
@@ -25,7 +26,7 @@ public final class Markdown {
 
     private static String literal(MatchResult match) {
         return match.group(1) == null
-                ? code(match.group())
+                ? code(match.group().replace("`", ""))
                 : "[%1$s](../%1$s)".formatted(match.group(1));
     }
 

@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.util.metrics.registry.MetricFamily;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import io.helenus.gossip.Endpoint;
 import java.util.ArrayList;
@@ -227,24 +228,27 @@ public final class ServiceLevelScheduler {
 
     /// Reports the metrics of each level.
     public void collect(MetricSnapshot out) {
+        MetricFamily work =
+                out.counter(
+                        "helenus_service_level_work_seconds_total",
+                        "Time spent on a service level's requests, as coordinator and as replica.",
+                        "service_level");
+        MetricFamily queued =
+                out.gauge(
+                        "helenus_service_level_queued_tasks",
+                        "Requests that wait in a service level's queue.",
+                        "service_level");
+        MetricFamily rejected =
+                out.counter(
+                        "helenus_service_level_rejected_total",
+                        "Rejected requests of a service level: quota, or queue_full on a replica.",
+                        "service_level",
+                        "reason");
         for (ScheduledLevel level : levels().all()) {
             String name = level.definition().name();
-            out.counter(
-                            "helenus_service_level_work_seconds_total",
-                            "Time spent on a service level's requests, as coordinator and as replica.",
-                            "service_level")
-                    .add(level.workNanos.sum() / 1e9, name);
-            out.gauge(
-                            "helenus_service_level_queued_tasks",
-                            "Requests that wait in a service level's queue.",
-                            "service_level")
-                    .add(level.queued.sum(), name);
-            out.counter(
-                            "helenus_service_level_rejected_total",
-                            "Rejected requests of a service level: quota, or queue_full on a replica.",
-                            "service_level",
-                            "reason")
-                    .add(level.quota.rejected.sum(), name, "quota")
+            work.add(level.workNanos.sum() / 1e9, name);
+            queued.add(level.queued.sum(), name);
+            rejected.add(level.quota.rejected.sum(), name, "quota")
                     .add(level.dropped.sum(), name, "queue_full");
         }
     }

@@ -55,8 +55,10 @@ public final class AutomationSettings implements Feature {
         commands.post(
                 "pauseautomation",
                 NodeAutomation.PAUSE,
-                "Keep the whole cluster from balancing, replacing nodes and dropping dead joiners by itself.");
+                "Pause automatic balancing, node replacement and the removal of dead joining nodes, in the whole cluster.");
         commands.post(
-                "resumeautomation", NodeAutomation.RESUME, "End the pause of pauseautomation.");
+                "resumeautomation",
+                NodeAutomation.RESUME,
+                "Resume the operations that pauseautomation has paused.");
     }
 }

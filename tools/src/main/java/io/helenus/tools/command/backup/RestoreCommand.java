@@ -38,6 +38,7 @@ import picocli.CommandLine.TypeConversionException;
 /// `helenus backup restore`; the package describes its steps.
 @Command(
         name = "restore",
+        customSynopsis = "helenus backup restore --name NAME|--at MOMENT [OPTION]...",
         description =
                 "Restore a backup, or the archive as of one moment, into a cluster of any size.")
 final class RestoreCommand extends BackupAction {
@@ -139,7 +140,7 @@ final class RestoreCommand extends BackupAction {
     @Option(
             names = KeyArguments.COMMAND_OPTION,
             paramLabel = "COMMAND",
-            description = "A shell command that prints such a key.")
+            description = "A shell command that prints a key, in place of --key-file.")
     private Optional<String> keyCommand = Optional.empty();
 
     /// Parses `--at`: `latest`, or a CQL timestamp.

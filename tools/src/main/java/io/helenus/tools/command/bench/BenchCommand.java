@@ -61,7 +61,8 @@ import picocli.CommandLine.Parameters;
             "  latest20    read the newest 20 rows of one of these partitions",
             "  counter     increment counters",
             "  lwt         lightweight transactions without contention",
-            "  transaction transactions over --transaction-size partitions, without contention",
+            "  transaction uncontended transactions over --transaction-size partitions",
+            "  contended   transactions between any two of five partitions",
             "",
             "With --profile, the workloads are load, mixed and the names of its queries.",
             ""

@@ -64,7 +64,7 @@ final class SessionOptions {
             names = "--request-timeout",
             paramLabel = "TIME",
             converter = Quantities.Time.class,
-            description = "After which a request counts as failed (default: 20s).")
+            description = "The time after which a request counts as failed (default: 20s).")
     Duration timeout = Duration.ofSeconds(20);
 
     /// @throws IllegalArgumentException if an option is invalid

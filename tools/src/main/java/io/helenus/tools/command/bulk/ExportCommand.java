@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
 /// `helenus bulk export`.
 @Command(
         name = "export",
+        customSynopsis = "helenus bulk export --table KS.T --output FILE|DIR [OPTION]...",
         description =
                 "Exports a Helenus or Cassandra table to CSV, JSON lines or Parquet. Run the same "
                         + "command again to resume an interrupted export.",

@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
 /// `helenus bulk import`: `write` followed by `load`.
 @Command(
         name = "import",
+        customSynopsis = "helenus bulk import --table KS.T --input FILE... [OPTION]...",
         description =
                 "Converts CSV, JSON or Parquet files to SSTables and streams them to all replicas of a table.",
         sortOptions = false)

@@ -182,13 +182,13 @@ final class InputOptions {
     @Option(
             names = "--date-format",
             paramLabel = "PATTERN",
-            description = "The pattern of the values (default: CQL syntax).")
+            description = "The date pattern, such as dd.MM.yyyy (default: CQL syntax).")
     private Optional<String> dateFormat = Optional.empty();
 
     @Option(
             names = "--time-format",
             paramLabel = "PATTERN",
-            description = "The pattern of the values (default: CQL syntax).")
+            description = "The time pattern, such as HH:mm (default: CQL syntax).")
     private Optional<String> timeFormat = Optional.empty();
 
     @Option(

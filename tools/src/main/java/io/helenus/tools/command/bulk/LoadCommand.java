@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
 /// `helenus bulk load`.
 @Command(
         name = "load",
+        customSynopsis = "helenus bulk load --source DIR|FILE... [OPTION]...",
         description =
                 "Splits SSTables of Helenus, Cassandra or ScyllaDB by token range and streams them to"
                         + " all replicas of their tables.",

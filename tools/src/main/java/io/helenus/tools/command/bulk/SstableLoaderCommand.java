@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
 /// `sstableloader`: a load of Cassandra's SSTables, with the command line of Cassandra's tool.
 @Command(
         name = "sstableloader",
+        customSynopsis = "helenus bulk sstableloader -d HOST DIR [OPTION]...",
         description =
                 "Loads Cassandra's SSTables, with the arguments of Cassandra's sstableloader. The last"
                         + " two directories of the path name the keyspace and the table.",
@@ -54,11 +55,13 @@ final class SstableLoaderCommand extends BulkAction {
 
     @Option(
             names = {"-p", "--port"},
+            paramLabel = "N",
             description = "The CQL port of nodes that name none (default: 9042).")
     private int port = CqlContact.DEFAULT_PORT;
 
     @Option(
             names = {"-u", "--username"},
+            paramLabel = "NAME",
             description = "The role to log in as.")
     private @Nullable String username;
 
@@ -71,11 +74,13 @@ final class SstableLoaderCommand extends BulkAction {
 
     @Option(
             names = {"-k", "--target-keyspace"},
+            paramLabel = "NAME",
             description = "The target keyspace; case-sensitive.")
     private @Nullable String keyspace;
 
     @Option(
             names = {"-tb", "--target-table"},
+            paramLabel = "NAME",
             description = "The target table; case-sensitive.")
     private @Nullable String table;
 
@@ -94,26 +99,33 @@ final class SstableLoaderCommand extends BulkAction {
     @Option(names = "--no-progress", description = "Show no progress bar.")
     private boolean hidesProgress;
 
-    @Option(names = "--throttle-mib", description = "MiB per second to all replicas together.")
+    @Option(
+            names = "--throttle-mib",
+            paramLabel = "N",
+            description = "MiB per second to all replicas together.")
     private double throttleMib;
 
     @Option(
             names = "--inter-dc-throttle-mib",
-            description = "The same; the lowest limit applies to all data centres.")
+            paramLabel = "N",
+            description = "Like --throttle-mib; the lowest limit applies to all data centres.")
     private double interDcThrottleMib;
 
     @Option(
             names = {"-t", "--throttle"},
-            description = "The same in megabits per second.")
+            paramLabel = "N",
+            description = "Like --throttle-mib, in megabits per second.")
     private double throttleMegabits;
 
     @Option(
             names = {"-idct", "--inter-dc-throttle"},
-            description = "The same in megabits per second.")
+            paramLabel = "N",
+            description = "Like --inter-dc-throttle-mib, in megabits per second.")
     private double interDcThrottleMegabits;
 
     @Option(
             names = {"-ts", "--truststore"},
+            paramLabel = "FILE",
             description = "Use TLS, and trust the certificates in this JKS or PKCS #12 file.")
     private @Nullable Path trustStore;
 
@@ -126,6 +138,7 @@ final class SstableLoaderCommand extends BulkAction {
 
     @Option(
             names = {"-ks", "--keystore"},
+            paramLabel = "FILE",
             description = "Use TLS, with the client certificate in this JKS or PKCS #12 file.")
     private @Nullable Path keyStore;
 

@@ -24,6 +24,8 @@ import picocli.CommandLine.Option;
 /// `helenus bulk write`.
 @Command(
         name = "write",
+        customSynopsis =
+                "helenus bulk write --schema FILE --table KS.T --input FILE... --output DIR [OPTION]...",
         description = "Converts CSV, JSON or Parquet files to SSTables offline.",
         sortOptions = false)
 final class WriteCommand extends BulkAction {

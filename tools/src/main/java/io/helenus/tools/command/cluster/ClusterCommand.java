@@ -45,7 +45,7 @@ public final class ClusterCommand implements Command {
             new Option(
                     "--secure",
                     "",
-                    "Turn on TLS, passwords and permissions for good; --nodes defaults to dc1:3.");
+                    "Permanently turn on TLS, passwords and permissions; --nodes defaults to dc1:3.");
     private static final Option JSON = new Option("--json", "", "Print JSON.");
 
     /// Settings that differ from node to node, or that commands need to find nodes.

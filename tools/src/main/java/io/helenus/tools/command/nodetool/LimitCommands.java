@@ -92,7 +92,8 @@ final class LimitCommands {
 
     @Command(
             name = "getinterdcstreamthroughput",
-            description = "The same: one limit covers streaming from all data centers.")
+            description =
+                    "Print the limit on streaming to this node, which covers all data centres.")
     static final class GetInterDcStreamThroughput extends GetStreamThroughput {
         @Override
         String subject() {

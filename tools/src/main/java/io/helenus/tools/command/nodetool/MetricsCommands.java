@@ -220,8 +220,8 @@ final class MetricsCommands {
                 names = "-a",
                 paramLabel = "SAMPLERS",
                 description =
-                        "Samplers, from "
-                                + "READS,WRITES,LOCAL_READ_TIME,READ_ROW_COUNT,READ_TOMBSTONE_COUNT,READ_SSTABLE_COUNT,WRITE_SIZE"
+                        "A comma-separated list of "
+                                + "READS, WRITES, LOCAL_READ_TIME, READ_ROW_COUNT, READ_TOMBSTONE_COUNT, READ_SSTABLE_COUNT and WRITE_SIZE"
                                 + " (default: all).")
         private @Nullable String samplers;
 

@@ -31,7 +31,7 @@ final class SSTableCommands {
         commands.post(
                         "movecold",
                         "/v1/cold-storage/move",
-                        "Move the SSTables that are due to or from cold storage now, and release unused"
+                        "Run the pending moves to and from cold storage now, and release unused"
                                 + " objects.")
                 .prints(SSTableCommands::printMoved)
                 .exitsWith(response -> response.texts("errors").isEmpty() ? 0 : 1);

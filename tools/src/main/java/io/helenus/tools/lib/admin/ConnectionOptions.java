@@ -46,7 +46,7 @@ public final class ConnectionOptions {
             paramLabel = "PASSWORD",
             parameterConsumer = PasswordArgument.class,
             description =
-                    "Its password (default: $HELENUS_PASSWORD, the credentials file, or a prompt).")
+                    "The role's password (default: $HELENUS_PASSWORD, the credentials file, or a prompt).")
     private @Nullable String password;
 
     @Option(

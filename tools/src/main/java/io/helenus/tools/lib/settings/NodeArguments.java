@@ -44,7 +44,7 @@ public final class NodeArguments {
                     new Option(
                             "--set",
                             "KEY=VALUE",
-                            "Override a setting of conf/helenus.yaml.",
+                            "Override a setting of helenus.yaml; may be repeated.",
                             true));
 
     /// Options that are another way to write settings.

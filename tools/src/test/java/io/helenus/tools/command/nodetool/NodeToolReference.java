@@ -46,7 +46,9 @@ public final class NodeToolReference {
         List<String> items = new ArrayList<>();
         StringBuilder syntax = new StringBuilder(options.isEmpty() ? "" : " [OPTION]...");
         for (PositionalParamSpec argument : command.positionalParameters()) {
-            String label = argument.paramLabel() + (argument.arity().max() > 1 ? "..." : "");
+            // A label of several words spells out its own syntax.
+            boolean repeats = argument.isMultiValue() && !argument.paramLabel().contains(" ");
+            String label = argument.paramLabel() + (repeats ? "..." : "");
             syntax.append(' ').append(argument.required() ? label : "[" + label + "]");
             if (argument.description().length > 0) {
                 items.add(item(argument.paramLabel(), argument));

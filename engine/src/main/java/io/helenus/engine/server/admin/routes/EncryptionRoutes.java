@@ -73,7 +73,7 @@ public final class EncryptionRoutes {
                         _ -> status()),
                 AdminRoute.post(
                         "/v1/encryption/reencrypt",
-                        "Bring the node's files to the current encryption key.",
+                        "Rewrite the node's files with the current encryption key.",
                         _ -> reencrypt()));
     }
 

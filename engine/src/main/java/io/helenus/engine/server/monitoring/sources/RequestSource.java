@@ -40,6 +40,11 @@ final class RequestSource implements MetricSource {
     RequestSource(StorageEngine storage, TableSeries series) {
         this.storage = storage;
         this.series = series;
+        // Declared now, so that an idle node describes these metrics too.
+        var _ = nodeLatencies(shared);
+        var _ = tableLatencies(shared);
+        var _ = requests(shared);
+        var _ = errors(shared);
     }
 
     @Override
@@ -73,41 +78,15 @@ final class RequestSource implements MetricSource {
         String operation = Labels.of(increase.operation());
         String level = Objects.requireNonNull(ConsistencyLevel.of(increase.consistency())).name();
         Histogram latencies = increase.latencies();
-        shared.histogram(
-                        "helenus_request_duration_seconds",
-                        "Latency of the client requests that this node has coordinated.",
-                        "operation",
-                        "consistency")
-                .add(latencies, operation, level);
+        nodeLatencies(shared).add(latencies, operation, level);
         MetricSnapshot target =
                 series.isChosen(name.id())
                         ? own.computeIfAbsent(name.id(), _ -> new MetricSnapshot())
                         : shared;
         String[] table = series.labels(name);
-        target.histogram(
-                        "helenus_table_request_duration_seconds",
-                        "Latency of the client requests that this node has coordinated, by table.",
-                        "keyspace",
-                        "table",
-                        "operation")
-                .add(latencies, table[0], table[1], operation);
-        target.counter(
-                        "helenus_requests_total",
-                        "Client requests that this node has coordinated, failed ones included.",
-                        "keyspace",
-                        "table",
-                        "operation",
-                        "consistency")
-                .add(latencies.count(), table[0], table[1], operation, level);
-        MetricFamily errors =
-                target.counter(
-                        "helenus_request_errors_total",
-                        "Client requests that failed, by error, such as read_timeout or unavailable.",
-                        "keyspace",
-                        "table",
-                        "operation",
-                        "consistency",
-                        "error");
+        tableLatencies(target).add(latencies, table[0], table[1], operation);
+        requests(target).add(latencies.count(), table[0], table[1], operation, level);
+        MetricFamily errors = errors(target);
         for (ErrorCode code : ErrorCode.values()) {
             if (increase.errors(code) > 0) {
                 errors.add(
@@ -119,5 +98,43 @@ final class RequestSource implements MetricSource {
                         Labels.of(code));
             }
         }
+    }
+
+    private static MetricFamily nodeLatencies(MetricSnapshot out) {
+        return out.histogram(
+                "helenus_request_duration_seconds",
+                "Latency of the client requests that this node has coordinated.",
+                "operation",
+                "consistency");
+    }
+
+    private static MetricFamily tableLatencies(MetricSnapshot out) {
+        return out.histogram(
+                "helenus_table_request_duration_seconds",
+                "Latency of the client requests that this node has coordinated, by table.",
+                "keyspace",
+                "table",
+                "operation");
+    }
+
+    private static MetricFamily requests(MetricSnapshot out) {
+        return out.counter(
+                "helenus_requests_total",
+                "Client requests that this node has coordinated, failed ones included.",
+                "keyspace",
+                "table",
+                "operation",
+                "consistency");
+    }
+
+    private static MetricFamily errors(MetricSnapshot out) {
+        return out.counter(
+                "helenus_request_errors_total",
+                "Client requests that failed, by error, such as read_timeout or unavailable.",
+                "keyspace",
+                "table",
+                "operation",
+                "consistency",
+                "error");
     }
 }
