@@ -70,6 +70,8 @@
 # commitlog_ignore_replay_errors: false
 
 # Take a snapshot before DROP and TRUNCATE. nodetool clearsnapshot deletes it.
+# A node that cannot write the snapshot, as with a full disk, logs an error and removes the rows anyway.
+# If a table is offline because its manifest is corrupt, DROP moves its files to lost+found.
 # auto_snapshot: true
 
 # How long automatic snapshots are kept; 0s keeps them forever.
@@ -227,7 +229,7 @@
 # truncate_request_timeout: 1m
 
 # The timeout of all other requests. A schema change returns within four fifths of it, before the driver
-# times out.
+# times out. Once committed, it waits up to one second for all live nodes to have the new schema.
 # request_timeout: 10s
 
 ## Hinted handoff

@@ -12,6 +12,7 @@ import io.helenus.tools.reference.Markdown;
 import io.helenus.tools.reference.NodeReference;
 import io.helenus.tools.reference.SettingsReference;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ final class ReferenceTest {
         try (Helenus node =
                 Helenus.embedded()
                         .dataDirectory(data)
-                        .nativeAddress(new InetSocketAddress("127.0.0.1", 0))
+                        .nativeAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                         .set("storage_port", Integer.toString(Reserved.port()))
                         .set("start_admin", "true")
                         .set("admin_port", "0")
