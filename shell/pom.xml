@@ -41,6 +41,16 @@
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
       </resource>
+      <resource>
+        <!-- The pages that HELP shows. -->
+        <directory>../tools/manual</directory>
+        <targetPath>io/helenus/shell/manual</targetPath>
+        <includes>
+          <include>cql/*.md</include>
+          <include>operate/restore.md</include>
+          <include>operate/service-levels.md</include>
+        </includes>
+      </resource>
     </resources>
   </build>
 </project>

@@ -15,11 +15,12 @@ is_built() {
   [ -n "$newest" ] && [ -d "$target/lib" ]
 }
 
-# Whether a source is newer than all that was built.
+# Whether a source is newer than all that was built. The shell's jar contains the pages that HELP shows.
 is_stale() {
   [ -d "$home/engine/src/main" ] || return 1
   local changed
   changed=$(find "$home"/pom.xml "$home"/{cql-parser,sstable,commitlog,gossip,engine,shell,tools}/{pom.xml,src/main} \
+    "$home"/tools/manual/{cql,operate/restore.md,operate/service-levels.md} \
     -type f -newer "$newest" -print 2>/dev/null | head -n 1) || return 1
   [ -n "$changed" ]
 }

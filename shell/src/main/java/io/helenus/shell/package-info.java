@@ -15,6 +15,7 @@
 /// | `syntax`     | splitting statements, parsing shell commands                     |
 /// | `completion` | Tab completion                                                   |
 /// | `execution`  | running a command and printing its result                        |
+/// | `help`       | the texts of HELP                                                |
 /// | `client`     | the connection to the server                                     |
 /// | `tls`        | TLS, also for `nodetool` and the bulk tool                       |
 /// | `format`     | values and tables as text                                        |

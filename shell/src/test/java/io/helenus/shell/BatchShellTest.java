@@ -13,7 +13,7 @@ import io.helenus.shell.client.CqlClient.Column;
 import io.helenus.shell.client.CqlClient.Page;
 import io.helenus.shell.client.CqlClient.Request;
 import io.helenus.shell.client.ShellVersion;
-import io.helenus.shell.execution.HelpTexts;
+import io.helenus.shell.help.HelpTexts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -412,7 +412,7 @@ class BatchShellTest {
     @Test
     void helpKnowsEveryTopicThatItLists() {
         List<String> topics = new ArrayList<>(HelpTexts.commands());
-        topics.addAll(HelpTexts.statements());
+        topics.addAll(HelpTexts.cqlTopics());
         assertThat(topics).contains("COPY", "UNICODE", "SELECT", "CREATE_TABLE", "UUID");
         assertThat(shell.run("HELP " + String.join(" ", topics) + " desc create_user")).isZero();
         assertThat(shell.out).contains("COPY [keyspace.]table").contains("ALTER TABLE [IF EXISTS]");
@@ -423,6 +423,16 @@ class BatchShellTest {
                 .contains(topics);
         assertThat(shell.run("HELP nothing")).isEqualTo(2);
         assertThat(shell.err).isEqualTo("<stdin>:2:*** No help on nothing\n");
+    }
+
+    @Test
+    void helpShowsTheManualsSectionForAPhrase() {
+        assertThat(shell.run("HELP drop table;")).isZero();
+        assertThat(shell.out)
+                .startsWith("\nDROP TABLE\n")
+                .contains("\n    DROP TABLE [IF EXISTS]")
+                .doesNotContain("DROP TYPE", "`")
+                .endsWith("From manual/cql/schema.md#drop-table\n\n");
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.helenus.shell.completion;
 
 import io.helenus.cql.CqlWords;
 import io.helenus.shell.copy.CopyOption;
-import io.helenus.shell.execution.HelpTexts;
+import io.helenus.shell.help.HelpTexts;
 import io.helenus.shell.options.ShellEnvironment;
 import io.helenus.shell.syntax.CommandParser;
 import io.helenus.shell.syntax.StatementLineParser;
@@ -90,7 +90,7 @@ final class CommandCompletions {
 
     private static List<String> helpTopics() {
         List<String> topics = new ArrayList<>(HelpTexts.commands());
-        topics.addAll(HelpTexts.statements());
+        topics.addAll(HelpTexts.cqlTopics());
         return topics;
     }
 

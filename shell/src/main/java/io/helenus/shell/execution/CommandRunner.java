@@ -17,6 +17,7 @@ import io.helenus.shell.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import io.helenus.shell.help.HelpTexts;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -139,10 +140,11 @@ public final class CommandRunner {
         if (topics.isEmpty()) {
             output.say("");
             topics("Documented shell commands:", HelpTexts.commands());
-            topics("CQL help topics:", HelpTexts.statements());
+            topics("CQL help topics:", HelpTexts.cqlTopics());
             return;
         }
-        for (String topic : topics) {
+        String phrase = String.join(" ", topics);
+        for (String topic : HelpTexts.of(phrase) == null ? topics : List.of(phrase)) {
             String text = HelpTexts.of(topic);
             if (text == null) {
                 output.error("*** No help on " + topic);

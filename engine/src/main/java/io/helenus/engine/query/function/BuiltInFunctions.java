@@ -23,7 +23,7 @@ final class BuiltInFunctions {
         return GENERIC.get(name);
     }
 
-    private static FunctionTable all() {
+    static FunctionTable all() {
         FunctionTable table = new FunctionTable();
         TimeFunctions.addTo(table);
         FloorFunction.addTo(table);
