@@ -56,7 +56,9 @@ public final class HelpTexts {
             return text;
         }
         URI section = sections().get(topic);
-        return section == null ? null : Markdown.plainText(markdown(section)) + "\n\nFrom " + section;
+        return section == null
+                ? null
+                : Markdown.plainText(markdown(section)) + "\n\nFrom " + section;
     }
 
     /// The targets of the index's links, by topic.

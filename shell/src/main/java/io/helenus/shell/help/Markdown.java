@@ -96,7 +96,10 @@ final class Markdown {
     /// Aligns the columns and wraps the last one, if that leaves it wide enough.
     private static String table(String block) {
         List<List<String>> rows =
-                block.lines().filter(line -> !line.matches("[-|: ]+")).map(Markdown::cells).toList();
+                block.lines()
+                        .filter(line -> !line.matches("[-|: ]+"))
+                        .map(Markdown::cells)
+                        .toList();
         int[] widths = new int[rows.getFirst().size() - 1];
         for (List<String> row : rows) {
             Arrays.setAll(widths, i -> Math.max(widths[i], row.get(i).length() + 2));
@@ -136,7 +139,10 @@ final class Markdown {
     }
 
     private static String inline(String text) {
-        return CODE_OR_EMPHASIS.matcher(LINK.matcher(text).replaceAll("$1")).replaceAll("$1").strip();
+        return CODE_OR_EMPHASIS
+                .matcher(LINK.matcher(text).replaceAll("$1"))
+                .replaceAll("$1")
+                .strip();
     }
 
     /// Continuation lines are indented by the width of the prefix.

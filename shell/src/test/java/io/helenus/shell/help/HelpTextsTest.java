@@ -12,13 +12,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /// Checks that HELP, and so the CQL reference, covers the grammar.
 final class HelpTextsTest {
-    private static final String GRAMMAR = "cql-parser/src/main/antlr4/io/helenus/cql/grammar/CqlGrammar.g4";
+    private static final String GRAMMAR =
+            "cql-parser/src/main/antlr4/io/helenus/cql/grammar/CqlGrammar.g4";
+
+    /// `(A | B)`, where B may contain parentheses.
+    private static final Pattern CHOICE =
+            Pattern.compile("\\(([^()|]+)\\|((?:[^()]|\\([^()]*\\))+)\\)");
 
     private static final String RELEASED_TOPICS =
             """
@@ -40,7 +46,7 @@ final class HelpTextsTest {
                 .allSatisfy(topic -> assertThat(HelpTexts.of(topic)).isNotBlank());
     }
 
-    /// One syntax block must have all keywords of the statement's own rule.
+    /// For each choice in a statement's own rule, one syntax block must have all its keywords.
     @Test
     void everyStatementHasItsSyntax() throws IOException {
         String grammar = Files.readString(Path.of(System.getProperty("helenus.root"), GRAMMAR));
@@ -52,12 +58,15 @@ final class HelpTextsTest {
                         .map(HelpTextsTest::keywords)
                         .toList();
         List<String> statements =
-                alternatives(grammar.replaceAll("//.*|#.*", "").replace("(KEYSPACE | SCHEMA)", "KEYSPACE")
-                        .replaceAll(" serviceLevel\\b", " SERVICE LEVEL"), "statement");
+                alternatives(
+                        grammar.replaceAll("//.*|#.*", "")
+                                .replace("(KEYSPACE | SCHEMA)", "KEYSPACE")
+                                .replaceAll(" serviceLevel\\b", " SERVICE LEVEL"),
+                        "statement");
 
         assertThat(statements)
                 .hasSizeGreaterThan(50)
-                .filteredOn(rule -> !isCovered(keywords(rule), documented))
+                .filteredOn(rule -> !isCovered(rule, documented))
                 .isEmpty();
     }
 
@@ -77,7 +86,13 @@ final class HelpTextsTest {
                         CqlWords.all().stream().filter(CqlWords::isReserved).toList());
     }
 
-    private static boolean isCovered(Set<String> keywords, List<Set<String>> documented) {
+    private static boolean isCovered(String rule, List<Set<String>> documented) {
+        Matcher choice = CHOICE.matcher(rule);
+        if (choice.find()) {
+            return isCovered(choice.replaceFirst("$1"), documented)
+                    && isCovered(choice.replaceFirst("($2)"), documented);
+        }
+        Set<String> keywords = keywords(rule);
         return documented.stream().anyMatch(block -> block.containsAll(keywords));
     }
 
@@ -98,7 +113,9 @@ final class HelpTextsTest {
     }
 
     private static Set<String> keywords(String text) {
-        return find("\\w+", text).stream().filter(CqlWords.all()::contains).collect(Collectors.toSet());
+        return find("\\w+", text).stream()
+                .filter(CqlWords.all()::contains)
+                .collect(Collectors.toSet());
     }
 
     private static List<String> find(String regex, String text) {

@@ -13,7 +13,8 @@ final class MarkdownTest {
 
         assertThat(Markdown.section(page, "one-two")).isEqualTo(section);
         assertThat(Markdown.section(page, "next")).isEqualTo("## Next\n\nEnd.");
-        assertThatThrownBy(() -> Markdown.section(page, "comment")).hasMessageContaining("#comment");
+        assertThatThrownBy(() -> Markdown.section(page, "comment"))
+                .hasMessageContaining("#comment");
     }
 
     @Test

@@ -12,13 +12,21 @@ import org.junit.jupiter.api.Test;
 final class BuiltInFunctionsTest {
     @Test
     void theManualHasEveryFunction() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("helenus.root"), "tools/manual/cql/functions.md"));
+        String page =
+                Files.readString(
+                        Path.of(
+                                System.getProperty("helenus.root"),
+                                "tools/manual/cql/functions.md"));
         FunctionTable table = BuiltInFunctions.all();
         Set<String> names = new TreeSet<>(Functions.AGGREGATES);
         names.addAll(table.functions().keySet());
         names.addAll(table.generic().keySet());
         // One sentence of the page covers the older names.
-        names.removeAll(names.stream().filter(name -> name.contains("_")).map(name -> name.replace("_", "")).toList());
+        names.removeAll(
+                names.stream()
+                        .filter(name -> name.contains("_"))
+                        .map(name -> name.replace("_", ""))
+                        .toList());
 
         assertThat(names)
                 .map(name -> name.replaceAll("(?<=^(blob|cast)_as_).+|.+(?=_as_blob$)", "TYPE"))
