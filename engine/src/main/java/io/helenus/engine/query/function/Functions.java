@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class Functions {
     private static final String AGGREGATE_AS_VALUE =
             "Aggregation function are not supported in the where clause";
-    static final Set<String> AGGREGATES =
+
+    /// The names of the built-in aggregates.
+    public static final Set<String> AGGREGATES =
             Set.of("count", "countrows", "count_rows", "min", "max", "sum", "avg");
 
     private final @Nullable ScalarFunction token;

@@ -9,14 +9,10 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Binds calls of aggregate functions.
 public final class AggregateBinder {
-    private static final Set<String> NAMES =
-            Set.of("count", "countrows", "min", "max", "sum", "avg");
-
     private final SelectorBinder selectors;
     private final TermTypes types;
 
@@ -26,7 +22,8 @@ public final class AggregateBinder {
     }
 
     public static boolean isAggregate(Term.FunctionCall call) {
-        return NAMES.contains(call.name().name().text()) && Functions.isBuiltIn(call.name());
+        return Functions.AGGREGATES.contains(call.name().name().text())
+                && Functions.isBuiltIn(call.name());
     }
 
     /// `count(1)` says the same as `count(*)`.
@@ -42,11 +39,8 @@ public final class AggregateBinder {
         return switch (name) {
             case "min", "max" -> new Aggregate.Extreme(ofAnyType(call, name), name.equals("max"));
             case "sum", "avg" -> sum(call, name);
-            default ->
-                    new Aggregate.Count(
-                            isCountOfRows(call) || name.equals("countrows")
-                                    ? null
-                                    : counted(call, name));
+            case "count_rows", "countrows" -> new Aggregate.Count(null);
+            default -> new Aggregate.Count(isCountOfRows(call) ? null : counted(call, name));
         };
     }
 
