@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Checks that the manual's Maven and JUnit examples are excerpts of the projects that test/example.sh builds."""
+"""Checks that the manual's Maven and JUnit examples are excerpts of the projects of test/example.sh."""
 
 import sys
 
