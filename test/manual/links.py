@@ -19,7 +19,8 @@ UPGRADE = MANUAL / "operate/upgrade.md"
 CODE_SPAN = re.compile(r"(`+)(?:(?!\n\n).)+?\1", re.S)
 HEADING = re.compile(r"^#+ +(.*)", re.M)
 LINK = re.compile(r"""(?:\]\(|^\[[^]\n]+\]: +|\b(?:src|href)=")([^\s)"]+)""", re.M)
-CITATION = re.compile(r"(?<![\w.$%{}*/-])([\w.${}/-]*\w\.md)\b(?:#([\w-]+))?")
+# In code, a Markdown link is test data or part of a generated page, which is checked as a page.
+CITATION = re.compile(r"(?<!\]\()(?<![\w.$%{}*/-])([\w.${}/-]*\w\.md)\b(?:#([\w-]+))?")
 HASH = re.compile(r"\b[0-9a-f]{7,40}\b")
 
 Problems = Iterator[tuple[int, str]]  # the offset in the file, and what is wrong there
