@@ -49,3 +49,19 @@ INSERT INTO t (p, q, a, b, r) VALUES ('p', 1, 'a', 1, 'aaaaaaaaaaaaaaaaaaaaaaaaa
 @ ! 2200 The REGEXP constraint of column 'r' exceeds 1005000 steps on a value of 50 characters; simplify the regular expression
 INSERT INTO t (p, q, a, b, r) VALUES ('p', 1, 'a', 1, 'aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa') IF NOT EXISTS;
 @ ! 2200 The REGEXP constraint of column 'r' exceeds 1005000 steps on a value of 50 characters; simplify the regular expression
+ALTER TABLE t ALTER r CHECK REGEXP() = '(((a{0}){9999}){9999}){9999}';
+@ UPDATED TABLE
+INSERT INTO t (p, q, a, b, r) VALUES ('p', 1, 'a', 1, '');
+@ ! 2200 The REGEXP constraint of column 'r' exceeds 1000000 steps on a value of 0 characters; simplify the regular expression
+ALTER TABLE t ALTER r CHECK REGEXP() = 'a{65537}';
+@ ! 2200 Cannot use the regular expression of column 'r': it requires 65537 repetitions, the limit is 65536
+ALTER TABLE t ALTER r CHECK REGEXP() = '(?ix) a';
+@ ! 2200 Cannot use the regular expression of column 'r': the flag x (comments) is not supported
+UPDATE t SET n = ? WHERE p = 'p' AND q = 1 AND a = 'a' AND b = 1;
+? 1
+@ done
+ALTER TABLE t ALTER n CHECK n > 1;
+@ UPDATED TABLE
+UPDATE t SET n = ? WHERE p = 'p' AND q = 1 AND a = 'a' AND b = 1;
+? 1
+@ ! 2200 Column value does not satisfy value constraint for column 'n'. It should be n > 1

@@ -8,11 +8,11 @@ import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
 import io.helenus.engine.util.budget.Charge;
+import io.helenus.engine.util.budget.MeteredPattern;
 import io.helenus.engine.util.json.Json;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.regex.Pattern;
 
 /// Checks values against the constraints of one column, with Cassandra 6's error texts. Only `JSON` and `REGEXP`
 /// allocate. Immutable.
@@ -95,10 +95,10 @@ final class ColumnCheck {
     }
 
     private Rule regexp(ColumnConstraint constraint) {
-        Pattern pattern = Pattern.compile(Wire.string(constraint.bytes()));
+        MeteredPattern pattern = new MeteredPattern(Wire.string(constraint.bytes()));
         boolean mustMatch = constraint.operator() == ComparisonOperator.EQ;
         return (array, offset, length, _) -> {
-            if (new BoundedText(text(array, offset, length), column.name()).matches(pattern)
+            if (new BoundedMatch(text(array, offset, length), column.name()).matches(pattern)
                     != mustMatch) {
                 throw CqlException.invalid(
                         "Value does %smatch regular expression %s"

@@ -16,11 +16,11 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.LiteralKind;
 import io.helenus.engine.types.NativeType;
+import io.helenus.engine.util.budget.MeteredPattern;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
@@ -169,10 +169,14 @@ record ConstraintDdl(TableSchema table, ColumnSchema column) {
                             .formatted(column.name(), pattern.length(), REGEXP_CHARACTERS_MAX));
         }
         try {
-            Pattern _ = Pattern.compile(pattern);
+            var _ = new MeteredPattern(pattern);
         } catch (PatternSyntaxException _) {
             throw CqlException.invalid(
                     "String '%s' is not a valid regular expression".formatted(pattern));
+        } catch (IllegalArgumentException e) {
+            throw CqlException.invalid(
+                    "Cannot use the regular expression of column '%s': %s"
+                            .formatted(column.name(), e.getMessage()));
         }
     }
 

@@ -2,11 +2,11 @@ package io.helenus.engine.query.constraint;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.util.budget.Charge;
-import java.util.regex.Pattern;
+import io.helenus.engine.util.budget.MeteredPattern;
 
-/// The input of a regular expression. It charges each character access to the request, and ends a match that
-/// backtracks too much, also where there is no request, as in the bulk tool. One match; one thread.
-final class BoundedText implements CharSequence {
+/// One match of a regular expression. It charges its steps to the request, and fails if it backtracks too much, also
+/// where there is no request, as in the bulk tool. One thread.
+final class BoundedMatch {
     private static final int STEPS_PER_CHARGE = 256;
     private static final int STEP_WORK = 8;
     private static final long STEPS_MIN = 1_000_000;
@@ -15,15 +15,16 @@ final class BoundedText implements CharSequence {
     private final String text;
     private final String column;
     private long steps;
+    private long chargedSteps;
 
-    BoundedText(String text, String column) {
+    BoundedMatch(String text, String column) {
         this.text = text;
         this.column = column;
     }
 
-    boolean matches(Pattern pattern) {
+    boolean matches(MeteredPattern pattern) {
         try {
-            return pattern.matcher(this).matches();
+            return pattern.matches(text, this::count);
         } catch (StackOverflowError _) { // a repeated group recurses once per repetition
             throw tooCostly("the stack");
         }
@@ -35,30 +36,15 @@ final class BoundedText implements CharSequence {
                         .formatted(column, limit, text.length()));
     }
 
-    @Override
-    public char charAt(int index) {
-        if (++steps % STEPS_PER_CHARGE == 0) {
-            Charge.work(STEPS_PER_CHARGE * STEP_WORK);
+    private void count(int more) {
+        steps += more;
+        if (steps - chargedSteps >= STEPS_PER_CHARGE) {
+            Charge.work((steps - chargedSteps) * STEP_WORK);
+            chargedSteps = steps;
             long limit = STEPS_MIN + STEPS_PER_CHARACTER * text.length();
             if (steps > limit) {
                 throw tooCostly(limit + " steps");
             }
         }
-        return text.charAt(index);
-    }
-
-    @Override
-    public int length() {
-        return text.length();
-    }
-
-    @Override
-    public CharSequence subSequence(int start, int end) {
-        return text.substring(start, end);
-    }
-
-    @Override
-    public String toString() {
-        return text;
     }
 }
