@@ -40,6 +40,7 @@ final class ExplainTest {
             CREATE TABLE ks.counts (k int PRIMARY KEY, n counter);
             CREATE TABLE ks.queue (k int, c int, v int, PRIMARY KEY (k, c));
             CREATE TABLE ks.ledger (k int PRIMARY KEY, v int) WITH transactional_mode = 'full';
+            CREATE TABLE ks.mixed LIKE ks.ledger WITH transactional_mode = 'mixed_reads';
             CREATE TABLE ks.explain (analyze int PRIMARY KEY);
             CREATE ROLE app WITH LOGIN = true
                 AND HASHED PASSWORD = '$2a$04$HelenusTestSaltHelenueQ5r9eEawlY2LQIKsgnoPkS.XYW1.ZE2';
@@ -47,6 +48,7 @@ final class ExplainTest {
             GRANT MODIFY ON ks.t TO app;
             GRANT MODIFY ON ks.counts TO app;
             GRANT MODIFY ON ks.ledger TO app;
+            GRANT MODIFY ON ks.mixed TO app;
             GRANT SELECT ON system_views.settings TO app
             """;
 
@@ -106,6 +108,10 @@ final class ExplainTest {
                     SELECT * FROM queue WHERE k IN (1, 2, 2) | partitions | 2 by key (k)
                     SELECT * FROM queue WHERE k IN () AND c > 1 | partitions | 0 by key (k)
                     SELECT * FROM queue WHERE k = 1 ORDER BY c DESC | order | reverse clustering order
+                    SELECT * FROM queue WHERE k = 1 AND c BETWEEN 1 AND 9 AND c NOT IN (3, 5) | clustering | 3 slices by (c)
+                    SELECT * FROM t WHERE i BETWEEN 1 AND 5 | index | t_i: i >= ? AND i <= ?
+                    SELECT * FROM t WHERE i = 1 ALLOW FILTERING WITH excluded_indexes = {t_i} | filter | i = ?
+                    SELECT * FROM t WHERE m NOT CONTAINS KEY 'a' ALLOW FILTERING | filter | m NOT CONTAINS KEY ?
                     SELECT * FROM queue LIMIT 5 | limit | 5 rows
                     SELECT * FROM queue | access | full table scan
                     SELECT * FROM queue WHERE token(k) >= 0 | partitions | tokens 0 to 9223372036854775807, 50.0% of the ring
@@ -244,5 +250,13 @@ final class ExplainTest {
                                     .formatted(key, c, c));
         }
         admin.execute(batch + " APPLY BATCH");
+    }
+
+    @Test
+    void aWriteWithMixedReadsAlsoWaitsForItsConsistencyLevel() {
+        assertThat(explain("UPDATE mixed SET v = 1 WHERE k = 1").details("consistency"))
+                .containsExactly(
+                        "SERIAL, as the table is transactional: waits for 1 replica",
+                        "LOCAL_ONE: waits for 1 replica");
     }
 }

@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 /// Describes the plan of a write or a batch. It evaluates the partition keys and nothing else, and writes nothing.
 public final class WriteExplainer {
     /// The partitions that are written in one keyspace. Tables that share a key share the partition's replicas.
-    private record Target(KeyspaceReplicas replicas, Set<Long> tokens) {}
+    ///
+    /// @param mixedTokens those in tables with `mixed_reads`, whose writes also meet the request's consistency level
+    private record Target(KeyspaceReplicas replicas, Set<Long> tokens, Set<Long> mixedTokens) {}
 
     private final Schema schema;
     private final Request request;
@@ -57,9 +59,16 @@ public final class WriteExplainer {
         Target target =
                 keyspaces.computeIfAbsent(
                         table.keyspace(),
-                        _ -> new Target(stored.replicas(), new LinkedHashSet<>()));
+                        _ ->
+                                new Target(
+                                        stored.replicas(),
+                                        new LinkedHashSet<>(),
+                                        new LinkedHashSet<>()));
         for (long token : plan.tokens(workspace)) {
             target.tokens().add(token);
+            if (stored.hasMixedReads()) {
+                target.mixedTokens().add(token);
+            }
         }
         IfClause condition = plan.condition();
         if (condition != null) {
@@ -145,6 +154,7 @@ public final class WriteExplainer {
         tokens.forEach(coverage::addPartition);
         if (isTransactional) {
             coverage.describeTransaction(out);
+            describeMixedWrites(target, scope);
         } else {
             describeConsistency(replicas, coverage, scope);
         }
@@ -155,6 +165,14 @@ public final class WriteExplainer {
                         out.add(Step.REPLICA, label + ": pending for " + share + scope));
     }
 
+    private void describeMixedWrites(Target target, String scope) {
+        if (!target.mixedTokens().isEmpty()) {
+            ReplicaCoverage coverage = ReplicaCoverage.ofPartitions(target.replicas());
+            target.mixedTokens().forEach(coverage::addPartition);
+            describeWriteLevel(target.replicas(), coverage, scope);
+        }
+    }
+
     private void describeConsistency(
             KeyspaceReplicas replicas, ReplicaCoverage coverage, String scope) {
         if (isConditional) {
@@ -163,6 +181,11 @@ public final class WriteExplainer {
             coverage.checkAvailability(
                     set -> replicas.requireAlive(set, request.serialConsistency), out);
         }
+        describeWriteLevel(replicas, coverage, scope);
+    }
+
+    private void describeWriteLevel(
+            KeyspaceReplicas replicas, ReplicaCoverage coverage, String scope) {
         String required = count(replicas.required(request.consistency), "replica");
         out.add(Step.CONSISTENCY, request.consistency + ": waits for " + required + scope);
         coverage.checkAvailability(
@@ -171,7 +194,7 @@ public final class WriteExplainer {
     }
 
     private SloppyQuorumSubstitutes substitutes(ReplicaSet set) {
-        return isConditional || !counterTables.isEmpty()
+        return isConditional || isTransactional || !counterTables.isEmpty()
                 ? SloppyQuorumSubstitutes.NONE
                 : SloppyQuorumSubstitutes.of(set);
     }
