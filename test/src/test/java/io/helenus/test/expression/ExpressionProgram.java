@@ -56,6 +56,17 @@ final class ExpressionProgram {
         };
     }
 
+    /// Cassandra's results, and a model's for the statements that it cannot execute.
+    private static List<Answer> expected(Server peer, long seed, Subject subject, int count)
+            throws IOException {
+        if (subject != Subject.NESTED) {
+            return ExpressionTrial.ask(peer, questions(seed, subject, count));
+        }
+        NestedTrial trial = new NestedTrial(seed, table(seed));
+        List<Question> questions = trial.questions(count);
+        return ElementFilter.expected(peer, questions, trial.filters());
+    }
+
     private static Subject subject(Map<String, String> options) {
         return options.containsKey("--rows")
                 ? Subject.ROWS
@@ -157,7 +168,7 @@ final class ExpressionProgram {
                         .collect(Collectors.joining("; "));
         try (Server ours = new Server(oursAt);
                 Server peer = new Server(peerAt)) {
-            List<Answer> right = ExpressionTrial.ask(peer, questions);
+            List<Answer> right = expected(peer, seed, subject, STATEMENTS);
             List<Answer> answers = ExpressionTrial.ask(ours, questions);
             boolean lost = false;
             for (int i = 0; i < questions.size(); i++) {
@@ -200,7 +211,7 @@ final class ExpressionProgram {
             for (int seed = 1; seed <= ExpressionTest.SEEDS; seed++) {
                 List<Question> questions = questions(seed, subject, ExpressionTest.STATEMENTS);
                 StringBuilder line = new StringBuilder();
-                List<Answer> answers = ExpressionTrial.ask(peer, questions);
+                List<Answer> answers = expected(peer, seed, subject, ExpressionTest.STATEMENTS);
                 boolean lost = false;
                 for (int i = 0; i < answers.size(); i++) {
                     lost =

@@ -3,7 +3,9 @@ package io.helenus.test.expression;
 import io.helenus.test.expression.NestedType.Form;
 import io.helenus.test.where.Question;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,6 +62,7 @@ final class NestedTrial {
     private final List<NestedType> clustering = new ArrayList<>();
 
     private final List<Question> questions = new ArrayList<>();
+    private final Map<Integer, ElementFilter> filters = new HashMap<>();
     private int micros = 1_000;
 
     NestedTrial(long seed, String table) {
@@ -334,13 +337,37 @@ final class NestedTrial {
                                             .literal(random);
                     case 2 ->
                             type.isCollection()
-                                    ? "%s[" + index(type) + "] = " + last(type).literal(random)
+                                    ? elementRelation(column)
                                     : "%s >= " + type.literal(random);
                     default -> "%s " + one(List.of("=", "<", ">=")) + " " + type.literal(random);
                 };
         ask(
                 "SELECT p, %s FROM %s WHERE %s ALLOW FILTERING"
                         .formatted(column.name(), table, condition.formatted(column.name())));
+    }
+
+    private String elementRelation(Column column) {
+        NestedType type = column.type();
+        String key = index(type);
+        String value = type.last().literal(random);
+        boolean isMap = type.form() == Form.MAP;
+        if (type.form() == Form.LIST || (isMap && column.isFrozen())) {
+            String operand = isMap ? "{" + key + ": " + value + "}" : "[" + value + "]";
+            filters.put(
+                    questions.size(),
+                    new ElementFilter(
+                            new Question("SELECT p, %s FROM %s".formatted(column.name(), table)),
+                            new Question(
+                                    "SELECT (%s) %s AS x FROM %s LIMIT 1"
+                                            .formatted(type.frozen(), operand, table)),
+                            isMap));
+        }
+        return "%s[" + key + "] = " + value;
+    }
+
+    /// The models of those [#questions] that Cassandra 5.0 cannot execute, by index.
+    Map<Integer, ElementFilter> filters() {
+        return filters;
     }
 
     private void groups() {
