@@ -2,6 +2,11 @@ package io.helenus.tools.command.copy;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import io.helenus.cql.CqlParser;
+import io.helenus.cql.CqlSyntaxException;
+import io.helenus.cql.StatementSplitter;
+import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.UserType;
@@ -12,6 +17,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The table as the server's schema has it. Immutable.
@@ -125,6 +133,26 @@ record CopyTable(String keyspace, String name, List<CopyColumn> columns) {
         Map<String, ByteBuffer> extensions =
                 row == null ? null : row.getMap(0, String.class, ByteBuffer.class);
         return extensions != null && extensions.containsKey("conflict_resolution");
+    }
+
+    /// The names of the columns with constraints, which only DESCRIBE shows.
+    Set<String> constrainedColumns(CqlSession session) {
+        try {
+            Row row = session.execute("DESCRIBE TABLE " + cqlName()).one();
+            return StatementSplitter.split(row == null ? "" : text(row, "create_statement"))
+                    .statements()
+                    .stream()
+                    .flatMap(each ->
+                            CqlParser.parse(each.text())
+                                            instanceof SchemaStatement.CreateTable create
+                                    ? create.columns().stream()
+                                    : Stream.empty())
+                    .filter(column -> !column.constraints().isEmpty())
+                    .map(column -> column.name().text())
+                    .collect(Collectors.toSet());
+        } catch (QueryValidationException | CqlSyntaxException _) {
+            return Set.of(); // a server without DESCRIBE, or with a vendor's syntax
+        }
     }
 
     /// A name as CQL, also if it is a word of the language.

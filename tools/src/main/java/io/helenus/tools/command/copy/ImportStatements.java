@@ -8,6 +8,7 @@ import io.helenus.shell.copy.CopyRequest;
 import io.helenus.tools.command.copy.CopyColumn.Kind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ImportStatements {
     private final List<CopyColumn> columns;
     private final boolean[] skipped;
+    private final Set<String> constrained;
     private final PreparedStatement row;
     private final int[] rowMarkers;
     private final @Nullable PreparedStatement partition;
@@ -34,6 +36,7 @@ final class ImportStatements {
             skipped[i] = options.columnsSkipped.contains(columns.get(i).name());
         }
         requireKey(table);
+        constrained = table.constrainedColumns(request.session());
         hasCounters = columns.stream().anyMatch(column -> column.type() == NativeType.COUNTER);
         if (hasCounters) {
             if (options.ttl >= 0) {
@@ -126,6 +129,11 @@ final class ImportStatements {
 
     boolean isSkipped(int column) {
         return skipped[column];
+    }
+
+    /// A constraint rejects an explicit null, so such a column is left unset instead.
+    boolean acceptsNull(int column) {
+        return !constrained.contains(columns.get(column).name());
     }
 
     boolean hasCounters() {

@@ -92,7 +92,9 @@ final class RowBinder {
         int[] markers = statements.markers(isStatic);
         for (int i = 0; i < markers.length; i++) {
             int column = markers[i];
-            bound.setBytesUnsafe(i, value(columns.get(column), column, all));
+            if (!isNull[column] || statements.acceptsNull(column)) {
+                bound.setBytesUnsafe(i, value(columns.get(column), column, all));
+            }
         }
         return bound.build();
     }

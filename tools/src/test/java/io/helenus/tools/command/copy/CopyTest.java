@@ -483,4 +483,21 @@ class CopyTest {
         assertThat(shell.err).contains(row.named);
         assertThat(shell.err.lines()).hasSize(1);
     }
+
+    @Test
+    void onlyRowsThatViolateAConstraintAreRejected() throws IOException {
+        shell.execute(
+                "CREATE TABLE %s (k int, c int, a int NOT NULL, b int CHECK b > 0, PRIMARY KEY (k, c))"
+                        .formatted(table));
+        shell.write("checked.csv", "1,1,1,1\n1,2,1,0\n1,3,1,\n1,4,,1\n");
+        assertThat(
+                        shell.run(
+                                "COPY %s FROM 'checked.csv' WITH ERRFILE = 'checked.err'"
+                                        .formatted(table)))
+                .isEqualTo(2);
+        assertThat(shell.err).contains("It should be b > 0", "Column 'a' has to be specified");
+        assertThat(shell.read("checked.err").lines())
+                .containsExactlyInAnyOrder("1,2,1,0", "1,4,,1");
+        assertThat(shell.rows("SELECT c FROM " + table)).hasSize(2);
+    }
 }
