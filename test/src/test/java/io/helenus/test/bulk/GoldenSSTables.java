@@ -13,7 +13,8 @@ import java.util.zip.ZipInputStream;
 
 /// A data directory with one snapshot that Cassandra 5.0.6 wrote from `cassandra-sstables/statements.cql`.
 public record GoldenSSTables(Path root) {
-    /// @param format `nb`, `oa` or `da`
+    /// @param format `nb`, `oa` or `da`. `pa` is a snapshot of Cassandra 6.0-alpha2: a table with a trained compression
+    ///     dictionary, and a compacted random table whose results are in the archive's `expected.txt`
     public static GoldenSSTables unpack(String format, Path parent) throws IOException {
         Path root = parent.resolve(format);
         try (ZipInputStream zip = new ZipInputStream(resource(format + ".zip"))) {

@@ -306,4 +306,26 @@ final class CassandraLoadTest {
                             "TTL 200000000 s");
         }
     }
+
+    @Test
+    void filesOfCassandra6AreReadAndCheckedAgainstConstraints() throws IOException {
+        GoldenSSTables golden = GoldenSSTables.unpack("pa", directory);
+
+        create(0, golden.root(), "--keyspace", "pa");
+        assertThat(
+                        Recording.differences(
+                                server,
+                                "pa",
+                                Files.readAllLines(golden.root().resolve("expected.txt"))))
+                .isEmpty();
+        assertThat(rows("SELECT * FROM pa.z"))
+                .hasSize(100)
+                .contains(
+                        "[p=99, v='order 1 of the customer was shipped to the warehouse in region 0 by the usual carrier']");
+
+        define("checked", "z (p int CHECK p < 99 PRIMARY KEY, v text)");
+        assertThat(load(1, golden.table("z"), "--keyspace", "checked"))
+                .contains("It should be p < 99");
+        assertThat(rows("SELECT * FROM checked.z")).isEmpty();
+    }
 }

@@ -88,7 +88,8 @@ final class SchemaParser {
         selected("aggregates").forEach(this::addAggregate);
         selected("tables").forEach(row -> addTable(row, described));
         ofSelectedTables("indexes", "table_name", "index_name").forEach(this::addIndex);
-        ofSelectedTables("views", "base_table_name", "view_name").forEach(this::addView);
+        ofSelectedTables("views", "base_table_name", "view_name")
+                .forEach(row -> addView(row, described));
         described.annotations.forEach(this::add);
         ofSelectedTables("triggers", "table_name", "trigger_name")
                 .forEach(row ->
@@ -238,7 +239,7 @@ final class SchemaParser {
             String name,
             boolean isCompact,
             boolean isStaticCompact,
-            boolean hasConstraints) {
+            DescribedSchema described) {
         List<Column> clustering = columns(name, "clustering");
         List<Column> statics = columns(name, "static");
         List<Column> regulars = columns(name, "regular");
@@ -258,10 +259,14 @@ final class SchemaParser {
                 regulars,
                 isCompact,
                 maskedTables.containsKey(name),
-                hasConstraints,
+                described.constrained.containsKey(name),
                 row.number("default_time_to_live"),
                 "siblings".equals(row.map("extensions").get(CONFLICT_RESOLUTION)),
-                row.map("extensions").containsKey(TRANSACTIONAL_MODE));
+                row.map("extensions").containsKey(TRANSACTIONAL_MODE)
+                        || described
+                                .options
+                                .getOrDefault(name, Map.of())
+                                .containsKey(TRANSACTIONAL_MODE));
     }
 
     private void addTable(SystemRow row, DescribedSchema described) {
@@ -281,7 +286,7 @@ final class SchemaParser {
                         name,
                         isDense || !flags.contains("compound"),
                         !isDense && !flags.contains("compound"),
-                        described.constrained.containsKey(name));
+                        described);
         if (table.partitionKey().stream()
                 .anyMatch(column -> column.name().equals("\"cdc$stream_id\""))) {
             omissions.add("ScyllaDB's CDC log " + name);
@@ -395,7 +400,7 @@ final class SchemaParser {
         add(new SchemaObject(Kind.INDEX, name(row, "index_name"), body, clauses, Map.of()));
     }
 
-    private void addView(SystemRow row) {
+    private void addView(SystemRow row, DescribedSchema described) {
         boolean backsScyllaIndex =
                 all("indexes").stream()
                         .anyMatch(index ->
@@ -406,7 +411,7 @@ final class SchemaParser {
             return;
         }
         String name = name(row, "view_name");
-        TableDefinition view = definition(row, name, false, false, false);
+        TableDefinition view = definition(row, name, false, false, described);
         List<Column> columns =
                 Stream.concat(view.primaryKey().stream(), view.regulars().stream()).toList();
         String body =

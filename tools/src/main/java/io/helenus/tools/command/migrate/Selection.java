@@ -1,6 +1,6 @@
 package io.helenus.tools.command.migrate;
 
-import io.helenus.engine.schema.SchemaNames;
+import io.helenus.tools.lib.cassandra.SystemKeyspaces;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -10,15 +10,6 @@ import picocli.CommandLine;
 
 /// The keyspaces and tables that `--include` and `--exclude` select. Names are `keyspace` or `keyspace.table`, as stored.
 record Selection(Set<String> included, Set<String> excluded) {
-    /// The internal keyspaces of ScyllaDB and Cassandra 6 that Helenus does not have.
-    private static final Set<String> FOREIGN_KEYSPACES =
-            Set.of(
-                    "system_auth_v2",
-                    "system_distributed_everywhere",
-                    "system_replicated_keys",
-                    "system_accord",
-                    "system_cluster_metadata");
-
     private static final Pattern NAME = Pattern.compile("(\\w+|\"\\w+\")(\\.(\\w+|\"\\w+\"))?");
 
     /// Converts a name in CQL syntax, where only a quoted name keeps its case.
@@ -39,9 +30,7 @@ record Selection(Set<String> included, Set<String> excluded) {
     }
 
     static boolean isSystem(String keyspace) {
-        return SchemaNames.isSystem(keyspace)
-                || FOREIGN_KEYSPACES.contains(keyspace)
-                || ManagedService.isInternal(keyspace);
+        return SystemKeyspaces.contains(keyspace) || ManagedService.isInternal(keyspace);
     }
 
     boolean hasKeyspace(String keyspace) {

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.migrate;
 
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
@@ -48,7 +49,11 @@ final class TableReader {
 
     /// @param table the source's definition, so that both sides select the same columns
     TableReader(Endpoint cluster, TableDefinition table) throws InterruptedException {
-        this.cluster = cluster;
+        // Cassandra 6 rejects the levels of one data centre for transactional tables.
+        this.cluster =
+                table.isTransactional() && cluster.consistency().isDcLocal()
+                        ? cluster.at(DefaultConsistencyLevel.QUORUM)
+                        : cluster;
         this.table = table;
         partitioner = cluster.partitioner();
         isAmazon = cluster.service() == ManagedService.AMAZON_KEYSPACES;

@@ -27,7 +27,7 @@ final class Cell {
         int flags = in.readUnsignedByte();
         isDeleted = (flags & IS_DELETED) != 0;
         boolean expires = (flags & IS_EXPIRING) != 0;
-        if ((flags & ~FLAGS) != 0 || isDeleted && expires) {
+        if ((flags & ~FLAGS) != 0) {
             throw in.corrupt("invalid cell flags 0x%02x".formatted(flags));
         }
         timestamp = (flags & USES_ROW_TIMESTAMP) != 0 ? row.timestamp : header.readTimestamp(in);
@@ -36,7 +36,7 @@ final class Cell {
             ttl = row.ttl;
         } else {
             time = isDeleted || expires ? header.readDeletionTime(in) : 0;
-            ttl = expires ? header.readTtl(in) : 0;
+            ttl = expires ? header.readTtl(in, isDeleted) : 0;
         }
         if (column.isMultiCell()) {
             pathLength = in.readVint("the length of a collection key", PATH_BYTES_MAX);

@@ -125,7 +125,7 @@ final class RowDecoder {
         liveness.ttl = 0;
         liveness.time = 0;
         if ((flags & HAS_TTL) != 0) {
-            int ttl = header.readTtl(in);
+            int ttl = header.readTtl(in, false);
             liveness.ttl = ttl == EXPIRED_TTL ? 1 : ttl;
             liveness.time = header.readDeletionTime(in);
         }

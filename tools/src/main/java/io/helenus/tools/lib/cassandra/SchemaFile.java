@@ -41,6 +41,9 @@ public record SchemaFile(Path path, List<Statement> statements, @Nullable Create
     private static final Pattern COMPACT_TABLE =
             Pattern.compile("(?s)/\\*\\s*Warning: Table .*?reproduce this schema\\)(.*?)\\n\\*/");
 
+    /// Cassandra 6.0-alpha2 prints the id of a compact table in a form that is not CQL.
+    private static final Pattern SHORT_ID = Pattern.compile("(?m)^ +AND ID = tid:[-\\w]+$");
+
     private static final Pattern DERIVED =
             Pattern.compile("(?i)CREATE\\s+(?:(?:CUSTOM\\s+)?INDEX|MATERIALIZED\\s+VIEW)\\b");
 
@@ -76,7 +79,8 @@ public record SchemaFile(Path path, List<Statement> statements, @Nullable Create
         List<Statement> statements = new ArrayList<>();
         List<CreateTable> tables = new ArrayList<>();
         for (StatementSplitter.Statement each :
-                StatementSplitter.split(script + "\n;").statements()) {
+                StatementSplitter.split(SHORT_ID.matcher(script).replaceAll("") + "\n;")
+                        .statements()) {
             Matcher index = SCYLLA_INDEX.matcher(each.text());
             String text = index.matches() ? index.group(1) + index.group(2) : each.text();
             CqlStatement parsed = parse(path, text);

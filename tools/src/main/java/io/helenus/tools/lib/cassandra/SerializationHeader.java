@@ -197,9 +197,10 @@ record SerializationHeader(
         return (int) in.readVint() + minDeletionTime;
     }
 
-    int readTtl(ByteInput in) throws IOException {
+    /// @param isDeleted whether it belongs to a tombstone, which Cassandra 6's compaction marks as expiring with a TTL of 0
+    int readTtl(ByteInput in, boolean isDeleted) throws IOException {
         int ttl = (int) in.readVint() + minTtl;
-        if (ttl <= 0) {
+        if (isDeleted ? ttl != 0 : ttl <= 0) {
             throw in.corrupt("the TTL is " + ttl);
         }
         return ttl;

@@ -2,7 +2,6 @@ package io.helenus.tools.lib.cassandra;
 
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.SchemaStatement.CreateTable;
-import io.helenus.engine.schema.SchemaNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 /// Finds the tables in files, snapshots and data directories, and decides which table each goes into. It leaves out system
 /// keyspaces, and data that the cluster derives itself: indexes and materialized views. One use.
 public final class SourceScanner {
-    private static final Set<String> SCYLLA_SYSTEM_KEYSPACES =
-            Set.of("system_distributed_everywhere", "system_replicated_keys");
     private static final List<String> SCYLLA_INTERNAL_SUFFIXES =
             List.of("_scylla_cdc_log", "$paxos");
 
@@ -105,8 +102,7 @@ public final class SourceScanner {
         if (!directory.hasTableId()) {
             return false;
         }
-        if (SchemaNames.isSystem(name.keyspace())
-                || SCYLLA_SYSTEM_KEYSPACES.contains(name.keyspace())) {
+        if (SystemKeyspaces.contains(name.keyspace())) {
             notices.add("Skipping the system keyspace " + name.keyspace());
             return true;
         }

@@ -84,6 +84,19 @@ class SourceScannerTest {
                 });
     }
 
+    @Test
+    void cassandra6HasMoreSystemKeyspacesAndShortTableIds() throws IOException {
+        withSSTable("data/system_accord/journal" + ID);
+        withSSTable("data/system_cluster_metadata/distributed_metadata_log" + ID);
+        Files.writeString(
+                withSSTable("data/shop/users" + ID).resolve(SchemaFile.NAME),
+                "CREATE TABLE shop.users (k int PRIMARY KEY) WITH COMPACT STORAGE\n    AND ID = tid:a1\n    AND comment = '';");
+
+        assertThat(scan(EVERYTHING, root))
+                .extracting(table -> table.schemas.getFirst().keyNames())
+                .containsExactly(List.of("k"));
+    }
+
     private SourceTable withIndex(String statement) throws IOException {
         withSSTable("shop/t" + ID);
         Files.writeString(
