@@ -95,7 +95,7 @@ def start_cassandra(stack: ExitStack, work: Path, number: int, address: str, pub
         "PEER_JVM_EXTRA": f"-Dcassandra-rackdc.properties={location.as_uri()} -Dcassandra.ring_delay_ms=5000 "
                           + os.environ.get("PEER_JVM_EXTRA", ""),
     }
-    stack.callback(subprocess.run, PEER / "cassandra-stop.sh", env=env)
+    stack.callback(lambda: subprocess.run(PEER / "cassandra-stop.sh", env=env))
     subprocess.run([PEER / "cassandra-start.sh", "--fresh"], env=env, check=True, stdout=subprocess.DEVNULL)
 
 

@@ -75,7 +75,8 @@ def main() -> None:
     with workspace() as (work, cleanup):
         sets, settings = render()
         assert len(sets) == 1 and yaml.safe_load(settings)["seeds"] == ["db-0.db", "db-1.db", "db-2.db"]
-        example = (ROOT / "tools/manual/operate/kubernetes.md").read_text().split("```yaml")[1].split("```")[0]
+        page = (ROOT / "tools/manual/operate/kubernetes.md").read_text()
+        example = page.split("```yaml")[1].split("```")[0]
         (work / "values.yaml").write_text(example + "settings: {tombstone_failure_threshold: 10000000}")
         sets, settings = render(f"--values={work}/values.yaml", "--set=podMonitor.enabled=true",
                                 f"--set=backup.location=file://{work}/backups,backup.credentialsSecret=s3")

@@ -158,7 +158,7 @@ class Indexed(PlainRows):
 
 
 class Viewed(PlainRows):
-    """A base table and its view. tools/manual/cql/views.md lists when only `viewcheck --repair` makes them equal."""
+    """A base table and its view. The manual lists when only `viewcheck --repair` makes them equal."""
 
     definition = COLUMNS + " WITH gc_grace_seconds = 600"
     has_lost_node = has_moved_ranges = False
