@@ -114,7 +114,8 @@ def create_tables() -> None:
 
 def settings(**changes: object) -> dict[str, str]:
     """The manual's example with changes, whose names have underscores for dots."""
-    example = json.loads(re.findall("```json(.*?)```", (ROOT / "tools/manual/operate/kafka.md").read_text(), re.S)[0])
+    page = (ROOT / "tools/manual/operate/kafka.md").read_text()
+    example = json.loads(re.findall("```json(.*?)```", page, re.S)[0])
     changes = dict[str, object](
         helenus_hosts=f"{hosts[2]},{hosts[0]}", ssl_enabled=True, ssl_truststore_type="PEM",
         ssl_truststore_location=authority, exactly_once_support="required", max_batch_size=10,
@@ -208,6 +209,7 @@ def check_delivery() -> None:
             await_writes("continued after kill -9 of a node")
             kafka.crash_worker()
             spawn(nodes[2])
+            kafka.await_worker()
             await_writes("resumed after kill -9 of the worker in the feed")
         finally:
             done.set()
