@@ -76,6 +76,12 @@ final class ExportCommand extends BulkAction {
     private Optional<InputOptions.Format> format = Optional.empty();
 
     @Option(
+            names = "--native-types",
+            description =
+                    "Write UUIDs and times as Parquet's own types instead of strings. Spark cannot read them.")
+    private boolean nativeTypes;
+
+    @Option(
             names = "--columns",
             split = ",",
             paramLabel = "NAME",
@@ -152,6 +158,9 @@ final class ExportCommand extends BulkAction {
                                 "%s applies to CSV, but the output is %s"
                                         .formatted(option, format().title()));
                     });
+        }
+        if (nativeTypes && format() != InputOptions.Format.PARQUET) {
+            throw usage("--native-types applies to Parquet, but the output is " + format().title());
         }
         if (output.toString().isEmpty()) {
             throw usage("--output is empty, must be a file or, with --split, a directory");
@@ -245,7 +254,7 @@ final class ExportCommand extends BulkAction {
                     "the name %s has a dot, which a Parquet export cannot have; leave its column out with --columns"
                             .formatted(name.get()));
         }
-        return new ParquetFormat(chosen);
+        return new ParquetFormat(chosen, nativeTypes);
     }
 
     private InputOptions.Format format() {

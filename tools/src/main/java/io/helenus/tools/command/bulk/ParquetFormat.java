@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Exports as Parquet. Parquet files cannot be concatenated, so a part holds serialized values: for each row a
 /// zero byte, then for each column an i32 length (-1 for null) and that many bytes.
-record ParquetFormat(List<ColumnSchema> columns) implements ExportFormat {
+record ParquetFormat(List<ColumnSchema> columns, boolean nativeTypes) implements ExportFormat {
     private static final long ROW_GROUP_BYTES = 32 << 20;
 
     @Override
@@ -57,7 +57,8 @@ record ParquetFormat(List<ColumnSchema> columns) implements ExportFormat {
         long rowGroupBytes =
                 Math.min(ROW_GROUP_BYTES, fileBytes / 2); // a file ends with a row group
         int files = 1;
-        ParquetOutput out = new ParquetOutput(paths.apply(files), columns, rowGroupBytes);
+        ParquetOutput out =
+                new ParquetOutput(paths.apply(files), columns, nativeTypes, rowGroupBytes);
         try {
             for (Path part : parts) {
                 try (DataInputStream in =
@@ -65,7 +66,12 @@ record ParquetFormat(List<ColumnSchema> columns) implements ExportFormat {
                     while (in.read() >= 0) {
                         if (out.bytes() >= fileBytes) {
                             out.finish();
-                            out = new ParquetOutput(paths.apply(++files), columns, rowGroupBytes);
+                            out =
+                                    new ParquetOutput(
+                                            paths.apply(++files),
+                                            columns,
+                                            nativeTypes,
+                                            rowGroupBytes);
                         }
                         out.write(row(in));
                     }

@@ -22,23 +22,27 @@ import org.jspecify.annotations.Nullable;
 public final class ParquetOutput implements AutoCloseable {
     private final Path path;
     private final List<ColumnSchema> columns;
+    private final ParquetValues values;
     private final OutputFile file;
     private final ParquetFileWriter writer;
     private final RowWriter rows;
     private boolean finished;
 
+    /// @param nativeTypes whether to write Parquet's UUID and TIME(NANOS), which Spark refuses, instead of strings
     /// @param rowGroupBytes before compression
-    public ParquetOutput(Path path, List<ColumnSchema> columns, long rowGroupBytes)
+    public ParquetOutput(
+            Path path, List<ColumnSchema> columns, boolean nativeTypes, long rowGroupBytes)
             throws IOException {
         this.path = path;
         this.columns = columns;
+        values = new ParquetValues(nativeTypes);
         WriterConfig config =
                 WriterConfig.builder()
                         .codec(CompressionCodec.ZSTD)
                         .rowGroupBufferTargetBytes(rowGroupBytes)
                         .build();
         file = OutputFile.of(path);
-        writer = ParquetFileWriter.create(file, ParquetSchema.of(columns), config);
+        writer = ParquetFileWriter.create(file, ParquetSchema.of(columns, nativeTypes), config);
         rows = writer.rowWriter();
     }
 
@@ -62,7 +66,7 @@ public final class ParquetOutput implements AutoCloseable {
         try {
             rows.writeRow(struct -> {
                 for (int i = 0; i < row.size(); i++) {
-                    ParquetValues.set(struct, i, columns.get(i).type(), row.get(i));
+                    values.set(struct, i, columns.get(i).type(), row.get(i));
                 }
             });
         } catch (IllegalArgumentException | ParquetWriteException e) {

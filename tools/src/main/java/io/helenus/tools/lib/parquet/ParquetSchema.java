@@ -34,12 +34,17 @@ import java.util.stream.IntStream;
 final class ParquetSchema {
     static final List<String> DURATION_FIELDS = List.of("months", "days", "nanoseconds");
 
+    private static final int UUID_BYTES = 16;
+
     private final List<SchemaElement> elements = new ArrayList<>();
+    private final boolean nativeTypes;
 
-    private ParquetSchema() {}
+    private ParquetSchema(boolean nativeTypes) {
+        this.nativeTypes = nativeTypes;
+    }
 
-    static FileSchema of(List<ColumnSchema> columns) {
-        ParquetSchema schema = new ParquetSchema();
+    static FileSchema of(List<ColumnSchema> columns, boolean nativeTypes) {
+        ParquetSchema schema = new ParquetSchema(nativeTypes);
         schema.elements.add(SchemaElement.root("schema", columns.size()));
         columns.forEach(column -> schema.add(column.name(), column.type(), OPTIONAL));
         return FileSchema.fromSchemaElements(schema.elements);
@@ -96,8 +101,7 @@ final class ParquetSchema {
         }
     }
 
-    private static SchemaElement primitive(
-            String name, NativeType type, RepetitionType repetition) {
+    private SchemaElement primitive(String name, NativeType type, RepetitionType repetition) {
         return switch (type) {
             case BOOLEAN -> SchemaElement.primitive(name, BOOLEAN, repetition);
             case TINYINT ->
@@ -114,9 +118,21 @@ final class ParquetSchema {
             case TIMESTAMP ->
                     SchemaElement.primitive(
                             name, INT64, repetition, LogicalType.timestamp(true, TimeUnit.MILLIS));
+            case TIME ->
+                    nativeTypes
+                            ? SchemaElement.primitive(
+                                    name,
+                                    INT64,
+                                    repetition,
+                                    LogicalType.time(false, TimeUnit.NANOS))
+                            : primitive(name, NativeType.TEXT, repetition);
+            case UUID, TIMEUUID ->
+                    nativeTypes
+                            ? SchemaElement.fixedLengthPrimitive(
+                                    name, UUID_BYTES, repetition, LogicalType.uuid())
+                            : primitive(name, NativeType.TEXT, repetition);
             // A Parquet decimal has a fixed precision and scale, which CQL's numbers do not.
-            // Spark refuses a file with the annotations UUID or TIME(NANOS).
-            case ASCII, TEXT, INET, VARINT, DECIMAL, UUID, TIMEUUID, TIME ->
+            case ASCII, TEXT, INET, VARINT, DECIMAL ->
                     SchemaElement.primitive(name, BYTE_ARRAY, repetition, LogicalType.string());
             case BLOB, EMPTY -> SchemaElement.primitive(name, BYTE_ARRAY, repetition);
             case DURATION -> throw new AssertionError(type);

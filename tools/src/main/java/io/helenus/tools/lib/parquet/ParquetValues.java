@@ -27,9 +27,13 @@ final class ParquetValues {
 
     private record Entries(Consumer<MapBuilder> entries) {}
 
-    private ParquetValues() {}
+    private final boolean nativeTypes;
 
-    static void set(StructBuilder struct, int index, CqlType type, byte @Nullable [] value) {
+    ParquetValues(boolean nativeTypes) {
+        this.nativeTypes = nativeTypes;
+    }
+
+    void set(StructBuilder struct, int index, CqlType type, byte @Nullable [] value) {
         switch (physical(type, value)) {
             case null -> struct.setNull(index);
             case Boolean flag -> struct.setBoolean(index, flag);
@@ -45,7 +49,7 @@ final class ParquetValues {
         }
     }
 
-    private static void add(ListBuilder list, CqlType type, byte @Nullable [] value) {
+    private void add(ListBuilder list, CqlType type, byte @Nullable [] value) {
         switch (physical(type, value)) {
             case null -> list.addNull();
             case Boolean flag -> list.addBoolean(flag);
@@ -61,7 +65,7 @@ final class ParquetValues {
         }
     }
 
-    private static @Nullable Object physical(CqlType type, byte @Nullable [] value) {
+    private @Nullable Object physical(CqlType type, byte @Nullable [] value) {
         if (value == null) {
             return null;
         }
@@ -93,7 +97,7 @@ final class ParquetValues {
         };
     }
 
-    private static void entries(MapType map, byte[] value, Consumer<Consumer<StructBuilder>> out) {
+    private void entries(MapType map, byte[] value, Consumer<Consumer<StructBuilder>> out) {
         for (Elements parts = parts(map, value); parts.next(); ) {
             byte[] key = parts.toBytes();
             byte[] mapped = parts.next() ? parts.toBytes() : null;
@@ -108,7 +112,7 @@ final class ParquetValues {
         return new Elements().wrap(type, value, 0, value.length);
     }
 
-    private static Object scalar(NativeType type, byte[] value) {
+    private Object scalar(NativeType type, byte[] value) {
         ByteBuffer bytes = ByteBuffer.wrap(value);
         return switch (type) {
             case BOOLEAN -> Boolean.valueOf(bytes.get() != 0);
@@ -120,8 +124,9 @@ final class ParquetValues {
             case BIGINT, COUNTER, TIMESTAMP -> Long.valueOf(bytes.getLong());
             case FLOAT -> Float.valueOf(bytes.getFloat());
             case DOUBLE -> Double.valueOf(bytes.getDouble());
-            case INET, VARINT, DECIMAL, UUID, TIMEUUID, TIME ->
-                    type.format(value).replace("'", "").getBytes(StandardCharsets.US_ASCII);
+            case TIME -> nativeTypes ? Long.valueOf(bytes.getLong()) : text(type, value);
+            case UUID, TIMEUUID -> nativeTypes ? value : text(type, value);
+            case INET, VARINT, DECIMAL -> text(type, value);
             case ASCII, TEXT, BLOB, EMPTY -> value;
             case DURATION -> {
                 CqlDuration duration = CqlDuration.of(value, 0);
@@ -131,5 +136,9 @@ final class ParquetValues {
                                 .setLong(2, duration.nanos()));
             }
         };
+    }
+
+    private static byte[] text(NativeType type, byte[] value) {
+        return type.format(value).replace("'", "").getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -256,7 +256,7 @@ final class ParquetTest {
         assertThat(json("damaged")).isEmpty();
     }
 
-    /// `annotated-export` is of the exporter that wrote UUID and TIME(NANOS); `test/parquet/fixtures.py` writes the others.
+    /// `annotated-export` has the types of release 0.3; `test/parquet/fixtures.py` writes the others.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -283,6 +283,30 @@ final class ParquetTest {
         }
         assertThat(json(table)).singleElement().asString().contains(row);
         assertThat(log.toString(StandardCharsets.UTF_8)).doesNotContain("hardwood");
+    }
+
+    @Test
+    void nativeTypesGiveTheSchemaAndValuesOfEarlierExports()
+            throws SQLException, URISyntaxException {
+        cql("CREATE TABLE ks.earlier (k uuid PRIMARY KEY, t time, m map<timeuuid, time>)");
+        Path earlier = fixture("annotated-export");
+        assertThat(load("earlier", earlier)).as(node.err()).isZero();
+        Path file = directory.resolve("native.parquet");
+
+        export("earlier", file, "--native-types");
+
+        for (String query :
+                List.of(
+                        "SELECT * EXCLUDE (file_name) FROM parquet_schema('%s')",
+                        "SELECT COLUMNS(*)::VARCHAR FROM '%s'")) {
+            assertThat(sql(query.formatted(file)))
+                    .isNotEmpty()
+                    .isEqualTo(sql(query.formatted(earlier)));
+        }
+        String[] csv = {"--native-types", "--output=" + directory.resolve("native.csv")};
+        assertThat(run(csv, "export", "--table=ks.earlier", "--host=" + node.client()))
+                .isEqualTo(2);
+        assertThat(node.err()).contains("--native-types applies to Parquet, but the output is CSV");
     }
 
     @Test

@@ -88,7 +88,6 @@ class CopyTest {
                 .isEqualTo(shell.rows("SELECT * FROM " + table));
     }
 
-    /// What `cqlsh` writes with options.
     @Test
     void aRefusalNamesTheDelimiterOrAnInvisibleCharacter() throws IOException {
         shell.execute("CREATE TABLE %s (id int PRIMARY KEY, name text)".formatted(table));
@@ -107,6 +106,7 @@ class CopyTest {
                         "'4<U+200B ZERO WIDTH SPACE>'");
     }
 
+    /// What `cqlsh` writes with options.
     @Test
     void optionsSayHowValuesAreWritten() throws IOException {
         shell.execute(
