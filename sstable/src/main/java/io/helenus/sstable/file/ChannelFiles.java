@@ -48,6 +48,10 @@ public final class ChannelFiles implements SSTableFiles {
 
         private static final int BULK_FILE_BYTES_MIN = 16 << 20;
 
+        /// A smaller file is not worth a second descriptor, which a node with many tables may run out of: one blocking
+        /// read puts it in the block cache.
+        private static final int SMALL_FILE_BYTES = 16 << 10;
+
         private final Path path;
         private final boolean reopens;
         private volatile FileChannel channel;
@@ -58,11 +62,19 @@ public final class ChannelFiles implements SSTableFiles {
         /// Of a file that is read. Nobody reads it when it is closed: whoever reads has it pinned.
         private final int descriptor;
 
-        ChannelFile(Path path, FileChannel channel, boolean reopens) {
+        ChannelFile(Path path, FileChannel channel, boolean reopens) throws IOException {
             this.path = path;
             this.channel = channel;
             this.reopens = reopens;
-            descriptor = reopens ? PageCache.open(path) : PageCache.NO_FILE;
+            try {
+                descriptor =
+                        reopens && channel.size() > SMALL_FILE_BYTES
+                                ? PageCache.open(path)
+                                : PageCache.NO_FILE;
+            } catch (IOException e) {
+                channel.close();
+                throw e;
+            }
         }
 
         @Override

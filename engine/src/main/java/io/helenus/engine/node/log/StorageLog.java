@@ -146,7 +146,7 @@ public final class StorageLog implements StorageListener, MetricSource {
     @Override
     public void onFlushFailure(TableStore table, Exception failure) {
         failures.incrementAndGet();
-        if (isNews(String.valueOf(failure))) {
+        if (isNews(failure)) {
             LOG.error("Table {}: flushing failed; retrying every second", table, failure);
         }
         if (!ResourceShortage.isCauseOf(failure)
@@ -156,7 +156,10 @@ public final class StorageLog implements StorageListener, MetricSource {
     }
 
     /// The same again is told once a minute: a disk that is full must not be filled up with that.
-    private synchronized boolean isNews(String text) {
+    private synchronized boolean isNews(Exception failure) {
+        // A shortage fails every table, each with its own path in the message.
+        String text =
+                ResourceShortage.isCauseOf(failure) ? "resource shortage" : String.valueOf(failure);
         long now = nanoTime.getAsLong();
         boolean isNews = !text.equals(lastFlushFailure) || now - toldAtNanos >= REPEAT_NANOS;
         if (isNews) {
@@ -195,7 +198,7 @@ public final class StorageLog implements StorageListener, MetricSource {
     @Override
     public void onIndexFailure(TableStore table, Exception failure) {
         failures.incrementAndGet();
-        if (isNews(String.valueOf(failure))) {
+        if (isNews(failure)) {
             LOG.error("Table {}: building its indexes failed and will be retried", table, failure);
         }
     }
