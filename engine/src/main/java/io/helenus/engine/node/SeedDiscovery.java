@@ -47,8 +47,7 @@ final class SeedDiscovery {
 
     /// The failure of a connection to a port where nothing runs. After a timeout, a routing error or a failed handshake, a
     /// cluster may be running there.
-    private static final Pattern NOT_RUNNING =
-            Pattern.compile("(?i)connection refused");
+    private static final Pattern NOT_RUNNING = Pattern.compile("(?i)connection refused");
 
     private static final String ADVICE =
             "To create a new cluster, start all seeds together, or start the first node with only itself in 'seeds' (CASSANDRA_SEEDS)";

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TableOptionTest {
     @Test
     void theManualHasEveryOptionAsItIsDeclared() throws IOException {
-        Path page = Path.of(System.getProperty("helenus.root"), "tools/manual/cql/table-options.md");
+        Path page =
+                Path.of(System.getProperty("helenus.root"), "tools/manual/cql/table-options.md");
         List<String> declared =
                 TableOption.ALL.stream()
                         .filter(option -> !option.isInternal())

@@ -245,7 +245,8 @@ class CqlCompleterTest {
     /// A test of the engine compares that page with the declared options.
     @Test
     void everyTableOptionOfTheManualIsOffered() throws InterruptedException, IOException {
-        Path page = Path.of(System.getProperty("helenus.root"), "tools/manual/cql/table-options.md");
+        Path page =
+                Path.of(System.getProperty("helenus.root"), "tools/manual/cql/table-options.md");
         List<String> options =
                 Files.readAllLines(page).stream()
                         .takeWhile(line -> !line.startsWith("## "))

@@ -120,7 +120,10 @@ final class BenchTest {
 
     @Test
     void theProfileOfTheManualRunsAndIsChecked() throws IOException {
-        String yaml = Files.readString(Path.of("manual/operate/load-testing.md")).split("```yaml\n")[1].split("```")[0];
+        String yaml =
+                Files.readString(Path.of("manual/operate/load-testing.md"))
+                        .split("```yaml\n")[1]
+                        .split("```")[0];
         String options =
                 " -k manual --partitions 5 --warmup 0 --requests 50 --distribution sequential --profile";
 
