@@ -1,11 +1,13 @@
 package io.helenus.engine.compaction;
 
 import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.verification.VerifiedRange;
 import io.helenus.sstable.file.BlockExporter;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +73,23 @@ final class CleanupCopy implements AutoCloseable {
             output.appendBlocks(chunk, file);
         }
         return range == owned.size();
+    }
+
+    /// The tokens of a file that its cleanup removes, as unverified ranges.
+    static List<VerifiedRange> removed(SSTable file, List<OwnedTokens.Range> owned) {
+        List<VerifiedRange> removed = new ArrayList<>();
+        long from = Math.max(RowKeys.token(file.file().firstKey(), 0), Long.MIN_VALUE + 1) - 1;
+        for (OwnedTokens.Range kept : owned) {
+            if (from < kept.start()) {
+                removed.add(VerifiedRange.none(from, kept.start()));
+            }
+            from = kept.end();
+        }
+        long last = RowKeys.token(file.file().lastKey(), 0);
+        if (from < last) {
+            removed.add(VerifiedRange.none(from, last));
+        }
+        return removed;
     }
 
     private static byte[] start(OwnedTokens.Range range) {

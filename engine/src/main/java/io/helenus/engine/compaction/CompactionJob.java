@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -296,6 +297,13 @@ final class CompactionJob {
 
     /// @return whether all is done
     private boolean advance(long nowSeconds, int itemsPerStep) throws IOException {
+        if (plan.kind() == Compactions.Kind.CLEANUP && copy == null) {
+            table.verification()
+                    .forget(
+                            CleanupCopy.removed(
+                                    plan.all().getFirst(),
+                                    Objects.requireNonNullElse(plan.owned(), List.of())));
+        }
         if (plan.files().isEmpty()) {
             table.replace(plan.expired(), List.of());
             return true;

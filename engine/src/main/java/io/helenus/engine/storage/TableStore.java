@@ -557,7 +557,7 @@ public final class TableStore {
             if (isClosed()) {
                 return;
             }
-            verification.saveAtClose();
+            verification.saveIfPossible();
             tracker.close(newMemtable());
         }
     }

@@ -32,6 +32,7 @@ public final class TableVerification {
     private final BooleanSupplier isTruncating;
     private final VerificationFile file;
     private volatile State state = new State(VerifiedRanges.NONE, 0, 0); // set under the file lock
+    private long cleanups; // guarded by the file lock
     private long savedAtMillis; // guarded by the file lock
 
     public TableVerification(Tracker table, UUID tableId, BooleanSupplier isTruncating) {
@@ -186,6 +187,25 @@ public final class TableVerification {
         }
     }
 
+    /// Forgets the verifications of some tokens, durably. To be called before cleanup removes their rows: the range may
+    /// return to the same replicas without streaming, and repair would then skip it as unchanged.
+    ///
+    /// @param removed each made by [VerifiedRange#none]
+    public void forget(List<VerifiedRange> removed) throws IOException {
+        synchronized (table.fileLock()) {
+            cleanups++;
+            State before = state;
+            VerifiedRanges rest = before.ranges().with(removed);
+            if (List.copyOf(rest.all()).equals(List.copyOf(before.ranges().all()))) {
+                return;
+            }
+            // Deleting suffices, and also works on the full disk that cleanup is to relieve.
+            file.delete();
+            state = new State(rest, before.lapses(), before.truncatedAtMicros());
+            saveIfPossible();
+        }
+    }
+
     /// A change that makes the verifications lapse once.
     @FunctionalInterface
     public interface Removal {
@@ -195,10 +215,17 @@ public final class TableVerification {
     /// Removes an SSTable and keeps the verifications. The caller must have restored all of its verified content. A
     /// crash in between loses them, which is safe.
     public void keepAcross(Removal removal) throws IOException {
-        State before = state;
+        State before;
+        long cleanupsBefore;
+        synchronized (table.fileLock()) {
+            before = state;
+            cleanupsBefore = cleanups;
+        }
         removal.run();
         synchronized (table.fileLock()) {
-            if (state.lapses() == before.lapses() + 1 && state.ranges().all().isEmpty()) {
+            if (state.lapses() == before.lapses() + 1
+                    && state.ranges().all().isEmpty()
+                    && cleanups == cleanupsBefore) {
                 state = new State(before.ranges(), state.lapses(), before.truncatedAtMicros());
                 persist();
             }
@@ -206,12 +233,12 @@ public final class TableVerification {
     }
 
     /// Saves the arrivals that compactions have passed on since the last repair. Under the table's file lock.
-    public void saveAtClose() {
+    public void saveIfPossible() {
         if (!ranges().all().isEmpty()) {
             try {
                 save();
             } catch (IOException _) {
-                // The older file is still true. The next repair reads the SSTables that it lacks.
+                // An older file is still true. The next repair reads the SSTables that it lacks.
             }
         }
     }

@@ -25,7 +25,7 @@ public record VerifiedRange(
     /// The mark of tokens that are not verified: before every arrival.
     static final long NO_MARK = -1;
 
-    static VerifiedRange none(long left, long right) {
+    public static VerifiedRange none(long left, long right) {
         return new VerifiedRange(left, right, List.of(), NO_MARK, 0, 0, 0, true);
     }
 

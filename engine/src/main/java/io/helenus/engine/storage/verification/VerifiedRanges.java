@@ -20,7 +20,7 @@ final class VerifiedRanges {
         return byRight.values();
     }
 
-    /// Replaces the verifications of some ranges.
+    /// Replaces the verifications of some ranges, or removes them where a range is not verified.
     VerifiedRanges with(Collection<VerifiedRange> newer) {
         NavigableMap<Long, VerifiedRange> changed = new TreeMap<>(byRight);
         for (VerifiedRange range : newer) {
@@ -33,7 +33,9 @@ final class VerifiedRanges {
                     changed.put(old.right(), old.part(range.right(), old.right()));
                 }
             }
-            changed.put(range.right(), range);
+            if (range.isVerified()) {
+                changed.put(range.right(), range);
+            }
         }
         return new VerifiedRanges(changed);
     }

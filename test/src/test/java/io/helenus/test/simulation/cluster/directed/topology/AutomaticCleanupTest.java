@@ -6,6 +6,7 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
@@ -74,6 +75,35 @@ final class AutomaticCleanupTest {
             assertThat(IntStream.range(0, 3 * ROWS).filter(k -> script.finds(node, ONE, k)))
                     .as("the rows of %s", node)
                     .isEqualTo(expected);
+        }
+    }
+
+    /// The ranges return to the replicas that repair has verified before, and nothing is streamed.
+    @Test
+    void repairRestoresCleanedRowsAfterAnAssassination(Script script) {
+        script.start(3);
+        script.insert(script.node(0), ALL, ROWS);
+        script.postAll("/v1/repair");
+        List<SimulatedNode> members = List.copyOf(script.nodes());
+        SimulatedNode joined = script.topology.beginBootstrap();
+        script.await("the join", 120, joined::isMember);
+        script.topology.awaitMovement();
+        script.sleep(15 * SECOND);
+        assertThat(storedRows(script, members)).as("rows after cleanup").isLessThan(3 * ROWS);
+
+        script.stop(joined);
+        script.cluster.forget(joined);
+        script.post(
+                script.node(0),
+                "/v1/assassinate",
+                Json.object().put("node", joined.hostId().toString()));
+        script.topology.awaitMovement();
+        script.postAll("/v1/repair");
+
+        for (SimulatedNode node : members) {
+            assertThat(script.value(node, ONE, "SELECT count(*) FROM kv"))
+                    .as("rows on %s", node)
+                    .isEqualTo((long) ROWS);
         }
     }
 
