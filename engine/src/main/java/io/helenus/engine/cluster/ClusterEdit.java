@@ -256,6 +256,11 @@ final class ClusterEdit {
                     "A node with host id %s is registered already: %s"
                             .formatted(node.hostId(), nodes.get(node.hostId())));
         }
+        if (operations().isAbortedSince(node.hostId(), 0)) {
+            throw new InvalidTransformationException(
+                    "The bootstrap of node %s was aborted; start it with an empty directory"
+                            .formatted(node));
+        }
         if (nodes.size() == ClusterCodec.NODES_MAX) {
             throw new InvalidTransformationException(
                     "The cluster has %d nodes, that is the limit".formatted(nodes.size()));

@@ -187,7 +187,7 @@ final class TopologyEdit {
             OperationChecks.requireIdle(before, node);
         }
         abortEpochs.remove(node.hostId());
-        if (node.state() == NodeState.JOINING && before.operations().isInGroup(node.hostId())) {
+        if (node.state() == NodeState.JOINING && before.featureLevel() >= FeatureLevel.SIX) {
             rememberDropped(node);
         }
         if (inProgress.remove(node.hostId()) instanceof NodeOperation.Replacement(UUID deadId)) {
@@ -201,7 +201,8 @@ final class TopologyEdit {
         }
     }
 
-    /// Another node has registered the joiner, which may never have seen a state that contains it.
+    /// The joiner may still gossip that it waits for a group. If another node registered it, it may also never have
+    /// seen a state that contains it.
     private void rememberDropped(ClusterNode joiner) {
         List<Map.Entry<UUID, Long>> dropped =
                 abortEpochs.entrySet().stream()

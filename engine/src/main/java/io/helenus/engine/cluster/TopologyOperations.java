@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param inProgress by the host id of the node that joins, leaves or moves
 /// @param abortEpochs by host id, the epoch at which an operation on that node was last aborted; also of the latest
-///     joiners that were dropped from a group
+///     joiners that were removed, from [FeatureLevel#SIX] on
 /// @param lost the nodes that an operator has declared permanently dead. They stay in this set after their
 ///     removal, so that one that returns is still recognised.
 public record TopologyOperations(

@@ -119,6 +119,15 @@ final class GroupChangeTest {
         assertThat(finish(dropped).getLast().nodes()).hasSize(8);
     }
 
+    @Test
+    void aNodeWhoseBootstrapWasAbortedIsNotRegisteredAgain() {
+        ClusterTransformation alone = new ClusterTransformation.Register(node(8, "a1"));
+        ClusterState aborted = stored(apply(SIX, alone, new ClusterTransformation.Remove(host(8))));
+        for (ClusterTransformation again : List.of(JOIN, alone)) {
+            assertThatThrownBy(() -> apply(aborted, again)).hasMessageContaining("was aborted");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {2, 5})
     void theRemovalOfADeadNodeGoesFirst(int dead) {
