@@ -76,15 +76,19 @@ public final class SystemCalls extends JdkCalls {
         if (source instanceof SecureRandomSpi && source.equals(lastSource)) {
             return World.current().process().entropy;
         }
-        // Only the first run of a JVM initializes classes.
         boolean isInitializing =
                 StackWalker.getInstance()
                         .walk(frames ->
                                 frames.limit(INITIALIZER_DEPTH)
-                                        .anyMatch(
-                                                frame -> frame.getMethodName().equals("<clinit>")));
+                                        .anyMatch(SystemCalls::runsOncePerJvm));
         lastSource = isInitializing ? null : source;
         return isInitializing ? unrecorded : World.current().process().entropy;
+    }
+
+    /// Only the first run of a JVM initializes a class, or unpacks a native library into a temporary file.
+    private static boolean runsOncePerJvm(StackWalker.StackFrame frame) {
+        return frame.getMethodName().equals("<clinit>")
+                || frame.getClassName().equals("java.io.File");
     }
 
     @Override
