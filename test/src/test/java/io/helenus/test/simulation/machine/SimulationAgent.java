@@ -37,6 +37,10 @@ public final class SimulationAgent implements ClassFileTransformer {
                     "java.util.concurrent.locks.AbstractQueuedSynchronizer",
                     "java.util.concurrent.locks.StampedLock");
 
+    /// Not preempted: their static pools outlive a run, so the number of their atomic updates depends on earlier runs.
+    private static final Set<String> POOLED_CLASSES =
+            Set.of("io/helenus/sstable/file/ZstdBlockDecoder");
+
     private static Instrumentation instrumentation;
 
     private final CallRewriter product = new CallRewriter(SystemCalls.class, true);
@@ -114,7 +118,7 @@ public final class SimulationAgent implements ClassFileTransformer {
         }
         try {
             if (name.startsWith("io/helenus/")) {
-                return product.rewrite(bytes);
+                return (POOLED_CLASSES.contains(name) ? libraries : product).rewrite(bytes);
             }
             return name.startsWith("io/netty/util/concurrent/")
                             || name.startsWith("io/netty/handler/")
