@@ -14,7 +14,6 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.uring.IoUring;
 import io.netty.channel.uring.IoUringChannelOption;
-import io.netty.channel.uring.IoUringIoHandler;
 import io.netty.channel.uring.IoUringServerSocketChannel;
 import io.netty.channel.uring.IoUringSocketChannel;
 import java.util.List;
@@ -56,7 +55,7 @@ public enum IoTransport {
     public IoHandlerFactory handlers() {
         return switch (this) {
             case AUTO -> throw new IllegalStateException("AUTO is not a transport of its own");
-            case IO_URING -> IoUringIoHandler.newFactory();
+            case IO_URING -> DrainingUringHandler::new;
             case EPOLL -> EpollIoHandler.newFactory();
             case NIO -> NioIoHandler.newFactory();
         };
