@@ -23,14 +23,19 @@ public final class FeatureLevel {
     /// Every node supports internode version 7, table incarnations, dictionary compression and restores that all nodes run.
     public static final int SIX = 6;
 
+    /// Every node supports internode version 8.
+    public static final int SEVEN = 7;
+
     /// The highest level that this release supports.
-    public static final int CURRENT = SIX;
+    public static final int CURRENT = SEVEN;
 
     private FeatureLevel() {}
 
     /// The oldest [MessagingVersion] that a node of a cluster at this level may have.
     public static int messagingVersion(int level) {
-        if (level >= SIX) {
+        if (level >= SEVEN) {
+            return MessagingVersion.V8;
+        } else if (level >= SIX) {
             return MessagingVersion.V7;
         } else if (level >= FIVE) {
             return MessagingVersion.V6;

@@ -21,11 +21,14 @@ public final class MessagingVersion {
     /// Adds the messages of feature level 6.
     public static final int V7 = 7;
 
+    /// Adds the messages of feature level 7.
+    public static final int V8 = 8;
+
     /// The oldest version that this release supports.
     public static final int OLDEST = V2;
 
     /// The newest version that this release supports.
-    public static final int CURRENT = V7;
+    public static final int CURRENT = V8;
 
     private MessagingVersion() {}
 
