@@ -19,6 +19,7 @@
   </licenses>
 
   <modules>
+    <module>test/kit</module>
     <module>cql-parser</module>
     <module>sstable</module>
     <module>commitlog</module>
@@ -150,6 +151,11 @@
       <dependency>
         <groupId>io.helenus</groupId>
         <artifactId>helenus-tools</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.helenus</groupId>
+        <artifactId>helenus-test-kit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -359,7 +365,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- What every module has: null annotations, and the test kit. -->
+  <!-- What every module has: null annotations, and the test libraries. -->
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -425,35 +431,14 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
         </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
-      <plugin>
-        <!-- Test sources that every module shares. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
-        <executions>
-          <execution>
-            <id>shared-tests</id>
-            <phase>generate-test-sources</phase>
-            <goals>
-              <goal>add-test-source</goal>
-              <goal>add-test-resource</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>${root.dir}/test/src/shared/java</source>
-              </sources>
-              <resources>
-                <resource>
-                  <directory>${root.dir}/test/src/shared/resources</directory>
-                </resource>
-              </resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -495,6 +480,24 @@
             <jqwik.database>${project.build.directory}/jqwik.database-${surefire.forkNumber}</jqwik.database>
           </systemPropertyVariables>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- For the incremental compiler of test/run.sh. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-classpath</id>
+            <phase>package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/test-classpath.txt</outputFile>
+              <regenerateFile>true</regenerateFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- `mvn install` gives programs of others sources and Javadoc too; `mvn verify` makes neither. The
            three are in this order within one phase. -->

@@ -20,5 +20,10 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.helenus</groupId>
+      <artifactId>helenus-test-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

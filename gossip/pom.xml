@@ -17,6 +17,10 @@
   </properties>
 
   <dependencies>
-
+    <dependency>
+      <groupId>io.helenus</groupId>
+      <artifactId>helenus-test-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Sourced by the scripts beside it, with the root of the project as the current folder. Sets java, a
-# JDK 25, and class_path, the programs of io.helenus.test.bench; builds what is missing.
+# JDK 25, and class_path, the programs of io.helenus.test.bench; compiles what has changed.
 
 find_java() {
   local home
@@ -16,12 +16,8 @@ find_java() {
 }
 
 find_java
-if [ ! -e test/target/test-classes/io/helenus/test/bench/AloneBench.class ] || [ ! -d tools/target/lib ] ||
-  [ ! -d test/target/jmh ]; then
-  echo "Building Helenus and its benchmarks." >&2
-  mvn -q -DskipTests -pl test -am package >&2
-fi
-class_path=test/target/test-classes
+tools/src/build/recompile.sh "${java%/bin/java}" || exit 1
+class_path=test/target/test-classes:test/kit/target/classes
 # A class is looked for in one jar after another: ours come first, and what they need to write files.
 for jar in tools/target/lib/{helenus-*,antlr4-*,lz4-*,zstd-*,jspecify-*,caffeine-*}.jar; do
   class_path=$class_path:$jar

@@ -38,6 +38,11 @@
       <artifactId>sts</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.helenus</groupId>
+      <artifactId>helenus-test-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# Sourced by the launcher in a source checkout, with its variables home and target and its functions fail and
-# caches_fit: builds what is missing, or older than its sources.
-: "${home:?}" "${target:?}"
+# Sourced by the launcher in a source checkout, with its variables home, target and java_home and its functions
+# fail and caches_fit: builds what is missing, or older than its sources.
+: "${home:?}" "${target:?}" "${java_home:?}"
 
 # Sets newest to what was built last.
 is_built() {
@@ -18,10 +18,11 @@ is_built() {
 # Whether a source is newer than all that was built. The shell's jar contains the pages that HELP shows.
 is_stale() {
   [ -d "$home/engine/src/main" ] || return 1
-  local changed
+  local changed checked=$newest
+  [ ! "$target/recompiled-at" -nt "$checked" ] || checked=$target/recompiled-at
   changed=$(find "$home"/pom.xml "$home"/{cql-parser,sstable,commitlog,gossip,engine,shell,tools}/{pom.xml,src/main} \
     "$home"/tools/manual/{cql,operate/restore.md,operate/service-levels.md} \
-    -type f -newer "$newest" -print 2>/dev/null | head -n 1) || return 1
+    -newer "$checked" -print 2>/dev/null | head -n 1) || return 1
   [ -n "$changed" ]
 }
 
@@ -30,7 +31,8 @@ build() {
   echo "$1" >&2
   mkdir -p "$target"
   local log=$target/build.log
-  (cd "$home" && HELENUS_BUILDING=1 mvn -q -Dmaven.test.skip -pl tools -am package) </dev/null >"$log" 2>&1 ||
+  (cd "$home" && JAVA_HOME=$java_home HELENUS_BUILDING=1 mvn -q -Dmaven.test.skip -pl tools -am package) \
+    </dev/null >"$log" 2>&1 ||
     fail "The build failed; the end of $log:" "$(tail -n 20 "$log")"
   touch "$target/built" # jars whose content did not change keep their age
 }
@@ -50,7 +52,11 @@ build_if_needed() {
   if ! is_built; then
     build 'Building Helenus; this is done once and takes a minute or two.'
   elif is_stale; then
-    build 'Building Helenus again, as its sources have changed; this takes a minute or two.'
+    if [ -e "$target/recompiled-at" ]; then # the tests are built, which the incremental compiler needs
+      "$home/tools/src/build/recompile.sh" "$java_home" </dev/null >&2 || fail 'The build failed.'
+    else
+      build 'Building Helenus again, as its sources have changed; this takes a minute or two.'
+    fi
   fi
   train_if_needed
 }

@@ -9,6 +9,7 @@ final class OurClasses {
     private static final JavaClasses ALL =
             new ClassFileImporter()
                     .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                    .withImportOption(location -> !location.contains("/io/helenus/testing/"))
                     .importPackages("io.helenus");
 
     private OurClasses() {}

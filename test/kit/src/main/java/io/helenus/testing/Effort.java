@@ -4,6 +4,8 @@ package io.helenus.testing;
 public final class Effort {
     private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
     private static final boolean CI = THOROUGH || Boolean.getBoolean("helenus.ci");
+    private static final boolean FRESH_SEEDS =
+            THOROUGH || Boolean.getBoolean("helenus.fresh-seeds");
     private static final int DEFAULT_SHARE = 10;
     private static final long FIXED_SEED = 1;
 
@@ -26,9 +28,9 @@ public final class Effort {
         return CI ? 1 : 7;
     }
 
-    /// The seed that a system property names; otherwise a fixed one, or a fresh one in CI. The test must print it
-    /// when it fails.
+    /// The seed that a system property names; otherwise a fixed one, or a fresh one with `helenus.fresh-seeds`. The
+    /// test must print it when it fails.
     public static long seed(String property) {
-        return Long.getLong(property, CI ? System.nanoTime() : FIXED_SEED);
+        return Long.getLong(property, FRESH_SEEDS ? System.nanoTime() : FIXED_SEED);
     }
 }

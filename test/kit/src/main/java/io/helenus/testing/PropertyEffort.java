@@ -6,7 +6,7 @@ import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
-/// Applies [Effort#tries(int)] to every jqwik property. jqwik finds it through `META-INF/services`.
+/// Applies the tries and the seed of [Effort] to every jqwik property. jqwik finds it through `META-INF/services`.
 public final class PropertyEffort implements AroundPropertyHook {
     /// Fewer tries would hardly get past jqwik's edge cases.
     private static final int TRIES_MIN = 20;
@@ -19,6 +19,9 @@ public final class PropertyEffort implements AroundPropertyHook {
                 .filter(full -> full > TRIES_MIN)
                 .map(full -> Math.max(TRIES_MIN, Effort.tries(full)))
                 .ifPresent(context.attributes()::setTries);
+        if (context.attributes().seed().isEmpty()) {
+            context.attributes().setSeed(Long.toString(Effort.seed("helenus.property.seed")));
+        }
         return property.execute();
     }
 

@@ -1,0 +1,14 @@
+/// How much work randomized tests do ([Effort]), and ports that no other test takes ([Reserved]). The tests of
+/// every module depend on this one.
+///
+/// | build | system property | tries | seeds |
+/// |---|---|---|---|
+/// | `mvn verify` | none | the first tenth | fixed |
+/// | `mvn verify -Pci` | `helenus.ci` | all | fixed; with `helenus.fresh-seeds`, fresh ones that are printed |
+/// | `mvn verify -Pthorough` | `helenus.ci`, `helenus.thorough` | many times more | fresh |
+///
+/// `.ci/run` runs the first two builds, and [SlowTestFilter] removes from the second what the first has run in full.
+@NullMarked
+package io.helenus.testing;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,36 @@
+#!/usr/bin/env bash
+# Brings the classes and jars of a checkout up to date, those of the tests included. Maven runs only for the first build
+# and after a change of a pom or the grammar; io.helenus.testing.build compiles everything else incrementally.
+#
+#   recompile.sh JAVA_HOME
+set -eu
+java_home=$1
+cd "${BASH_SOURCE[0]%/*}/../../.."
+modules=(test/kit cql-parser sstable commitlog gossip engine shell tools test)
+
+needs_maven() {
+  local module
+  for module in "${modules[@]}"; do
+    [ -e "$module/target/test-classpath.txt" ] || return 0
+  done
+  [ ! -d tools/target/lib ] ||
+    [ -n "$(find pom.xml "${modules[@]/%//pom.xml}" cql-parser/src/main/antlr4 -newer test/target/test-classpath.txt)" ]
+}
+
+mkdir -p tools/target
+begun=$(mktemp tools/target/building.XXXXXX)
+trap 'rm -f "$begun"' EXIT
+if needs_maven; then
+  echo 'Building Helenus and its tests with Maven; this takes a few minutes.' >&2
+  JAVA_HOME=$java_home mvn -q -DskipTests -pl test -am package </dev/null >&2
+fi
+sources=test/kit/src/main/java/io/helenus/testing/build
+program=test/kit/target/classes
+class=$program/io/helenus/testing/build/Recompiler.class
+if [ ! -e "$class" ] || [ -n "$(find "$sources" -name '*.java' -newer "$class")" ]; then
+  "$java_home/bin/javac" -g -parameters -d "$program" "$sources"/*.java
+fi
+version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' pom.xml)
+"$java_home/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms512m -XX:MetaspaceSize=128m -cp "$program" \
+  io.helenus.testing.build.Recompiler "$version" "${modules[@]}"
+mv "$begun" tools/target/recompiled-at
