@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -33,6 +34,15 @@ public final class Disk {
     private static final long WRITEBACK_NANOS = 30 * SECOND;
 
     private record JournalEntry(long time, Runnable undo) {}
+
+    /// The content of a disk at one moment, including what was not synced.
+    public static final class Image {
+        private final Inode root;
+
+        private Image(Inode root) {
+            this.root = root;
+        }
+    }
 
     public final Path path;
     final World world;
@@ -123,6 +133,43 @@ public final class Disk {
         List<Path> all = new ArrayList<>();
         forEachFile(path, root, (name, _) -> all.add(name));
         return all;
+    }
+
+    /// Takes no time.
+    public Image image() {
+        return new Image(copy(root, false, new HashMap<>()));
+    }
+
+    /// Replaces the whole content, durably. No process may have a file open.
+    ///
+    /// @param asFileCopy whether files get new inodes and change times, as from `cp`. The rollback of a virtual machine
+    ///     keeps them
+    public void restore(Image image, boolean asFileCopy) {
+        journal.clear();
+        root.entries.clear();
+        root.entries.putAll(copy(image.root, asFileCopy, new HashMap<>()).entries);
+    }
+
+    /// @param copies by inode number, to preserve hard links
+    private Inode copy(Inode original, boolean isNew, Map<Long, Inode> copies) {
+        if (copies.containsKey(original.number)) {
+            return copies.get(original.number);
+        }
+        boolean isDirectory = original.entries != null;
+        Inode copy =
+                isNew
+                        ? newInode(isDirectory)
+                        : new Inode(original.number, isDirectory, original.modified);
+        copies.put(original.number, copy);
+        inodes = Math.max(inodes, copy.number); // the image may be of another disk
+        if (isDirectory) {
+            original.entries.forEach(
+                    (name, child) -> copy.entries.put(name, copy(child, isNew, copies)));
+        } else {
+            copy.write(ByteBuffer.wrap(original.bytes, 0, original.size), 0);
+            copy.beginSync().run();
+        }
+        return copy;
     }
 
     /// Flips a bit of a file.
