@@ -29,6 +29,7 @@ import io.helenus.engine.node.options.ClusterOptions;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.server.admin.service.Internode;
 import io.helenus.engine.server.bulkload.StreamService;
+import io.helenus.engine.util.threads.PauseTolerantWait;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.ClusterIdentity;
 import io.helenus.gossip.exchange.DiscoveryOutcome;
@@ -443,7 +444,7 @@ final class NodeInternode implements Internode, AutoCloseable {
 
     private GossipService startGossip() throws IOException {
         try {
-            return active().get(WAIT_SECONDS, TimeUnit.SECONDS);
+            return PauseTolerantWait.get(active(), WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new IOException("Gossip failed to start: " + e.getCause(), e);
         } catch (TimeoutException e) {

@@ -43,6 +43,7 @@ import io.helenus.engine.storage.metadatalog.NodeIdentity;
 import io.helenus.engine.storage.metadatalog.RestoreDetector;
 import io.helenus.engine.storage.metadatalog.SchemaStore;
 import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.threads.PauseTolerantWait;
 import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -553,7 +554,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
 
     private static <T> T await(CompletionStage<T> stage, long seconds) throws IOException {
         try {
-            return stage.toCompletableFuture().get(seconds, TimeUnit.SECONDS);
+            return PauseTolerantWait.get(stage.toCompletableFuture(), seconds, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new IOException("Cannot obtain the cluster metadata: " + e.getCause(), e);
         } catch (TimeoutException e) {

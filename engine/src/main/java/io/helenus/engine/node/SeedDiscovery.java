@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.identity.SeedResolver.Seeds;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.maintenance.topology.TopologyChangeDriver;
 import io.helenus.engine.node.options.ClusterOptions;
+import io.helenus.engine.util.threads.PauseTolerantWait;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.DiscoveryOutcome;
 import io.helenus.gossip.exchange.GossipSettings;
@@ -264,7 +265,8 @@ final class SeedDiscovery {
 
     private static <T> T await(CompletionStage<T> stage) throws IOException {
         try {
-            return stage.toCompletableFuture().get(ROUND_NANOS + OWNER_NANOS, TimeUnit.NANOSECONDS);
+            return PauseTolerantWait.get(
+                    stage.toCompletableFuture(), ROUND_NANOS + OWNER_NANOS, TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw new IOException("Gossip failed to start: " + e.getCause(), e);
         } catch (TimeoutException e) {
