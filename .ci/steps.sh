@@ -1,18 +1,21 @@
 # shellcheck shell=bash
 # The steps of .ci/run and their order. A step runs in the root of the checkout, and has the empty directory $work.
 
+last_release=14c0540a
+
 all_stages() {
-  stage quickstart prerequisites
-  ! has_failed || exit 1
+  stage quickstart 'prerequisites lint site'
+  ! grep -qE '^(quickstart|prerequisites) .*FAILED' "${work:?}/results" || exit 1
   stage tests
-  # The example reads the compiled classes, which the slow tests replace.
-  stage example 'lint site releases'
-  stage slow-tests packages
-  # One lane has the steps that listen on 127.0.0.1. The others have addresses of their own; the longest come first.
-  # The simulation has no deadlines, and uses the CPU time in which they wait.
-  local clusters='operations scaling soak backup kafka upgrade-0.2 upgrade-0.3 resize compression secure-switch migration secure-clients
-    encryption old-backups cold changes transactions large-requests monitoring chart console load spring host-limits'
-  stage "manual nine-nodes drivers $clusters" "$clusters" 'simulation injected-bugs'
+  stage 'all-checks caches' releases
+  # One lane has the steps that need the packages or listen on 127.0.0.1. The others have addresses of their own, and
+  # start in the order of this file. Steps without deadlines use the CPU time in which those with real nodes wait.
+  local exclusive='example manual nine-nodes packages' name with_nodes=
+  local computing='slow-simulation checks simulation slow-leaves fresh-simulation injected-bugs'
+  for name in "${steps[@]:?}"; do
+    [[ " $exclusive $computing start " == *" $name "* ]] || with_nodes+=" $name"
+  done
+  stage "$exclusive $with_nodes $computing" "$with_nodes $computing" "$computing"
   stage start
 }
 
@@ -40,7 +43,8 @@ short_lived() { # command
 # Each step has a session of its own, which Linux may schedule as a group whatever its processes' priorities are.
 in_spare_time() { # command
   { echo 5 >/proc/self/autogroup; } 2>/dev/null || true
-  nice -n 5 "$@"
+  renice -n 5 $$ >/dev/null
+  "$@"
 }
 
 as_root() {
@@ -57,7 +61,8 @@ step prerequisites 1200 'installs the programs that other steps need'
 step_prerequisites() {
   local missing=() name
   for name in shellcheck flake8 mypy golang-go golang-github-gocql-gocql-dev python3-cassandra python3-lz4 \
-    python3-yaml curl debootstrap iproute2 openssl util-linux chromium prometheus openjdk-17-jdk-headless; do
+    python3-pytest qemu-user-static python3-yaml curl debootstrap iproute2 openssl util-linux chromium \
+    prometheus openjdk-17-jdk-headless; do
     dpkg-query -W -f '${db:Status-Status}\n' "$name" 2>/dev/null | grep -qx installed || missing+=("$name")
   done
   if [ ${#missing[@]} -gt 0 ]; then
@@ -81,20 +86,74 @@ step_quickstart() {
 step tests 1500 "the README's second command, mvn verify"
 step_tests() { run_readme test; }
 
-step slow-tests 3000 'Error Prone, NullAway, formatting, and the tests that mvn verify omits or samples'
-step_slow_tests() {
+step caches 900 'the start-up caches, which later steps must not make at the same time'
+step_caches() {
+  test/run.sh --compile
+  tools/bin/helenus version
+}
+
+step checks 1800 'NullAway; formatting and Error Prone for the files that differ from the last release'
+step_checks() {
+  CI=true in_spare_time test/run.sh --check "$last_release"
+  in_spare_time test/run.sh --null-check
+}
+
+extended_step all-checks 1800 'formatting, Error Prone and NullAway for every file'
+step_all_checks() {
   # Error Prone runs long enough to repay the optimizing compiler, which .mvn/jvm.config turns off.
-  MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" \
-    mvn verify -Pci -Dhelenus.slow-only=true
+  MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" mvn verify -Pci -DskipTests
 }
 
-step simulation 2400 'about two minutes of simulated clusters, seeded by the commit'
-step_simulation() {
-  in_spare_time test/simulate.sh cluster --first-seed $((16#$(git rev-parse 'HEAD^{tree}' | cut -c 1-8))) --seeds 40
+# Runs the tests that mvn verify omits. With --all, randomized tests also repeat with all their tries and fresh seeds.
+slow_tests() { # git pathspecs of test sources
+  local classes options=('-Dtest.excluded=extended,thorough')
+  [ -z "${all?}" ] || options=(-Dhelenus.ci=true -Dhelenus.fresh-seeds=true)
+  mapfile -t classes < <(git ls-files -co --exclude-standard -- "$@" | sed -n 's|.*/src/test/java/\(.*Test\)\.java$|\1|p')
+  test/run.sh "${classes[@]}" -Dhelenus.slow-only=true -Djqwik.reporting.onlyfailures=true "${options[@]}"
 }
 
-step injected-bugs 2400 'random seeds of the simulation find the injected bugs'
-step_injected_bugs() { in_spare_time test/simulate.sh cluster --bug all --share "${HELENUS_CI_SHARE:?}"; }
+step slow-clusters 2400 'the slow tests of clusters on sockets'
+step_slow_clusters() { slow_tests test/src/test/java/io/helenus/test/cluster; }
+
+step slow-tools 1800 'the slow tests of the commands and the shell'
+step_slow_tools() { slow_tests tools/src shell; }
+
+step slow-nodes 1800 'the slow tests of single nodes: drivers, crashes and bad input'
+step_slow_nodes() { slow_tests test/src ':!test/src/test/java/io/helenus/test/'{cluster,simulation}; }
+
+step slow-engine 1800 'the slow tests of the engine'
+step_slow_engine() { slow_tests engine; }
+
+step slow-leaves 1800 'the slow tests of the other modules'
+step_slow_leaves() { slow_tests cql-parser sstable commitlog gossip test/kit; }
+
+step slow-simulation 3000 'the directed tests of the simulation'
+step_slow_simulation() { in_spare_time slow_tests test/src/test/java/io/helenus/test/simulation; }
+
+step simulation 2400 'fixed seeds of the simulation, among them those that once failed'
+step_simulation() { in_spare_time test/simulate.sh cluster --regressions; }
+
+extended_step fresh-simulation 2400 'fresh seeds of the simulation'
+step_fresh_simulation() { in_spare_time test/simulate.sh cluster --first-seed "$SRANDOM" --seeds 40; }
+
+extended_step injected-bugs 7200 'random seeds of the simulation find the injected bugs'
+step_injected_bugs() { in_spare_time test/simulate.sh cluster --bug all; }
+
+run_pytest() { # file or folder
+  local selection=(-m 'not extended')
+  [ -z "${all?}" ] || selection=()
+  /usr/bin/python3 -m pytest --durations=10 "${selection[@]}" "$1" || [[ $? = 5 && -z $all ]] # all are extended
+}
+
+step shared-clusters 1200 'drivers, transactions and monitoring, on the nodes that they share'
+step_shared_clusters() { run_pytest test/cluster/shared; }
+
+# A process for each file, because a workspace changes the environment.
+for file in test/cluster/test_*.py; do
+  name=$(basename "${file#*/test_}" .py)
+  step "${name//_/-}" 1800 "$file"
+  eval "step_$name() { run_pytest $file; }"
+done
 
 step lint 900 'the linters of scripts, and the benchmark charts'
 step_lint() {
@@ -104,18 +163,20 @@ step_lint() {
 
 step releases 1200 'builds the earlier releases, unless they are cached'
 step_releases() {
-  test/cluster/release.sh 0.2
-  test/cluster/release.sh 0.3
+  local release
+  for release in 1.0 ${all:+0.3 0.2}; do
+    test/cluster/release.sh "$release"
+  done
 }
 
-step example 1200 'mvn install and the packages; two separate Maven projects that use the artifacts'
+extended_step example 1200 'mvn install and the packages; two separate Maven projects that use the artifacts'
 step_example() {
   rm -rf .cache/packages
   mkdir -p .cache/packages
   test/example.sh --compiled --packages "$PWD/.cache/packages"
 }
 
-step packages 1200 'the packages of the example step, installed in an empty Debian'
+extended_step packages 1200 'the packages of the example step, installed in an empty Debian'
 step_packages() {
   [ -d .cache/packages ] || step_example
   test/packages.sh --made "$PWD/.cache/packages"
@@ -124,23 +185,15 @@ step_packages() {
 step nine-nodes 900 'three data centres through three drivers, at every consistency level'
 step_nine_nodes() { PATH=$PATH:/usr/bin short_lived test/cluster/nine-nodes.sh; }
 
-step drivers 900 'the Go, Node.js and Python drivers'
-step_drivers() {
-  local endpoint script
-  . test/cluster/harness.sh
-  start_node server --native-port 0
-  endpoint=$(cql_address server)
-  for script in test/drivers/*/run.sh; do
-    "$script" 127.0.0.1 "${endpoint##*:}"
-  done
-  stop_node server
-}
-
-step manual 1800 "the manual's examples, with the tarball of the example step unpacked outside the checkout"
+step manual 1800 "the manual's examples; with --all, from the tarball unpacked outside the checkout"
 step_manual() {
-  [ -d .cache/packages ] || step_example
-  tar -xf .cache/packages/helenus-*-linux-*.tar.gz -C "$work"
-  short_lived test/manual/examples.py --home "$work"/helenus-*
+  local home=()
+  if [ -n "$all" ]; then
+    [ -d .cache/packages ] || step_example
+    tar -xf .cache/packages/helenus-*-linux-*.tar.gz -C "$work"
+    home=(--home "$work"/helenus-*)
+  fi
+  short_lived test/manual/examples.py "${home[@]}"
 }
 
 step site 600 "the links of all pages, and the manual's site"
@@ -149,8 +202,8 @@ step_site() {
   test/manual/site.sh
 }
 
-step soak 1800 'two minutes of all features under random operations and faults, seeded by the commit'
-step_soak() { test/cluster/soak.py --minutes 2 --seed $((16#$(git rev-parse HEAD | cut -c 1-8))); }
+extended_step soak 1800 'two minutes of all features under random operations and faults, with a fresh seed'
+step_soak() { test/cluster/soak.py --minutes 2 --seed "$SRANDOM"; }
 
 step operations 1200 'every topology operation under load'
 step_operations() { test/cluster/operations.py --first-address 127.0.30.1; }
@@ -167,13 +220,19 @@ step_compression() { short_lived test/cluster/compression.sh 127.0.48.1; }
 step backup 1200 'backups to S3, restored into two nodes and into five'
 step_backup() { test/cluster/backup.py s3; }
 
-step old-backups 900 'restores a backup and an archive that release 0.3 wrote'
-step_old_backups() { test/cluster/old_backups.py 127.0.33.; }
+step backups-1.0 900 'restores a backup and an archive that release 1.0 wrote'
+step_backups_1.0() { test/cluster/old_backups.py --release 1.0 127.0.35.; }
 
-step upgrade-0.2 900 'a rolling upgrade from release 0.2 under load'
+extended_step backups-0.3 900 'restores a backup and an archive that release 0.3 wrote'
+step_backups_0.3() { test/cluster/old_backups.py --release 0.3 127.0.33.; }
+
+step upgrade-1.0 900 'a rolling upgrade from release 1.0 under load'
+step_upgrade_1.0() { test/cluster/upgrade.sh --release 1.0 --first-address 127.0.19.1; }
+
+extended_step upgrade-0.2 900 'a rolling upgrade from release 0.2 under load'
 step_upgrade_0.2() { test/cluster/upgrade.sh --release 0.2 --first-address 127.0.21.1; }
 
-step upgrade-0.3 900 'a rolling upgrade from release 0.3 under load'
+extended_step upgrade-0.3 900 'a rolling upgrade from release 0.3 under load'
 step_upgrade_0.3() { test/cluster/upgrade.sh --release 0.3 --first-address 127.0.22.1; }
 
 step secure-switch 900 "the manual's switch of a running cluster to TLS and passwords"
@@ -194,29 +253,20 @@ step_cold() { test/cluster/cold.py --network 127.0.32; }
 step changes 600 'a change feed through four drivers'
 step_changes() { test/cluster/changes.py; }
 
-step kafka 1200 'the connector in a Kafka Connect worker, with a node and the worker killed'
+extended_step kafka 1200 'the connector in a Kafka Connect worker, with a node and the worker killed'
 step_kafka() { test/cluster/kafka_connect.py; }
-
-step transactions 600 'transfers while nodes are killed and paused'
-step_transactions() { test/cluster/transactions.py; }
 
 step large-requests 600 'generated requests with enlarged parts, on a small heap'
 step_large_requests() { test/cluster/large_requests.py; }
 
-step monitoring 600 'Prometheus, the alert rules and the dashboard'
-step_monitoring() { test/cluster/monitoring.py 127.0.27.; }
-
-step chart 300 'the Helm chart, and three nodes with its settings'
+extended_step chart 300 'the Helm chart, and three nodes with its settings'
 step_chart() { test/cluster/chart.py 127.0.74.; }
 
 step console 600 'the web console in Chromium'
 step_console() { short_lived test/console/run.sh --first-address 127.0.26.1; }
 
 step load 300 'QUORUM load while one node is killed and another is paused'
-step_load() { test/cluster/load.sh --first-address 127.0.20.1; }
-
-step spring 600 'an application with Spring Data'
-step_spring() { short_lived test/spring.sh; }
+step_load() { short_lived test/cluster/load.sh --first-address 127.0.20.1; }
 
 step host-limits 300 'a noexec temporary directory, and a shortage of file descriptors'
 step_host_limits() { test/host-limits.sh; }

@@ -1,16 +1,18 @@
 #!/usr/bin/env bash
 # Compiles what has changed, and runs tests of any module, also those that are tagged ci.
 #
-#   test/run.sh CLASS[#METHOD]... [-DNAME=VALUE]...   CLASS is a simple or a qualified name
+#   test/run.sh CLASS[#METHOD]... [-DNAME=VALUE]...   CLASS is a simple or a qualified name, and may contain *
 #   test/run.sh --compile                             only compiles
 #   test/run.sh --check [COMMIT]                      formats the Java files that differ from COMMIT (by default the
-#                                                     upstream branch), and runs Error Prone and NullAway on them
+#                                                     upstream branch), and runs Error Prone and NullAway on them;
+#                                                     with CI set, a file that is not formatted is an error
+#   test/run.sh --null-check                          runs NullAway on all main sources
 #
 # Exits with 1 if the compiler or a test fails, and with 2 if the command line is wrong.
 set -euo pipefail
 cd "${BASH_SOURCE[0]%/*}/.."
 case ${1:---help} in
-  --compile | --check) ;;
+  --compile | --check | --null-check) ;;
   --* | -h)
     sed -n '2,/^set/s/^# \{0,1\}//p' test/run.sh >&2
     exit 2
@@ -19,23 +21,43 @@ esac
 . test/bench/java.sh
 short_lived=(-XX:-UseParallelGC -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m -Xmx1g)
 
-check() { # commit
-  local checkers=test/kit/target/checkers.txt access changed flags scope files
-  changed=$({ git diff --name-only --diff-filter=d --merge-base "$1"; git ls-files -o --exclude-standard; } |
-    grep -E '^([a-z-]*|test/kit)/src/(main|test)/java/.*\.java$') || return 0
+checkers=test/kit/target/checkers.txt
+read -ra compiler_access <<<"$(grep '^--add' .mvn/jvm.config | tr '\n' ' ')"
+
+resolve_checkers() {
   [ "$checkers" -nt pom.xml ] || JAVA_HOME=${java%/bin/java} mvn -q -pl test/kit -Pcheckers dependency:build-classpath \
     -Dmdep.outputFile=target/checkers.txt -Dmdep.regenerateFile
-  read -ra access <<<"$(grep '^--add' .mvn/jvm.config | tr '\n' ' ')"
-  xargs "$java" "${short_lived[@]}" "${access[@]}" -cp "$(cat "$checkers")" com.google.googlejavaformat.java.Main \
-    --aosp --replace --skip-sorting-imports --skip-reflowing-long-strings --skip-javadoc-formatting <<<"$changed"
-  flags=$(sed -n 's|.*<error-prone.flags>\(.*\)<.*|\1|p' pom.xml)
-  for scope in main:ERROR test:OFF; do
-    files=$(grep "/src/${scope%:*}/" <<<"$changed") || continue
-    xargs "${java}c" "${short_lived[@]/#/-J}" "${access[@]/#/-J}" -XDcompilePolicy=simple --should-stop=ifError=FLOW \
-      -Werror -parameters -proc:none -d test/kit/target/checked -processorpath "$(cat "$checkers")" \
-      -cp "$(cat ./*/target/run-classpath.txt | tr : '\n' | awk '!seen[$0]++' | tr '\n' :)" \
-      "$flags -Xep:NullAway:${scope#*:} -XepOpt:NullAway:AnnotatedPackages=io.helenus" <<<"$files" || exit 1
+}
+
+error_prone() { # files, flags
+  local output path module flags=("${short_lived[@]}" "${compiler_access[@]}" -Xms1g -Xmx3g) status=0
+  [ -n "$1" ] || return 0
+  output=$(mktemp -d)
+  echo "$1" >"$output/files"
+  path=$(cat ./*/target/run-classpath.txt | tr : '\n' | awk '!seen[$0]++' | tr '\n' :)
+  for module in tools/kafka test/junit; do # which only Maven builds
+    [ ! -e "$module/target/test-classpath.txt" ] || path+=$module/target/classes:$(cat "$module/target/test-classpath.txt"):
   done
+  "${java}c" "${flags[@]/#/-J}" -XDcompilePolicy=simple --should-stop=ifError=FLOW -Werror -parameters -proc:none \
+    -d "$output" -processorpath "$(cat "$checkers")" -cp "$path" \
+    "$(sed -n 's|.*<error-prone.flags>\(.*\)<.*|\1|p' pom.xml) $2 -XepOpt:NullAway:AnnotatedPackages=io.helenus" \
+    "@$output/files" || status=1
+  rm -r "$output"
+  return "$status"
+}
+
+check() { # commit
+  local changed status=0 action=(--replace)
+  changed=$(git diff --name-only --diff-filter=d --merge-base "$1" && git ls-files -o --exclude-standard)
+  changed=$(grep -E '^([a-z-]*|test/kit|test/junit|tools/kafka)/src/(main|test)/java/.*\.java$' <<<"$changed") || return 0
+  resolve_checkers
+  [ -z "${CI:-}" ] || action=(--dry-run --set-exit-if-changed)
+  xargs "$java" "${short_lived[@]}" "${compiler_access[@]}" -cp "$(cat "$checkers")" \
+    com.google.googlejavaformat.java.Main --aosp "${action[@]}" --skip-sorting-imports --skip-reflowing-long-strings \
+    --skip-javadoc-formatting <<<"$changed" || { echo 'The files above are not formatted' >&2; status=1; }
+  error_prone "$(grep /src/main/ <<<"$changed")" -Xep:NullAway:ERROR || status=1
+  error_prone "$(grep /src/test/ <<<"$changed")" -Xep:NullAway:OFF || status=1
+  return "$status"
 }
 
 case $1 in
@@ -44,10 +66,16 @@ case $1 in
     check "${2:-$(git rev-parse --quiet --verify '@{upstream}' || echo HEAD)}"
     exit
     ;;
+  --null-check)
+    resolve_checkers
+    error_prone "$(find ./*/src/main/java test/kit/src/main/java -name '*.java')" '-XepDisableAllChecks -Xep:NullAway:ERROR'
+    exit
+    ;;
 esac
 
-options=("-Dhelenus.root=$PWD" -Djqwik.database=target/jqwik.database -Dio.netty.leakDetection.level=paranoid
+options=("-Dhelenus.root=$PWD" -Dhelenus.jars-current=true -Djqwik.database= -Dio.netty.leakDetection.level=paranoid
   -Dio.netty.leakDetection.acquireAndReleaseOnly=true)
+sources=$(find ./*/src/test/java test/kit/src/test/java -name '*.java' | sort)
 selected= # lines of a module and a selector
 for argument; do
   if [[ $argument == -* ]]; then
@@ -55,8 +83,8 @@ for argument; do
     continue
   fi
   class=${argument%%#*}
-  files=$(find ./*/src/test/java test/*/src/test/java -path "*/${class//.//}.java" -path '*/java/io/helenus/*')
-  [ -n "$files" ] || { echo "There is no test class '$class'" >&2; exit 2; }
+  pattern=${class//.//}
+  files=$(grep "/${pattern//\*/.*}\.java$" <<<"$sources") || { echo "There is no test class '$class'" >&2; exit 2; }
   for file in $files; do
     name=${file#*/src/test/java/}
     name=${name%.java}
@@ -72,6 +100,7 @@ for module in $(cut -d ' ' -f 1 <<<"$selected" | sort -u); do
   case $module in # as in the module's pom
     ./engine) property=-Dio.netty.customResourceLeakDetector=io.helenus.engine.server.transport.NotedLeaks ;;
     ./tools) property=-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider ;;
+    ./gossip) property=-XX:TieredStopAtLevel=4 ;;
     *) property= ;;
   esac
   (cd "$module" && exec "$java" "@$root/conf/jvm.options" "${short_lived[@]}" -ea ${property:+"$property"} "${options[@]}" \

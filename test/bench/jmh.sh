@@ -10,6 +10,12 @@ set -eu
 set -o pipefail
 cd "${BASH_SOURCE[0]%/*}/../.."
 . test/bench/java.sh
+# Only Maven runs JMH's annotation processor.
+list=test/target/test-classes/META-INF/BenchmarkList
+if [ ! -e "$list" ] || [ -n "$(find test/src/test/java -type f -newer "$list" -exec grep -l org.openjdk.jmh {} +)" ]; then
+  rm -rf test/target/test-classes
+  JAVA_HOME=${java%/bin/java} mvn -q -DskipTests -pl test -am package >&2
+fi
 class_path='test/target/test-classes:test/target/jmh/*:tools/target/lib/*'
 
 results=$(mktemp)

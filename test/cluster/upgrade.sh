@@ -3,11 +3,11 @@
 # The first node is also rolled back once. Exits with 1 if a request fails, a write is lost, the feature level
 # rises too early or not at all, or the old release can still enter the upgraded cluster.
 #
-#   test/cluster/upgrade.sh [--release 0.2|0.3] [--old DIRECTORY] [--first-address IP]
+#   test/cluster/upgrade.sh [--release 0.2|0.3|1.0] [--old DIRECTORY] [--first-address IP]
 #
 # The default is the last release. DIRECTORY is a built checkout of it; without one, release.sh builds it.
 set -euo pipefail
-released=0.3 old='' first_address=127.0.0.1
+released=1.0 old='' first_address=127.0.0.1
 while [ $# -gt 0 ]; do
   [ $# -ge 2 ] || { echo "Option $1 needs a value" >&2; exit 2; }
   case $1 in
@@ -22,10 +22,12 @@ cd "${BASH_SOURCE[0]%/*}"
 # shellcheck source=test/cluster/rolling.sh
 . ./rolling.sh
 
+settings=(--set "backup_location=file://$work/store" --set archive_upload_interval=1s)
 case $released in
   0.2) level=1 settings=() ;;
-  0.3) level=5 settings=(--set "backup_location=file://$work/store" --set archive_upload_interval=1s) ;;
-  *) fail "Unknown release $released, must be 0.2 or 0.3" ;;
+  0.3) level=5 ;;
+  1.0) level=6 ;;
+  *) fail "Unknown release $released, must be 0.2, 0.3 or 1.0" ;;
 esac
 [ -n "$old" ] || old=$(./release.sh "$released")
 use_nodes 4 # the last one never joins

@@ -1,5 +1,6 @@
 package io.helenus.tools;
 
+import io.helenus.testing.JavaCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -7,19 +8,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /// A command in a process of its own, on the class path of the tests.
 final class Program implements AutoCloseable {
-
-    /// With one compiler and one collecting thread: it lives for a second or two.
-    private static final List<String> SMALL =
-            List.of(
-                    "-Xmx256m",
-                    "-XX:-UseParallelGC",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1");
 
     /// How a process ended.
     record Ended(int exitCode, String out, String err) {}
@@ -37,16 +29,11 @@ final class Program implements AutoCloseable {
     }
 
     static Program start(Path workDirectory, String... arguments) throws IOException {
-        Path root = Path.of(System.getProperty("helenus.root"));
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("@" + root.resolve("conf").resolve("jvm.options"));
-        command.addAll(SMALL);
-        command.add("-Dhelenus.home=" + root);
-        command.add("-cp");
-        command.add(System.getProperty("java.class.path"));
-        command.add(Main.class.getName());
-        command.addAll(List.of(arguments));
+        List<String> command =
+                JavaCommand.of(
+                        List.of("-Dhelenus.home=" + JavaCommand.root()),
+                        Main.class.getName(),
+                        List.of(arguments));
         Path err = Files.createTempFile(workDirectory, "stderr", ".txt");
         return new Program(new ProcessBuilder(command).redirectError(err.toFile()).start(), err);
     }

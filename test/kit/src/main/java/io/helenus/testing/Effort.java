@@ -3,7 +3,7 @@ package io.helenus.testing;
 /// Scales the number of tries of a randomized test to the build that runs it, and picks its seed.
 public final class Effort {
     private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
-    private static final boolean CI = THOROUGH || Boolean.getBoolean("helenus.ci");
+    static final boolean CI = THOROUGH || Boolean.getBoolean("helenus.ci");
     private static final boolean FRESH_SEEDS =
             THOROUGH || Boolean.getBoolean("helenus.fresh-seeds");
     private static final int DEFAULT_SHARE = 10;

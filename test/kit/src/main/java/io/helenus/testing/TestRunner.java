@@ -1,14 +1,23 @@
 package io.helenus.testing;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
@@ -22,14 +31,39 @@ public final class TestRunner {
 
     /// @param selectors qualified class names, each with an optional `#method`
     public static void main(String[] selectors) {
-        boolean passed = true;
+        var out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+        Launcher launcher = LauncherFactory.create();
+        long passed = 0;
+        long failed = 0;
         for (String selector : selectors) {
-            passed &= run(selector);
+            TestPlan plan = launcher.discover(request(selector));
+            if (!plan.containsTests()) {
+                if (!SlowTestFilter.ENABLED) {
+                    out.println(selector + " selects no test");
+                    failed++;
+                }
+                continue;
+            }
+            long cpu = cpuMillis();
+            var listener = new SummaryGeneratingListener();
+            launcher.execute(plan, listener);
+            TestExecutionSummary summary = listener.getSummary();
+            summary.printFailuresTo(out, STACK_FRAMES);
+            out.printf(
+                    Locale.ROOT,
+                    "%-6s %6.1f s %6.1f s of CPU  %s%n",
+                    summary.getTotalFailureCount() == 0 ? "ok" : "FAILED",
+                    (summary.getTimeFinished() - summary.getTimeStarted()) / 1e3,
+                    (cpuMillis() - cpu) / 1e3,
+                    selector);
+            passed += summary.getTestsSucceededCount();
+            failed += summary.getTotalFailureCount();
         }
-        System.exit(passed ? 0 : 1);
+        out.println(passed + " passed, " + failed + " failed");
+        System.exit(failed == 0 ? 0 : 1);
     }
 
-    private static boolean run(String selector) {
+    private static LauncherDiscoveryRequest request(String selector) {
         List<String> parts = List.of(selector.split("#", 2));
         LauncherDiscoveryRequestBuilder request =
                 LauncherDiscoveryRequestBuilder.request()
@@ -39,19 +73,31 @@ public final class TestRunner {
                     test -> FilterResult.includedIf(isMethod(test, parts.getLast()));
             request.filters(byName);
         } else if (!Boolean.getBoolean("helenus.thorough")) {
-            request.filters(TagFilter.excludeTags("thorough"));
+            request.filters(
+                    TagFilter.excludeTags(
+                            System.getProperty("test.excluded", "thorough").split(",")));
         }
-        var listener = new SummaryGeneratingListener();
-        LauncherFactory.create().execute(request.build(), listener);
-        TestExecutionSummary summary = listener.getSummary();
-        var out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-        summary.printFailuresTo(out, STACK_FRAMES);
-        out.println(
-                selector.substring(selector.lastIndexOf('.') + 1)
-                        + (": " + summary.getTestsSucceededCount() + " passed, ")
-                        + (summary.getTotalFailureCount() + " failed in ")
-                        + (summary.getTimeFinished() - summary.getTimeStarted() + " ms"));
-        return summary.getTestsFoundCount() > 0 && summary.getTotalFailureCount() == 0;
+        return request.build();
+    }
+
+    /// Of this process and its descendants.
+    private static long cpuMillis() {
+        ProcessHandle self = ProcessHandle.current();
+        return Stream.concat(Stream.of(self), self.descendants())
+                .mapToLong(process ->
+                        process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis()
+                                + endedChildrenMillis(process))
+                .sum();
+    }
+
+    private static long endedChildrenMillis(ProcessHandle process) {
+        try {
+            String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+            return 10 * (Long.parseLong(fields[13]) + Long.parseLong(fields[14])); // cutime, cstime
+        } catch (IOException _) {
+            return 0; // the process has ended, or this is not Linux
+        }
     }
 
     private static boolean isMethod(TestDescriptor test, String name) {

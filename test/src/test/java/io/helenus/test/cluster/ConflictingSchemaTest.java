@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.test.node.FreePorts;
 import io.helenus.test.node.ServerProgram;
+import io.helenus.testing.Effort;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +39,7 @@ final class ConflictingSchemaTest {
     @Timeout(1_800)
     void oneSchemaAndEverySuccessIsInIt() throws Exception {
         assertThat(STATEMENTS).isLessThanOrEqualTo(STATEMENTS_MAX);
-        long seed = Long.getLong("helenus.contest.seed", System.nanoTime());
+        long seed = Effort.seed("helenus.contest.seed");
         Random random = new Random(seed);
         List<ServerProgram> servers = new ArrayList<>();
         try {

@@ -12,6 +12,7 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.helenus.test.crash.Register;
 import io.helenus.test.node.PatientDriver;
 import io.helenus.test.node.Waiting;
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,7 +72,7 @@ final class KilledNodesTest {
     /// told that.
     @Test
     void conditionalWritesHaveOneOrder() throws Exception {
-        long seed = Long.getLong("helenus.crash.seed", System.nanoTime());
+        long seed = Effort.seed("helenus.crash.seed");
         Random random = new Random(seed);
         List<Register> registers = new ArrayList<>();
         for (int k = 0; k < PARTITIONS; k++) {

@@ -8,6 +8,7 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.helenus.test.node.Keyspaces;
 import io.helenus.test.node.Waiting;
+import io.helenus.testing.Effort;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ final class ConditionalCrashTest {
 
     @Test
     void conditionalWritesHaveOneOrder() throws Exception {
-        long seed = Long.getLong("helenus.crash.seed", System.nanoTime());
+        long seed = Effort.seed("helenus.crash.seed");
         Random random = new Random(seed);
         for (int row = 0; row < ROWS; row++) {
             registers.add(new Register(row));

@@ -10,6 +10,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.helenus.test.node.Keyspaces;
 import io.helenus.test.node.Waiting;
+import io.helenus.testing.Effort;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ final class CrashTest {
 
     @Test
     void acknowledgedWritesSurviveKills() throws Exception {
-        long seed = Long.getLong("helenus.crash.seed", System.nanoTime());
+        long seed = Effort.seed("helenus.crash.seed");
         Random random = new Random(seed);
         List<Phase> plan = new ArrayList<>();
         for (int i = 0; i < KILLS_PER_PHASE; i++) {

@@ -2,6 +2,7 @@ package io.helenus.test.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.testing.Effort;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +18,7 @@ final class RandomCrashTest {
 
     @Test
     void whateverIsUnderWayFilesAreSoundAndAcknowledgedChangesThere() throws Exception {
-        long seed = Long.getLong("helenus.crash.seed", System.nanoTime());
+        long seed = Effort.seed("helenus.crash.seed");
         int cycles = Integer.getInteger("helenus.crash.cycles", KILLS);
         Map<String, Integer> acknowledged = CrashProgram.run(directory, seed, cycles, System.out);
         acknowledged.forEach((what, count) ->

@@ -11,6 +11,7 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.helenus.test.node.Keyspaces;
 import io.helenus.test.node.Waiting;
+import io.helenus.testing.Effort;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class ViewCrashTest {
 
     @Test
     void viewsHaveTheRowsOfTheirTableAfterEachKill() throws Exception {
-        long seed = Long.getLong("helenus.crash.seed", System.nanoTime());
+        long seed = Effort.seed("helenus.crash.seed");
         Random random = new Random(seed);
         for (int life = 0; life <= KILLS; life++) {
             try (Child child = new Child(directory, life);

@@ -1,5 +1,6 @@
 package io.helenus.test.node;
 
+import io.helenus.testing.JavaCommand;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.helenus.test.node;
+package io.helenus.testing;
 
 import java.io.File;
 import java.io.IOException;
@@ -8,11 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// How a program is started: small, with one compiler and one collecting thread, and on the class path of
-/// the tests. If they test jars, the class path of `tools/bin/helenus` comes before it, so that the cache
-/// of classes fits which the build made for that: programs start in a fraction of the time, as they do
-/// where they are installed.
-final class JavaCommand {
+/// Builds the command line of a short-lived JVM on the class path of the tests. If the launcher's jars hold the code
+/// under test and have a start-up cache, they come first, and the program starts in a fraction of the time.
+public final class JavaCommand {
     private static final List<String> SMALL =
             List.of(
                     "-Xmx256m",
@@ -23,12 +21,12 @@ final class JavaCommand {
     private JavaCommand() {}
 
     /// Where the sources are.
-    static Path root() {
+    public static Path root() {
         return Path.of(System.getProperty("helenus.root", ".."));
     }
 
     /// @param flags for the JVM, beside those of `conf/jvm.options`
-    static List<String> of(List<String> flags, String mainClass, List<String> arguments)
+    public static List<String> of(List<String> flags, String mainClass, List<String> arguments)
             throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -40,7 +38,10 @@ final class JavaCommand {
         Path cache = target.resolve("server.aot");
         List<String> tested =
                 List.of(System.getProperty("java.class.path").split(File.pathSeparator));
-        if (Files.exists(cache) && tested.stream().anyMatch(each -> isJarIn(target, each))) {
+        boolean areJarsCurrent =
+                Boolean.getBoolean("helenus.jars-current")
+                        || tested.stream().anyMatch(each -> isJarIn(target, each));
+        if (areJarsCurrent && isCurrent(cache, target)) {
             command.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot*=off", "-Xlog:cds*=off"));
             classPath.addAll(jars(target));
             classPath.addAll(jars(target.resolve("lib")));
@@ -49,6 +50,13 @@ final class JavaCommand {
         command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), mainClass));
         command.addAll(arguments);
         return command;
+    }
+
+    /// The JVM does not check this, and would run the classes of an earlier build.
+    private static boolean isCurrent(Path cache, Path target) throws IOException {
+        long trained = cache.toFile().lastModified();
+        return Stream.concat(jars(target).stream(), jars(target.resolve("lib")).stream())
+                .allMatch(jar -> new File(jar).lastModified() < trained);
     }
 
     private static boolean isJarIn(Path directory, String path) {

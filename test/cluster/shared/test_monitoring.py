@@ -1,12 +1,9 @@
-#!/usr/bin/python3
 """Checks the metrics, alert rules and dashboard with Prometheus, on a loaded secure cluster of three at RF 2.
 
 promtool must accept the rules and each node's metrics, every dashboard expression must return data, and
 the manual must list every metric. Then a node is killed: the alerts for a dead node, for overdue repair
 and for a lost backup location must fire, and must resolve afterwards.
 Needs Debian's prometheus and python3-cassandra.
-
-    test/cluster/monitoring.py [ADDRESS_PREFIX]      (default: 127.0.36.)
 """
 
 import itertools
@@ -14,25 +11,24 @@ import json
 import math
 import re
 import subprocess
-import sys
 import threading
 import time
 import urllib.error
 import urllib.parse
 import urllib.request
 from collections.abc import Callable
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
-from harness import DEADLINE_SECONDS, ROOT, SecureCluster, run, say, workspace
+from conftest import NODES
+from harness import DEADLINE_SECONDS, ROOT, SecureCluster, run, say
 
 from cassandra import ConsistencyLevel
 from cassandra.concurrent import execute_concurrent
 
 RULES = ROOT / "conf/monitoring/alerts.yaml"
-PREFIX = sys.argv[1] if len(sys.argv) > 1 else "127.0.36."
-NODES = [f"{PREFIX}{number}" for number in (1, 2, 3)]
-PROMETHEUS = f"{PREFIX}100:9090"
+PROMETHEUS = f"{NODES[0]}:9090"
 JOB = "kubernetes-pods"  # the rules must not depend on the name
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -158,25 +154,19 @@ def check_alerts(cluster: SecureCluster) -> None:
     assert all(rule["health"] == "ok" for group in groups for rule in group["rules"]), groups
 
 
-def main() -> None:
-    with workspace() as (work, cleanup):
-        check_configuration(work)
-        prometheus = cleanup.enter_context(start_prometheus(work))
-        cleanup.callback(prometheus.kill)
-        cluster = SecureCluster(cleanup, work / "cluster", NODES, f"backup_location=file://{work}/backups",
-                                "archive_upload_interval=1s")
-        session = cluster.connect()
-        session.default_fetch_size = 20
-        create_schema(session)
-        stop = threading.Event()
-        threading.Thread(target=load, args=(session, stop), daemon=True).start()
-        cleanup.callback(stop.set)
-        loaded = 'count(sum by (instance) (helenus_requests_total{operation="write"}) > 20) == 3'
-        wait_for("Prometheus sees writes on three nodes", lambda: not query(loaded))
-        cluster.helenus("backup", "create", "--host", NODES[0])  # which also flushes
-        check_dashboard()
-        check_metrics()
-        check_alerts(cluster)
-
-
-main()
+def test_metrics_dashboard_and_alerts(cluster: SecureCluster, cleanup: ExitStack, work: Path) -> None:
+    check_configuration(work)
+    prometheus = cleanup.enter_context(start_prometheus(work))
+    cleanup.callback(prometheus.kill)
+    session = cluster.connect()
+    session.default_fetch_size = 20
+    create_schema(session)
+    stop = threading.Event()
+    threading.Thread(target=load, args=(session, stop), daemon=True).start()
+    cleanup.callback(stop.set)
+    loaded = 'count(sum by (instance) (helenus_requests_total{operation="write"}) > 20) == 3'
+    wait_for("Prometheus sees writes on three nodes", lambda: not query(loaded))
+    cluster.helenus("backup", "create", "--host", NODES[0])  # which also flushes
+    check_dashboard()
+    check_metrics()
+    check_alerts(cluster)

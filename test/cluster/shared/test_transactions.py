@@ -1,28 +1,26 @@
-#!/usr/bin/python3
 """Transfers money between five accounts on three secure nodes, while nodes are killed and paused.
 
 There is one bank at RF 3 with 16 clients and one at RF 2 with 4. A client repeats a transfer with its request
-token until it gets a result, and sometimes once more. The script fails unless every read sees the same total,
+token until it gets a result, and sometimes once more. The test fails unless every read sees the same total,
 every client makes progress whenever its bank has a quorum, and the final balances are the sum of the applied
 transfers. The bank at RF 2 has `mixed_reads`, and the other a view that must end up equal to its table.
 Needs python3-cassandra.
-
-    test/cluster/transactions.py [ADDRESS_PREFIX]      (default: 127.0.46.)
 """
 
 import collections
 import itertools
 import os
 import random
-import sys
 import threading
 import time
 import uuid
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import ExitStack
 from typing import Any
 
-from harness import DEADLINE_SECONDS, SecureCluster, say, wait_until, workspace
+from conftest import NODES
+from harness import DEADLINE_SECONDS, SecureCluster, say, wait_until
 
 from cassandra import ConsistencyLevel, OperationTimedOut, RequestExecutionException
 from cassandra.cluster import NoHostAvailable
@@ -30,8 +28,6 @@ from cassandra.connection import ConnectionException
 from cassandra.policies import ConstantReconnectionPolicy, FallthroughRetryPolicy
 from cassandra.protocol import IsBootstrappingErrorMessage
 
-PREFIX = sys.argv[1] if len(sys.argv) > 1 else "127.0.46."
-NODES = [f"{PREFIX}{number}" for number in (1, 2, 3)]
 ACCOUNTS = range(5)
 OPENING_BALANCE = 100
 PHASE_SECONDS = 2
@@ -151,39 +147,32 @@ def create_schema(session: Any, password: str) -> None:
                     "WHERE balance IS NOT NULL AND id IS NOT NULL PRIMARY KEY (balance, id)")
 
 
-def main() -> None:
-    with workspace() as (work, cleanup):
-        cluster = SecureCluster(cleanup, work / "cluster", NODES)
-        say("three nodes are up")
-        password = os.urandom(12).hex()
-        superuser = cluster.connect()
-        with superuser.cluster:
-            create_schema(superuser, password)
-        session = cluster.connect(("teller", password), default_retry_policy=FallthroughRetryPolicy(),
-                                  reconnection_policy=ConstantReconnectionPolicy(0.5, None))
-        banks = [Bank(session, 3, clients=16), Bank(session, 2, clients=4)]
-        stop = threading.Event()
-        cleanup.callback(stop.set)
-        threads = ThreadPoolExecutor(sum(len(bank.tasks) for bank in banks))
-        running = [threads.submit(bank.repeat, i, stop) for bank in banks for i in range(len(bank.tasks))]
+def test_transfers_keep_the_total(cluster: SecureCluster, cleanup: ExitStack) -> None:
+    password = os.urandom(12).hex()
+    superuser = cluster.connect()
+    with superuser.cluster:
+        create_schema(superuser, password)
+    session = cluster.connect(("teller", password), default_retry_policy=FallthroughRetryPolicy(),
+                              reconnection_policy=ConstantReconnectionPolicy(0.5, None))
+    banks = [Bank(session, 3, clients=16), Bank(session, 2, clients=4)]
+    stop = threading.Event()
+    cleanup.callback(stop.set)
+    threads = ThreadPoolExecutor(sum(len(bank.tasks) for bank in banks))
+    running = [threads.submit(bank.repeat, i, stop) for bank in banks for i in range(len(bank.tasks))]
 
-        await_progress("all nodes up", banks, running)
-        for node, fault, remedy in (NODES[1], "kill", "restart"), (NODES[2], "pause", "resume"):
-            cluster.command(fault, node)
-            await_progress(f"after {fault}", banks[:1], running)  # RF 2 has no quorum
-            cluster.command(remedy, node)
-            await_progress(f"after {remedy}", banks, running)
-        stop.set()
-        for future in running:
-            future.result()
-        for bank in banks:
-            assert bank.balances() == bank.expected, (bank.name, bank.balances(), bank.expected)
-            say(f"{bank.name}: the balances match the results; {dict(bank.events)}")
-        view = session.prepare("SELECT id, balance FROM rf3.by_balance")
-        view.consistency_level = ConsistencyLevel.ALL
-        wait_until("the view has the final balances and no others",
-                   lambda: sorted(banks[0].execute(view)) == list(enumerate(banks[0].expected)))
-
-
-if __name__ == "__main__":
-    main()
+    await_progress("all nodes up", banks, running)
+    for node, fault, remedy in (NODES[1], "kill", "restart"), (NODES[2], "pause", "resume"):
+        cluster.command(fault, node)
+        await_progress(f"after {fault}", banks[:1], running)  # RF 2 has no quorum
+        cluster.command(remedy, node)
+        await_progress(f"after {remedy}", banks, running)
+    stop.set()
+    for future in running:
+        future.result()
+    for bank in banks:
+        assert bank.balances() == bank.expected, (bank.name, bank.balances(), bank.expected)
+        say(f"{bank.name}: the balances match the results; {dict(bank.events)}")
+    view = session.prepare("SELECT id, balance FROM rf3.by_balance")
+    view.consistency_level = ConsistencyLevel.ALL
+    wait_until("the view has the final balances and no others",
+               lambda: sorted(banks[0].execute(view)) == list(enumerate(banks[0].expected)))
