@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import java.util.List;
 import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.gossip.LocalState;
 import io.helenus.engine.cluster.messaging.connection.NettyTransport;
@@ -24,7 +25,7 @@ final class NodeGossip implements LocalState {
     private final Disks disks;
     private final BooleanSupplier servesClients;
     private final Supplier<String> unbuiltViews;
-    private final LocalState standby;
+    private final List<LocalState> services;
     private final LongSupplier nanoTime;
     private boolean hasToldViews;
     private long loadBytes = -1;
@@ -37,10 +38,10 @@ final class NodeGossip implements LocalState {
             Disks disks,
             BooleanSupplier servesClients,
             Supplier<String> unbuiltViews,
-            LocalState standby,
+            List<LocalState> services,
             LongSupplier nanoTime) {
         this.unbuiltViews = unbuiltViews;
-        this.standby = standby;
+        this.services = services;
         this.info = info;
         this.epoch = epoch;
         this.storage = storage;
@@ -66,7 +67,7 @@ final class NodeGossip implements LocalState {
         }
         out.accept(StateKey.NATIVE_READY, Boolean.toString(serving));
         out.accept(StateKey.DISK_SPACE, disks.gossipState(nanoTime.getAsLong()));
-        standby.tell(out);
+        services.forEach(service -> service.tell(out));
         String views = unbuiltViews.get();
         hasToldViews |= !views.isEmpty();
         if (hasToldViews) {

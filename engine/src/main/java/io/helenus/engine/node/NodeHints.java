@@ -136,6 +136,12 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
     }
 
     @Override
+    public boolean adopt(UUID host, byte[] payload, long begunMillis, int graceSeconds, Kept kept) {
+        long nowSeconds = TimeUnit.MICROSECONDS.toSeconds(wallMicros.getAsLong());
+        return hints.adopt(host, payload, begunMillis, nowSeconds + graceSeconds, kept::kept);
+    }
+
+    @Override
     public CompletionStage<Boolean> force(long sinceNanos) {
         return hints.forceAll(sinceNanos);
     }

@@ -76,7 +76,7 @@ final class NodePeers implements NodeService {
             return;
         }
         List<GossipListener> allListeners =
-                new ArrayList<>(List.of(local.peerFacts(), newClusterEvents(node)));
+                new ArrayList<>(List.of(local.peerFacts(), newClusterEvents(node), node.health()));
         allListeners.addAll(listeners);
         NodeInternode.Identity identity = newIdentity(node, local, viewBuilds, standby);
         Coordinator coordinator = node.coordinator();
@@ -125,7 +125,7 @@ final class NodePeers implements NodeService {
                         node.disks(),
                         ports::acceptsClients,
                         viewBuilds::unbuilt,
-                        standby,
+                        List.of(standby, node.health()),
                         node.nanoTime()));
     }
 
@@ -150,6 +150,7 @@ final class NodePeers implements NodeService {
                                 options.cluster().streamBytesPerSecond(),
                                 options.settings().freeSpaceMin(),
                                 node.disks(),
+                                node.health(),
                                 node.pacer(),
                                 node.tasks()),
                         node.coordinator().sync(),

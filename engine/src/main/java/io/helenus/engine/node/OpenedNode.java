@@ -1,5 +1,7 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.cluster.health.Impairment;
+import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.cql.CqlParser;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.clock.ClockGuard;
@@ -268,6 +270,13 @@ record OpenedNode(
                                 executors.virtualThreadPerTask("helenus-replica-read")),
                         scheduler,
                         tasks);
+        Endpoint self = Endpoint.of(options.addressForNodes());
+        Disks disks = new Disks(self, disk);
+        ReplicaHealth health = new ReplicaHealth(self, definitions.hostId(), isUp, disks);
+        health.watch(Impairment.REJECTS_WRITES, () -> stored.engine().writeRefusal() != null);
+        health.watch(
+                Impairment.BEHIND,
+                () -> agreed.service().fence.isRaised() || agreed.service().halted() != null);
         return new NodeContext(
                 options.settings(),
                 environment.nanoTime(),
@@ -284,7 +293,8 @@ record OpenedNode(
                 compacting.compactions(),
                 new Coordinator(stored.engine(), requests),
                 hints.hints(),
-                new Disks(Endpoint.of(options.addressForNodes()), disk),
+                disks,
+                health,
                 new LatencyPacer(environment.nanoTime(), timer()::sleep),
                 isUp);
     }

@@ -85,7 +85,7 @@ public final class Coordinator {
     ///
     /// @return complete when nothing is left
     public CompletionStage<Void> handOver(Hints hints) {
-        parts.hintSender.leave();
+        parts.hintSender.leave(hints::takesWrites);
         return new DecommissionHandover(
                         parts.batchlog,
                         hints,

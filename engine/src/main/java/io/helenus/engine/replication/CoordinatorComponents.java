@@ -98,7 +98,15 @@ final class CoordinatorComponents {
         // Replicated writes.
         calls = newReplicaClient();
         ReplayWriter replays = new ReplayWriter(calls, environment.tables(), wallMicros);
-        hintSender = new HintSender(storage, replicas, calls, replays, wallMicros, random);
+        hintSender =
+                new HintSender(
+                        storage,
+                        replicas,
+                        calls,
+                        replays,
+                        wallMicros,
+                        random,
+                        environment.epochs()::hasTable);
         batchlog =
                 new Batchlog(
                         storage, writes, replays, 2 * writeNanos, nanoTime, environment.queued());

@@ -30,7 +30,9 @@ public enum StateKey {
     /// Capacity, free space and usage level of the data disk.
     DISK_SPACE(13),
     /// Describes a node that waits outside the ring, to join it or as a spare; empty once it has registered.
-    STANDBY(14);
+    STANDBY(14),
+    /// The conditions that keep a live node from reading, writing or streaming.
+    IMPAIRMENTS(15);
 
     private static final StateKey[] BY_NUMBER = new StateKey[values().length + 1];
 

@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.placement;
 
+import java.util.function.Predicate;
 import io.helenus.engine.cluster.clock.ClockProbe;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.gossip.Endpoint;
@@ -321,11 +322,14 @@ public final class ClusterReplicas {
     }
 
     /// Who can keep a write for a node that is away: those of this data centre if there are any.
-    public synchronized List<ReplicaNode> keepersFor(ReplicaNode away) {
+    public synchronized List<ReplicaNode> keepersFor(
+            ReplicaNode away, Predicate<ReplicaNode> isWritable) {
         List<ReplicaNode> keepers = new ArrayList<>(others());
         // A node outside the ring may leave, or abort its bootstrap, with the hint.
         keepers.removeIf(node ->
-                !node.isUp() || node.equals(away) || ring.member(node.member().hostId()) == null);
+                !isWritable.test(node)
+                        || node.equals(away)
+                        || ring.member(node.member().hostId()) == null);
         if (keepers.stream().anyMatch(ReplicaNode::isInLocalDatacenter)) {
             keepers.removeIf(node -> !node.isInLocalDatacenter());
         }

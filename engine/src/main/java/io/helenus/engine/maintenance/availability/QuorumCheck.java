@@ -1,10 +1,10 @@
 package io.helenus.engine.maintenance.availability;
 
+import java.util.Map;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
-import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Member;
 import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.Replicas;
@@ -23,9 +23,9 @@ public enum QuorumCheck {
 
     /// Why the cluster cannot do without a node; null if it can.
     ///
-    /// @param unavailable the other nodes that are down or may stop
+    /// @param unavailable the other nodes that do not count, each with the reason, such as "is down"
     public @Nullable String obstacle(
-            ClusterState state, ClusterNode subject, Set<UUID> unavailable) {
+            ClusterState state, ClusterNode subject, Map<UUID, String> unavailable) {
         Set<ReplicationParams> checked = new HashSet<>(); // never iterated
         for (KeyspaceSchema keyspace : state.placedKeyspaces()) {
             ReplicationParams reads = state.readBy(keyspace);
@@ -56,7 +56,7 @@ public enum QuorumCheck {
             ClusterState state,
             ReplicationParams replication,
             ClusterNode subject,
-            Set<UUID> unavailable) {
+            Map<UUID, String> unavailable) {
         String datacenter = subject.location().dataCenter();
         int localFactor = replication.factorByDatacenter().getOrDefault(datacenter, 0);
         Placement placement = Placement.of(state.ring(), state.ringChanges(), replication.onRing());
@@ -91,22 +91,22 @@ public enum QuorumCheck {
             int natural,
             int factor,
             ClusterNode subject,
-            Set<UUID> unavailable) {
+            Map<UUID, String> unavailable) {
         if (!replicas.contains(subject.member())) {
             return null;
         }
         int quorum = factor / 2 + 1;
         int tolerated = Math.max(natural - quorum, this == ONE_AT_A_TIME ? 1 : 0);
-        List<Endpoint> missing =
+        List<String> missing =
                 replicas.stream()
-                        .filter(each -> unavailable.contains(each.hostId()))
-                        .map(Member::endpoint)
+                        .filter(each -> unavailable.containsKey(each.hostId()))
+                        .map(each -> each.endpoint() + " " + unavailable.get(each.hostId()))
                         .toList();
         if (missing.size() < tolerated) {
             return null;
         }
         return missing.isEmpty()
                 ? "it has %d replicas and needs %d".formatted(natural, quorum)
-                : "its replicas %s are down or restarting".formatted(missing);
+                : "of its replicas, " + String.join(" and ", missing);
     }
 }

@@ -1,5 +1,9 @@
 package io.helenus.engine.maintenance.availability;
 
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.health.Impairment;
+import java.util.Map;
+import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
@@ -12,15 +16,12 @@ import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
 import java.time.Duration;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +46,7 @@ public final class StopPermits {
 
     private final ClusterMetadata cluster;
     private final PeerViews peers;
-    private final Predicate<ClusterNode> isUp;
+    private final ReplicaHealth health;
     private final LongSupplier nanoTime;
     private final BackgroundTask task;
     private final AtomicReference<@Nullable Request> wanted = new AtomicReference<>();
@@ -55,12 +56,12 @@ public final class StopPermits {
     public StopPermits(
             ClusterMetadata cluster,
             PeerViews peers,
-            Predicate<ClusterNode> isUp,
+            ReplicaHealth health,
             BackgroundTasks tasks,
             LongSupplier nanoTime) {
         this.cluster = cluster;
         this.peers = peers;
-        this.isUp = isUp;
+        this.health = health;
         this.nanoTime = nanoTime;
         task =
                 tasks.define("stop_permit", "Obtaining or releasing this node's stop permit")
@@ -89,7 +90,7 @@ public final class StopPermits {
     /// cannot help. A second call shares the first one's request.
     public CompletionStage<Void> acquire(QuorumCheck check, Duration timeout) {
         ClusterState state = cluster.state();
-        String never = check.obstacle(state, self(state), Set.of());
+        String never = check.obstacle(state, self(state), Map.of());
         if (never != null) {
             return CompletableFuture.failedStage(
                     new InvalidTransformationException(
@@ -152,22 +153,34 @@ public final class StopPermits {
                         }));
     }
 
-    /// Below feature level 6 the log has no permits, so only the nodes that are down count.
+    /// Below feature level 6 the log has no permits, so only the present health of the nodes counts.
     private @Nullable ClusterTransformation grant(ClusterState state, QuorumCheck check) {
-        Set<UUID> unavailable = new TreeSet<>(state.automation().stopPermits());
-        state.nodes().values().stream()
-                .filter(isUp.negate())
-                .forEach(node -> unavailable.add(node.hostId()));
-        unavailable.remove(cluster.hostId());
-        String obstacle = check.obstacle(state, self(state), unavailable);
-        if (obstacle != null) {
-            throw new InvalidTransformationException(obstacle);
-        }
+        requireQuorums(state, check, Capability.SERVE_READS);
+        requireQuorums(state, check, Capability.TAKE_WRITES);
         // A permit that is still held is granted anew, which supersedes a release with an unknown
         // outcome.
         return state.featureLevel() < FeatureLevel.SIX || state.nodes().size() == 1
                 ? null
                 : new ClusterTransformation.SetStopPermit(cluster.hostId(), true);
+    }
+
+    /// A node that lacks the capability itself takes nothing from its quorums, so only stopped nodes count then. Otherwise
+    /// two full replicas could never restart to get larger disks.
+    private void requireQuorums(ClusterState state, QuorumCheck check, Capability capability) {
+        Map<UUID, String> unavailable = health.lacking(state, capability);
+        if (unavailable.containsKey(cluster.hostId())) {
+            state.nodes().values().stream()
+                    .filter(node -> !health.has(node.member(), Impairment.DOWN))
+                    .forEach(node -> unavailable.remove(node.hostId()));
+        }
+        state.automation()
+                .stopPermits()
+                .forEach(holder -> unavailable.put(holder, "is restarting"));
+        unavailable.remove(cluster.hostId());
+        String obstacle = check.obstacle(state, self(state), unavailable);
+        if (obstacle != null) {
+            throw new InvalidTransformationException(obstacle);
+        }
     }
 
     private Next release() {

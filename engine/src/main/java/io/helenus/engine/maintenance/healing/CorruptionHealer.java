@@ -1,5 +1,6 @@
 package io.helenus.engine.maintenance.healing;
 
+import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.Release;
@@ -36,6 +37,8 @@ public final class CorruptionHealer implements Healer {
     private final TransferEnvironment environment;
     private final BackgroundTask task;
 
+    private volatile boolean isHealing;
+
     // Of the round that runs.
     private final Map<TableStore, TableHealing> healings = new LinkedHashMap<>();
     private String error = "";
@@ -55,6 +58,7 @@ public final class CorruptionHealer implements Healer {
     public static CorruptionHealer start(Transfers transfers) {
         CorruptionHealer healer = new CorruptionHealer(transfers);
         transfers.environment().storage().healWith(healer);
+        transfers.environment().health().watch(Impairment.HEALING, () -> healer.isHealing);
         healer.clusterChanged();
         return healer;
     }
@@ -104,10 +108,12 @@ public final class CorruptionHealer implements Healer {
         List.copyOf(healings.keySet()).stream()
                 .filter(table -> !tables.contains(table))
                 .forEach(this::end);
+        isHealing = tables.stream().anyMatch(this::canHeal);
         boolean hasFailed = false;
         for (TableStore table : tables) {
             hasFailed |= !heal(table);
         }
+        isHealing = !healings.isEmpty();
         return hasFailed ? Next.failed(error) : Next.IDLE;
     }
 

@@ -1,5 +1,6 @@
 package io.helenus.engine.maintenance.standby;
 
+import java.util.Map;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans.Joining;
 import io.helenus.engine.cluster.ClusterState;
@@ -17,7 +18,6 @@ import io.helenus.engine.util.background.Next;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -172,7 +172,7 @@ public final class AutoReplacement {
                 return "spare %s goes first".formatted(spare.endpoint());
             }
         }
-        return QuorumCheck.STRICT.obstacle(state, dead, Set.of());
+        return QuorumCheck.STRICT.obstacle(state, dead, Map.of());
     }
 
     private Next replace(ClusterNode dead) {

@@ -1,5 +1,6 @@
 package io.helenus.engine.maintenance.streaming;
 
+import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
@@ -25,5 +26,6 @@ public record TransferEnvironment(
         long bytesPerSecond,
         long reservedBytes,
         Disks disks,
+        ReplicaHealth health,
         LatencyPacer pacer,
         BackgroundTasks tasks) {}

@@ -57,7 +57,8 @@ public final class SafeStop implements NodeService {
         this.node = node;
         this.clients = clients;
         permits =
-                new StopPermits(node.cluster(), peers, node::isLive, node.tasks(), node.nanoTime());
+                new StopPermits(
+                        node.cluster(), peers, node.health(), node.tasks(), node.nanoTime());
     }
 
     /// Marks the end of the node's start.

@@ -1,5 +1,8 @@
 package io.helenus.engine.node.maintenance;
 
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.disk.DiskLevel;
 import io.helenus.engine.cluster.disk.DiskMeter;
 import io.helenus.engine.cluster.disk.DiskUsage;
@@ -21,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Measures the data disk every second on the tick thread, logs changes of its [DiskLevel], and stops replica writes
-/// and hints while it is full.
+/// and hints while it is full. It also reports to hinted handoff which live nodes take writes.
 public final class DiskMonitor implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -54,10 +57,25 @@ public final class DiskMonitor implements NodeService {
                 .retryWith(Backoff.fixed(INTERVAL_NANOS))
                 .logFailures()
                 .build(() -> {
+                    notifyHints();
                     apply(meter.measure());
                     return Next.after(INTERVAL_NANOS);
                 })
                 .schedule(INTERVAL_NANOS);
+    }
+
+    private void notifyHints() {
+        ClusterState state = node.cluster().current();
+        if (state != null) {
+            for (ClusterNode each : state.nodes().values()) {
+                if (node.isLive(each)) {
+                    node.hints()
+                            .setTakesWrites(
+                                    each.hostId(),
+                                    node.health().can(each.member(), Capability.TAKE_WRITES));
+                }
+            }
+        }
     }
 
     private void apply(DiskUsage usage) {

@@ -1,5 +1,6 @@
 package io.helenus.engine.node.service;
 
+import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.messaging.Timer;
@@ -49,6 +50,7 @@ public record NodeContext(
         Coordinator coordinator,
         Hints hints,
         Disks disks,
+        ReplicaHealth health,
         LatencyPacer pacer,
         Predicate<Endpoint> isUp) {
 

@@ -8,7 +8,7 @@ public enum HintLoss {
     DATACENTER_DISABLED,
     /// The host is not in the cluster.
     UNKNOWN_HOST,
-    /// The host has been away for longer than `max_hint_window`.
+    /// The host has been down, or has rejected writes, for longer than `max_hint_window`.
     WINDOW,
     /// The host's files are as large as `max_hints_size_per_host` allows.
     HOST_SIZE,

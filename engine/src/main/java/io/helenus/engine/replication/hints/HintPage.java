@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.hints;
 
+import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -65,14 +66,12 @@ final class HintPage {
         return first;
     }
 
-    /// Whether the host has taken at least one.
-    boolean isAnyTaken() {
-        for (Outcome outcome : outcomes) {
-            if (outcome == Outcome.TAKEN) {
-                return true;
-            }
-        }
-        return false;
+    /// The hints that have to be sent again.
+    List<HintReader.Hint> left() {
+        return IntStream.range(0, hints.size())
+                .filter(i -> outcomes[i] == Outcome.LEFT)
+                .mapToObj(hints::get)
+                .toList();
     }
 
     /// Where a hint begins in its file.

@@ -1,7 +1,10 @@
 package io.helenus.engine.replication.hints;
 
+import io.helenus.engine.util.binary.Binary;
+import java.util.List;
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -14,7 +17,10 @@ import org.slf4j.LoggerFactory;
 final class HintReplay {
     private static final Logger LOG = LoggerFactory.getLogger(HintReplay.class);
     private static final int HINTS_MAX = 1024;
-    private static final int FIRST_LEFT_MAX = 10; // then the hint is to blame, not the host
+
+    /// After so many attempts a hint no longer holds up the later ones.
+    private static final int FIRST_LEFT_MAX = 3;
+
     private static final long BYTES_MIN = 1 << 10;
     private static final long BYTES_MAX = 1 << 20;
     private static final int PAGES_A_SECOND = 8;
@@ -177,18 +183,15 @@ final class HintReplay {
 
     private void answered(HintPage page, long beganNanos) {
         int done = page.done();
-        int refused = page.refused(done);
-        if (done == 0 && page.isAnyTaken() && ++host.firstLeft >= FIRST_LEFT_MAX) {
-            LOG.error(
-                    "Dropping a hint that host {} failed to acknowledge in {} attempts, while it acknowledged later hints",
-                    host.host,
-                    host.firstLeft);
-            done = 1;
-            refused = 1;
+        int deferred = 0;
+        if (done == 0 && ++host.firstLeft >= FIRST_LEFT_MAX && defer(page)) {
+            done = page.size();
+            deferred = page.left().size();
         }
+        int refused = page.refused(done);
         host.firstLeft = done == 0 ? host.firstLeft : 0;
-        delivered += done - refused;
-        context.counts().delivered.add(done - refused);
+        delivered += done - refused - deferred;
+        context.counts().delivered.add(done - refused - deferred);
         context.counts().refused.add(refused);
         String refusal = page.refusal();
         if (refusal != null && context.limiter().permits("refused " + host.host)) {
@@ -213,6 +216,46 @@ final class HintReplay {
         long due = rate == 0 ? 0 : (long) (page.bytes() * SECOND_NANOS / rate);
         long passed = context.environment().nanoTime().getAsLong() - beganNanos;
         context.later().run(Math.max(0, due - passed), this::run);
+    }
+
+    /// Copies the unacknowledged hints of a page to the end of the log. A failure does not show that a hint is faulty: a
+    /// full replica rejects an insert and takes the deletion after it.
+    ///
+    /// @return whether the copies are durable, so that the replay may pass the page
+    private boolean defer(HintPage page) {
+        HintReader open = reader;
+        HintFile current = file;
+        List<HintReader.Hint> left = page.left();
+        if (open == null || current == null) {
+            return false; // cancelled
+        }
+        boolean isLastPage = open.position() >= open.size() && current.number == lastNumber;
+        if (isLastPage && left.size() == page.size()) {
+            return false; // they hold nothing up
+        }
+        if (context.limiter().permits("deferred " + host.host)) {
+            LOG.warn(
+                    "Host {} has not acknowledged {} hints in {} attempts; retrying them after the later hints, until they expire",
+                    host.host,
+                    left.size(),
+                    host.firstLeft);
+        }
+        List<QueuedHint> copies =
+                left.stream()
+                        .map(hint ->
+                                new QueuedHint(
+                                        host,
+                                        hint.madeMillis(),
+                                        hint.expiresAtSeconds(),
+                                        Binary.copy(hint.payload()),
+                                        null))
+                        .toList();
+        long beganNanos = context.environment().nanoTime().getAsLong();
+        int stored =
+                host.log.append(
+                        copies, ByteBuffer.allocate((int) Math.min(page.bytes(), BYTES_MAX)));
+        host.log.force();
+        return stored == copies.size() && !host.log.hasSyncFailed(beganNanos);
     }
 
     private void save(long position) {

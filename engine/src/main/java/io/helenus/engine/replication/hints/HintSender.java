@@ -1,18 +1,16 @@
 package io.helenus.engine.replication.hints;
 
-import io.helenus.engine.cluster.messaging.Message;
+import java.util.function.Predicate;
 import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.ReplicaNode;
-import io.helenus.engine.replication.replica.ReplicaServer;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.write.ReplayWriter;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.util.binary.Binary;
-import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
@@ -21,7 +19,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// Sends replayed hints to their replica. If that node is no longer a replica of the rows, they go to the current
-/// replicas; if this node is being decommissioned and the replica is down, another node takes the hint over. Any
+/// replicas; if this node is being decommissioned and the replica cannot take the hint, another node stores it. Any
 /// thread; nothing blocks.
 public final class HintSender {
     private final StorageEngine storage;
@@ -30,7 +28,9 @@ public final class HintSender {
     private final ReplayWriter replay;
     private final LongSupplier wallMicros;
     private final RandomGenerator random;
+    private final Predicate<UUID> isInSchema;
     private volatile boolean isLeaving;
+    private volatile Predicate<UUID> takesWrites = _ -> true;
 
     public HintSender(
             StorageEngine storage,
@@ -38,7 +38,9 @@ public final class HintSender {
             ReplicaClient calls,
             ReplayWriter replay,
             LongSupplier wallMicros,
-            RandomGenerator random) {
+            RandomGenerator random,
+            Predicate<UUID> isInSchema) {
+        this.isInSchema = isInSchema;
         this.storage = storage;
         this.replicas = replicas;
         this.calls = calls;
@@ -48,7 +50,10 @@ public final class HintSender {
     }
 
     /// This node is being decommissioned: from now on a hint counts as delivered only when it is durable elsewhere.
-    public void leave() {
+    ///
+    /// @param writable whether a live host takes writes
+    public void leave(Predicate<UUID> writable) {
+        takesWrites = writable;
         isLeaving = true;
     }
 
@@ -57,7 +62,7 @@ public final class HintSender {
     /// @param payload as [io.helenus.engine.replication.replica.HintSink#keep] got it
     /// @param begunMillis when the write began, in milliseconds since 1970
     public void deliver(UUID host, ByteBuffer payload, long begunMillis, Hints.Answer answer) {
-        if (!replicas.areKnown()) {
+        if (!replicas.areKnown() || hasUnservedTable(payload)) {
             answer.notNow();
             return;
         }
@@ -73,7 +78,7 @@ public final class HintSender {
             left = WritePayload.withFsync(left);
         }
         ReplicaNode node = replicas.node(host);
-        if (isLeaving && node != null && !node.isUp() && !replicas.keepersFor(node).isEmpty()) {
+        if (isLeaving && node != null && !isWritable(node) && !holdersFor(node).isEmpty()) {
             // Also if its range is moving: a replay would store the same hint here again.
             forward(node, left, begunMillis, answer);
         } else if (node == null || !replay.isPlaceOf(node, left)) {
@@ -90,18 +95,58 @@ public final class HintSender {
         } else if (isLeaving && !node.isUp()) {
             forward(node, left, begunMillis, answer);
         } else {
-            calls.write(
-                    node,
-                    WritePayload.late(left, wallMicros.getAsLong() - begunMicros),
-                    calls.timeouts().write().toNanos(),
-                    new Acknowledgement(answer));
+            send(node, left, begunMillis, answer);
         }
     }
 
-    /// Forwards the hint for a replica that is down to another node, which stores it.
+    private void send(ReplicaNode node, ByteBuffer payload, long begunMillis, Hints.Answer answer) {
+        long ageMicros = wallMicros.getAsLong() - TimeUnit.MILLISECONDS.toMicros(begunMillis);
+        calls.write(
+                node,
+                WritePayload.late(payload.duplicate(), ageMicros),
+                calls.timeouts().write().toNanos(),
+                ResponseHandler.of(
+                        _ -> answer.taken(),
+                        failure -> {
+                            // Only the schema shows that a refusal is final. The replica may have
+                            // failed to open the table.
+                            if (WritePayload.without(payload, this::isDropped) == null) {
+                                answer.refused("the table was dropped");
+                            } else if (isLeaving
+                                    && failure.reason() == RequestFailure.Reason.REMOTE) {
+                                forward(node, WritePayload.withFsync(payload), begunMillis, answer);
+                            } else {
+                                answer.notNow();
+                            }
+                        }));
+    }
+
+    private boolean isDropped(UUID table) {
+        return storage.table(table) == null && !isInSchema.test(table);
+    }
+
+    /// Whether this node has not opened one of the tables, and would mistake it for a dropped one.
+    private boolean hasUnservedTable(ByteBuffer payload) {
+        boolean[] isUnserved = {false};
+        WritePayload.forEach(
+                payload,
+                (table, _, _, _) ->
+                        isUnserved[0] |= storage.table(table) == null && isInSchema.test(table));
+        return isUnserved[0];
+    }
+
+    private boolean isWritable(ReplicaNode node) {
+        return node.isSelf() || (node.isUp() && takesWrites.test(node.member().hostId()));
+    }
+
+    private List<ReplicaNode> holdersFor(ReplicaNode replica) {
+        return replicas.keepersFor(replica, this::isWritable);
+    }
+
+    /// Forwards the hint to another node, which stores it.
     private void forward(
             ReplicaNode to, ByteBuffer payload, long begunMillis, Hints.Answer answer) {
-        List<ReplicaNode> holders = replicas.keepersFor(to);
+        List<ReplicaNode> holders = holdersFor(to);
         int seconds = replay.secondsLeft(payload, TimeUnit.MILLISECONDS.toMicros(begunMillis));
         if (seconds <= 0) {
             answer.taken(); // it is too old
@@ -116,25 +161,7 @@ public final class HintSender {
                     begunMillis,
                     seconds,
                     calls.timeouts().write().toNanos(),
-                    new Acknowledgement(answer));
-        }
-    }
-
-    /// Passes the replica's response on to the hint log.
-    private record Acknowledgement(Hints.Answer answer) implements ResponseHandler {
-        @Override
-        public void onResponse(Endpoint from, Message response) {
-            answer.taken();
-        }
-
-        @Override
-        public void onFailure(Endpoint from, RequestFailure failure) {
-            if (failure.code() == ReplicaServer.UNKNOWN_TABLE
-                    || failure.code() == ReplicaServer.NOT_KEPT) {
-                answer.refused(failure.text());
-            } else {
-                answer.notNow();
-            }
+                    ResponseHandler.of(_ -> answer.taken(), _ -> answer.notNow()));
         }
     }
 

@@ -155,12 +155,6 @@ public final class Hints {
         lossListener = listener;
     }
 
-    private @Nullable HintLoss refusal(UUID host, @Nullable HostHints known, long nowMillis) {
-        return isClosed
-                ? HintLoss.CLOSED
-                : rules.refusal(members.datacenter(host), known, nowMillis);
-    }
-
     /// Keeps a write for a host that did not take it.
     ///
     /// @param payload nobody writes to it any more
@@ -175,6 +169,24 @@ public final class Hints {
             long madeMillis,
             long expiresAtSeconds,
             @Nullable Written written) {
+        long millis = Math.min(environment.wallMillis(), madeMillis); // it may be passed on
+        HintLoss refusal = rules.refusal(members.datacenter(host), hosts.get(host), millis);
+        return store(host, payload, madeMillis, expiresAtSeconds, written, refusal);
+    }
+
+    /// Like [#keep] for the hint of a leaving node. It may be a write's only copy, so the [HintRules] do not apply.
+    public boolean adopt(
+            UUID host, byte[] payload, long madeMillis, long expiresAtSeconds, Written written) {
+        return store(host, payload, madeMillis, expiresAtSeconds, written, null);
+    }
+
+    private boolean store(
+            UUID host,
+            byte[] payload,
+            long madeMillis,
+            long expiresAtSeconds,
+            @Nullable Written written,
+            @Nullable HintLoss refusal) {
         if (payload.length == 0 || payload.length > HintFormat.PAYLOAD_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "A hint has %d bytes, must have from 1 to %d"
@@ -182,7 +194,7 @@ public final class Hints {
         }
         long now = environment.wallMillis();
         HostHints known = hosts.get(host);
-        HintLoss loss = refusal(host, known, Math.min(now, madeMillis)); // it may be passed on
+        HintLoss loss = isClosed ? HintLoss.CLOSED : refusal;
         if (loss == null && expiresAtSeconds <= TimeUnit.MILLISECONDS.toSeconds(now)) {
             loss = HintLoss.EXPIRED;
         }
@@ -216,12 +228,32 @@ public final class Hints {
         HostHints known = host(host, environment.wallMillis());
         known.setUp(up, environment.wallMillis());
         if (up) {
-            own(() -> {
-                known.failures = 0;
-                // Not all nodes at once.
-                plan(known, RETURN_NANOS / 2 + environment.random().nextLong(RETURN_NANOS));
-            });
+            replaySoon(known);
         }
+    }
+
+    /// A live host that rejects writes uses up its hint window, or its hints would fill the other disks too.
+    public void setTakesWrites(UUID host, boolean takes) {
+        HostHints known = hosts.get(host);
+        if (known != null && known.takesWrites() != takes) {
+            known.setTakesWrites(takes, environment.wallMillis());
+            if (takes) {
+                replaySoon(known);
+            }
+        }
+    }
+
+    public boolean takesWrites(UUID host) {
+        HostHints known = hosts.get(host);
+        return known == null || known.takesWrites();
+    }
+
+    private void replaySoon(HostHints host) {
+        own(() -> {
+            host.failures = 0;
+            // Not all nodes at once.
+            plan(host, RETURN_NANOS / 2 + environment.random().nextLong(RETURN_NANOS));
+        });
     }
 
     /// Has all that was kept before survive a loss of power.

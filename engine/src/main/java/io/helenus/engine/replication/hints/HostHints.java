@@ -4,13 +4,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// The hint state of one target host. Any thread may read the volatile fields; the owner executor writes them, except
-/// for [#downSinceMillis]. The other fields are confined to the owner executor.
+/// for the two times. The other fields are confined to the owner executor.
 final class HostHints {
     private static final long UP = Long.MAX_VALUE;
 
     final UUID host;
     final HintLog log;
     private volatile long downSinceMillis;
+    private volatile long rejectsSinceMillis = UP;
     private volatile @Nullable PendingHints pending;
 
     /// Of the owner.
@@ -49,10 +50,20 @@ final class HostHints {
         return downSinceMillis == UP;
     }
 
-    /// Since when it lacks writes: it went down then, or had not taken what is in its oldest file when it did.
-    /// [Long#MAX_VALUE] while it is up.
+    /// One thread at a time.
+    void setTakesWrites(boolean takes, long nowMillis) {
+        rejectsSinceMillis = takes ? UP : Math.min(rejectsSinceMillis, nowMillis);
+    }
+
+    /// As of the last time that the host was up.
+    boolean takesWrites() {
+        return rejectsSinceMillis == UP;
+    }
+
+    /// Since when the host has missed writes: it went down or began to reject them then, or its oldest file is that old.
+    /// [Long#MAX_VALUE] while it takes writes.
     long awaySinceMillis() {
-        long down = downSinceMillis;
+        long down = Math.min(downSinceMillis, rejectsSinceMillis);
         PendingHints known = pending;
         return down == UP || known == null ? down : Math.min(down, known.oldestMillis());
     }

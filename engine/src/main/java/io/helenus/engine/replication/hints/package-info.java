@@ -32,22 +32,23 @@
 /// 4. After each page, `HintReplay` saves its position. It deletes a file once every hint in it has been acknowledged,
 ///    permanently refused or has expired. Operators can also delete hints.
 /// 5. A timeout or an overloaded target ends the replay. It resumes at the first unacknowledged hint, after a delay
-///    that doubles from 2 s to 64 s. A hint that fails ten times while later ones succeed is dropped and logged.
+///    that doubles from 2 s to 64 s. After three attempts, the page's unacknowledged hints are copied to the end of the
+///    log, so that they hold up no others. No failure drops a hint, unless its tables were dropped.
 ///
-/// A decommissioning node replays all its hints before it leaves. If a target is down, another node stores the hints
-/// for that target.
+/// A decommissioning node replays all its hints before it leaves. If a target is down or rejects them, another node
+/// stores them, whatever its own settings.
 ///
 /// # Guarantees
 ///
-/// Hints are best effort: none is stored for a target that has been down longer than `max_hint_window`, or when the
-/// queue or the disk is full. Read repair and anti-entropy repair cover those writes.
+/// Hints are best effort: none is stored for a target that has been down or has rejected writes for longer than
+/// `max_hint_window`, or when the queue or the disk is full. Read repair and anti-entropy repair cover those writes.
 ///
 /// A hint survives a process crash once the callback that was passed with it (`Written`) has run,
 /// usually within a millisecond, and a power loss
 /// after `hints_flush_period`. A failed fsync is logged, and [io.helenus.engine.replication.hints.Hints#forceAll] reports it to
 /// every caller whose hints it may have covered.
 ///
-/// Hints are replayed in file order, at least once: after a restart a target may receive some again. An expired hint is
+/// Hints are replayed at least once: after a restart a target may receive some again. An expired hint is
 /// never replayed, because it could resurrect data whose tombstone has been purged (`gc_grace_seconds`). The target may
 /// be this node itself, if its own replica dropped the write.
 ///

@@ -20,6 +20,12 @@ public interface HintSink {
     boolean keep(
             UUID host, byte[] payload, long begunMillis, int graceSeconds, @Nullable Kept kept);
 
+    /// Like [#keep] for a hint that a leaving node hands over, which no setting of this node may refuse.
+    default boolean adopt(
+            UUID host, byte[] payload, long begunMillis, int graceSeconds, Kept kept) {
+        return keep(host, payload, begunMillis, graceSeconds, kept);
+    }
+
     /// Has all that was kept before survive a loss of power.
     ///
     /// @param sinceNanos by the monotonic clock, before the caller's first hint was stored

@@ -37,7 +37,7 @@ public final class ReplicaServer {
     /// Who asks has not heard of nodes that came or went.
     static final int BEHIND = 259;
 
-    /// Nor will it be later.
+    /// The node has not accepted a hint.
     public static final int NOT_KEPT = 260;
 
     /// The leader of a counter update takes no writes and has applied nothing, so another replica may lead it.
@@ -245,23 +245,32 @@ public final class ReplicaServer {
         }
         long begunNanos = nanoTime.getAsLong();
 
+        HintSink.Kept respond =
+                isKept -> {
+                    if (isKept && missed.syncsBeforeAcknowledging()) {
+                        Callbacks.whenComplete(
+                                missed.force(begunNanos),
+                                (isSynced, failure) ->
+                                        respondToHint(request, failure == null && isSynced));
+                    } else {
+                        respondToHint(request, isKept);
+                    }
+                };
+        // A leaving node sets the fsync flag on the hints that it hands over.
         boolean isBeingKept =
-                missed.keep(
-                        write.host(),
-                        write.payload(),
-                        write.begunMillis(),
-                        write.graceSeconds(),
-                        isKept -> {
-                            if (isKept && missed.syncsBeforeAcknowledging()) {
-                                Callbacks.whenComplete(
-                                        missed.force(begunNanos),
-                                        (isSynced, failure) ->
-                                                respondToHint(
-                                                        request, failure == null && isSynced));
-                            } else {
-                                respondToHint(request, isKept);
-                            }
-                        });
+                WritePayload.isForced(write.payload())
+                        ? missed.adopt(
+                                write.host(),
+                                write.payload(),
+                                write.begunMillis(),
+                                write.graceSeconds(),
+                                respond)
+                        : missed.keep(
+                                write.host(),
+                                write.payload(),
+                                write.begunMillis(),
+                                write.graceSeconds(),
+                                respond);
         if (!isBeingKept) {
             request.refused(NOT_KEPT, "This node is not accepting hints for host " + write.host());
         }

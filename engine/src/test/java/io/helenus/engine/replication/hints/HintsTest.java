@@ -306,15 +306,37 @@ class HintsTest {
 
     /// Whatever is wrong with it.
     @Test
-    void hintThatIsNeverTakenDoesNotHoldUpTheOthers() throws IOException {
+    void aRejectedHintIsKeptAndDoesNotHoldUpTheOthers() throws IOException {
         world.manners.put(ADA, HintWorld.Manner.DISLIKES_ONE);
-        for (int i = 0; i < 10; i++) {
+        for (int i = 0; i < 3_000; i++) {
             world.store(ADA, "x" + i);
         }
         world.setUp(ADA, true);
         world.pass(1, TimeUnit.HOURS);
-        assertThat(world.takenBy(ADA)).doesNotContain("x3").contains("x0", "x4", "x9");
+        world.store(ADA, "later");
+        world.pass(5, TimeUnit.MINUTES);
+        assertThat(world.takenBy(ADA)).doesNotContain("x3").contains("x0", "x4", "x2999", "later");
+
+        world.restart();
+        world.manners.put(ADA, HintWorld.Manner.TAKES);
+        world.pass(1, TimeUnit.MINUTES);
+        assertThat(world.takenBy(ADA)).containsOnlyOnce("x3");
         assertThat(world.files()).isEmpty();
+    }
+
+    @Test
+    void aHostThatRejectsWritesUsesUpItsWindowAndGetsItsHintsOnRecovery() {
+        world.manners.put(ADA, HintWorld.Manner.BUSY);
+        world.setUp(ADA, true);
+        world.hints.setTakesWrites(ADA, false);
+        assertThat(world.store(ADA, "early")).isTrue();
+        world.pass(4, TimeUnit.HOURS);
+        assertThat(world.store(ADA, "late")).isFalse();
+
+        world.manners.put(ADA, HintWorld.Manner.TAKES);
+        world.hints.setTakesWrites(ADA, true);
+        world.pass(2, TimeUnit.SECONDS);
+        assertThat(world.takenBy(ADA)).containsExactly("early");
     }
 
     @Test

@@ -1,0 +1,40 @@
+package io.helenus.engine.cluster.health;
+
+import static io.helenus.engine.cluster.health.Capability.SEND_SSTABLES;
+import static io.helenus.engine.cluster.health.Capability.SERVE_READS;
+import static io.helenus.engine.cluster.health.Capability.TAKE_RANGES;
+import static io.helenus.engine.cluster.health.Capability.TAKE_WRITES;
+
+/// A condition that takes capabilities from a node, the most serious first. The names are part of gossip.
+public enum Impairment {
+    DOWN("is down"),
+    /// The node is fenced, or its metadata service has halted.
+    BEHIND("is behind in the cluster metadata"),
+    /// A disk has failed or is below `min_free_space_per_drive`, or the node is drained.
+    REJECTS_WRITES("rejects all writes"),
+    DISK_FULL("has a full disk"),
+    /// Corrupt or discarded SSTables have yet to be streamed from other replicas.
+    HEALING("has SSTables to heal"),
+    DISK_LOW("is low on disk space");
+
+    private final String text;
+
+    Impairment(String text) {
+        this.text = text;
+    }
+
+    public boolean prevents(Capability capability) {
+        return switch (this) {
+            case DOWN, BEHIND -> true;
+            case REJECTS_WRITES -> DISK_FULL.prevents(capability) || capability == SEND_SSTABLES;
+            case DISK_FULL -> capability == TAKE_WRITES || capability == TAKE_RANGES;
+            case HEALING -> capability == SERVE_READS || capability == SEND_SSTABLES;
+            case DISK_LOW -> capability == TAKE_RANGES;
+        };
+    }
+
+    /// Completes a sentence whose subject is the node.
+    public String text() {
+        return text;
+    }
+}

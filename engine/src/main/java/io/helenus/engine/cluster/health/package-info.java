@@ -1,0 +1,20 @@
+/// What each node can do now. A node that gossips may still be unable to store a write or to serve its ranges, so
+/// decisions that depend on another node ask [ReplicaHealth] for the [Capability] that they need. [Impairment] lists what
+/// takes each capability away. Any thread; nothing blocks.
+///
+/// | decision | needs |
+/// |---|---|
+/// | stop permit | a quorum with `SERVE_READS`, and one with `TAKE_WRITES` |
+/// | hint window, handover of hints | `TAKE_WRITES` |
+/// | sources of streaming | `STREAM`; `SEND_SSTABLES` is preferred |
+/// | balancing | `STREAM` on all nodes, `TAKE_RANGES` on those that gain data |
+/// | automatic replacement | `TAKE_WRITES` on the spare, and a quorum with `STREAM` |
+///
+/// The result is as old as gossip, a few seconds, so a replica still checks each request itself.
+///
+/// The gossip state `IMPAIRMENTS` has the names of those that only the node itself can see, separated by commas. It is
+/// absent until there is one, and on releases up to 1.0. Readers ignore unknown names.
+@NullMarked
+package io.helenus.engine.cluster.health;
+
+import org.jspecify.annotations.NullMarked;
