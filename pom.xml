@@ -42,7 +42,7 @@
     <test.heap>1g</test.heap>
     <test.forks>1</test.forks>
     <engine.tests.moved>${skipTests}</engine.tests.moved>
-    <test.excluded>ci,thorough</test.excluded>
+    <test.excluded>ci,extended,thorough</test.excluded>
     <helenus.ci>false</helenus.ci>
     <helenus.thorough>false</helenus.thorough>
     <!-- Most classes of tests run for seconds: the second compiler would cost more than it saves. -->
@@ -624,7 +624,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Every test with all its tries and with fresh seeds, Error Prone, NullAway and the formatter. Maven itself
+      <!-- Every test with all its tries, Error Prone, NullAway and the formatter. Maven itself
            must run on a JDK 25; its access to the compiler's internals is granted in .mvn/jvm.config. -->
       <id>ci</id>
       <properties>

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Linters over all scripts of the repository: shellcheck, flake8 and mypy for Python, gofmt and go vet, ESLint,
-# Prettier and TypeScript's type check for the web console, and Node.js's syntax check for other JavaScript. The build
-# checks Java. Installs what is missing of Debian's and npm's packages.
+# Prettier and TypeScript's type check for the web console, Node.js's syntax check for other JavaScript, and actionlint.
+# The build checks Java. Installs what is missing of Debian's, npm's and conda-forge's packages.
 #
 #   test/lint.sh
 set -eu
@@ -87,4 +87,9 @@ check eslint "$console" "$npm_bin/eslint" --config test/console/eslint.config.js
 check prettier "$console" "$npm_bin/prettier" --check --log-level warn --print-width 120 --single-quote
 console_types() { "$npm_bin/tsc" --project test/console; } # the project names the files
 check tsc "$console" console_types
+
+actionlint=${XDG_CACHE_HOME:-$HOME/.cache}/helenus/actionlint
+[ -x "$actionlint/bin/actionlint" ] ||
+  micromamba create --quiet --yes --prefix "$actionlint" --override-channels --channel conda-forge actionlint >/dev/null
+check actionlint "$(ls .github/workflows/*.yml)" "$actionlint/bin/actionlint"
 exit "$failed"

@@ -95,7 +95,8 @@ done
 
 export AWS_EC2_METADATA_DISABLED=true
 root=$PWD status=0
-for module in $(cut -d ' ' -f 1 <<<"$selected" | sort -u); do
+modules=$(cut -d ' ' -f 1 <<<"$selected" | sort -u)
+for module in $modules; do
   read -ra selectors <<<"$(awk -v module="$module" '$1 == module { printf "%s ", $2 }' <<<"$selected")"
   case $module in # as in the module's pom
     ./engine) property=-Dio.netty.customResourceLeakDetector=io.helenus.engine.server.transport.NotedLeaks ;;
