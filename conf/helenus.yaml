@@ -239,7 +239,7 @@
 # hinted_handoff_enabled: true
 # hinted_handoff_disabled_datacenters: []
 
-# A node that is down for longer gets no more hints, and automatic repair catches it up when it is back.
+# A node that is down or full for longer gets no more hints, and automatic repair catches it up when it is back.
 # max_hint_window: 3h
 
 # The replay rate per second to one node, shared by all nodes that replay to it (0 is unlimited), and the

@@ -189,3 +189,17 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot move SSTables to or from cold storage"
           runbook: "manual/operate/alerts.md#helenuscoldmovesfailing"
+
+      - alert: HelenusStreamingStalled
+        expr: helenus_streaming_stalled_seconds > 60
+        labels: {severity: warning}
+        annotations:
+          summary: "Streaming to {{ $labels.instance }} has made no progress for {{ $value | humanizeDuration }}"
+          runbook: "manual/operate/alerts.md#helenusstreamingstalled"
+
+      - alert: HelenusBalancingAborted
+        expr: increase(helenus_balancing_aborts_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has aborted a balancing that made no progress"
+          runbook: "manual/operate/alerts.md#helenusbalancingaborted"

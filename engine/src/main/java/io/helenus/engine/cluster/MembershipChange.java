@@ -159,6 +159,12 @@ public final class MembershipChange implements StagedChange {
             return hasTables ? overtake(state, dead) : null;
         }
         ClusterNode other = hasTables ? state.nextToMove() : null;
+        if (other != null
+                && OperationKind.of(state, other) == OperationKind.BALANCING
+                && state.isStreamingFor(other)) {
+            // New capacity goes first, and would outdate the plan anyway.
+            return new Change(new ClusterTransformation.Abort(other.hostId()));
+        }
         return other == null
                 ? ReplicationChecks.waitBefore(OperationKind.BOOTSTRAP, state)
                 : waitFor(state, other);

@@ -26,7 +26,8 @@ public record CompactionEnvironment(
         OwnedTokens owned,
         Function<TableStore, PurgeLimits> purgeLimits,
         CompactionListener listener,
-        int itemsPerStep) {
+        int itemsPerStep,
+        ColdOffload coldOffload) {
     /// Some milliseconds of work.
     public static final int ITEMS_PER_STEP = 16_384;
 

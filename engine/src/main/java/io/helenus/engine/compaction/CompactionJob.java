@@ -80,6 +80,7 @@ final class CompactionJob {
 
     private final Consumer<List<SSTable>> finished;
     private final Function<TableStore, PurgeLimits> purgeLimits;
+    private final ColdOffload coldOffload;
     private final UUID id;
     private final TableStore table;
     private final TableCompaction settings;
@@ -122,10 +123,11 @@ final class CompactionJob {
             TableCompaction settings,
             Plan plan,
             long startedAtMillis,
-            Function<TableStore, PurgeLimits> purgeLimits,
+            CompactionEnvironment environment,
             Consumer<List<SSTable>> finished) {
         this.finished = finished;
-        this.purgeLimits = purgeLimits;
+        purgeLimits = environment.purgeLimits();
+        coldOffload = environment.coldOffload();
         this.id = id;
         this.table = table;
         this.settings = settings;
@@ -272,8 +274,8 @@ final class CompactionJob {
             table.engine().noteDamage(e);
             fail(e);
         } catch (IOException | RuntimeException e) {
-            if (isTableGone()) {
-                state = State.STOPPED; // truncated or dropped meanwhile
+            if (isTableGone() || (stopped && staysCold())) {
+                state = State.STOPPED; // which also cancels an upload
             } else {
                 fail(e);
             }
@@ -369,9 +371,28 @@ final class CompactionJob {
                         plan.files().stream().map(SSTable::arrivals).toList(),
                         earliestUnverifiedSeconds);
         outputs.forEach(file -> file.setArrivals(inherited));
+        boolean staysCold = staysCold();
+        if (staysCold) {
+            for (SSTable file : outputs) {
+                coldOffload.offload(file, () -> stopped || isTableGone());
+            }
+        }
         finished.accept(outputs);
         output.publish(plan.all());
+        if (staysCold) {
+            // Or a crash would make repair download the output.
+            synchronized (table.tracker().fileLock()) {
+                if (!table.isClosed()) {
+                    table.verification().saveIfPossible();
+                }
+            }
+        }
         return true;
+    }
+
+    /// Whether this is the cleanup of a cold SSTable.
+    private boolean staysCold() {
+        return plan.owned() != null && plan.files().stream().anyMatch(SSTable::isCold);
     }
 
     private static long position(Work open) {

@@ -341,7 +341,7 @@ public final class CompactionManager implements Compactions {
                         table.settings,
                         plan,
                         environment.wallMicros().getAsLong() / MICROS_PER_MILLI,
-                        environment.purgeLimits(),
+                        environment,
                         table::noteOutputs);
         Running started = new Running(job, table, by);
         running.put(job.id(), started);

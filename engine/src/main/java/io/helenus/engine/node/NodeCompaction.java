@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.compaction.ColdOffload;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.compaction.CompactionEnvironment;
 import io.helenus.engine.compaction.CompactionManager;
@@ -42,6 +43,7 @@ final class NodeCompaction implements AutoCloseable {
     private final Settings settings;
     private final ExecutorService threads;
     private final CompactionManager manager;
+    private final ColdOffload coldOffload = new ColdOffload();
     private volatile @Nullable RepairTopology topology;
 
     NodeCompaction(
@@ -73,7 +75,8 @@ final class NodeCompaction implements AutoCloseable {
                                 owned,
                                 this::purgeLimits,
                                 new CompactionLog(nanoTime),
-                                CompactionEnvironment.ITEMS_PER_STEP),
+                                CompactionEnvironment.ITEMS_PER_STEP,
+                                coldOffload),
                         settings.get(Setting.CONCURRENT_COMPACTORS),
                         settings.compactionThroughputMiB());
     }
@@ -85,6 +88,10 @@ final class NodeCompaction implements AutoCloseable {
 
     private PurgeLimits purgeLimits(TableStore table) {
         return Objects.requireNonNull(topology, "topology").purgeLimits(table);
+    }
+
+    ColdOffload coldOffload() {
+        return coldOffload;
     }
 
     Compactions compactions() {

@@ -151,6 +151,7 @@ final class NodePeers implements NodeService {
                                 options.settings().freeSpaceMin(),
                                 node.disks(),
                                 node.health(),
+                                node.coldOffload(),
                                 node.pacer(),
                                 node.tasks()),
                         node.coordinator().sync(),

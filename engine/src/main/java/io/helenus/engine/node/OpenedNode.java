@@ -291,6 +291,7 @@ record OpenedNode(
                 definitions,
                 stored.engine(),
                 compacting.compactions(),
+                compacting.coldOffload(),
                 new Coordinator(stored.engine(), requests),
                 hints.hints(),
                 disks,

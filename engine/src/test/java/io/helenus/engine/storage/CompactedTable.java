@@ -1,5 +1,6 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.compaction.ColdOffload;
 import io.helenus.engine.compaction.CompactionEnvironment;
 import io.helenus.engine.compaction.CompactionListener;
 import io.helenus.engine.compaction.CompactionManager;
@@ -179,7 +180,8 @@ public final class CompactedTable implements AutoCloseable {
                                 _ -> owned,
                                 _ -> PurgeLimits.NONE,
                                 new Events(),
-                                itemsPerStep),
+                                itemsPerStep,
+                                new ColdOffload()),
                         concurrency,
                         throughputMiB);
         manager = made;

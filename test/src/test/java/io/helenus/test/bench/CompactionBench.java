@@ -1,5 +1,6 @@
 package io.helenus.test.bench;
 
+import io.helenus.engine.compaction.ColdOffload;
 import com.sun.management.OperatingSystemMXBean;
 import io.helenus.engine.compaction.CompactionEnvironment;
 import io.helenus.engine.compaction.CompactionListener;
@@ -281,7 +282,8 @@ public final class CompactionBench {
                         _ -> List.of(OwnedTokens.Range.ALL),
                         _ -> PurgeLimits.NONE,
                         new LoudCompactions(),
-                        CompactionEnvironment.ITEMS_PER_STEP),
+                        CompactionEnvironment.ITEMS_PER_STEP,
+                        new ColdOffload()),
                 1,
                 0);
     }

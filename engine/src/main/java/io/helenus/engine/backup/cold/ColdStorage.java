@@ -1,5 +1,10 @@
 package io.helenus.engine.backup.cold;
 
+import java.util.function.BooleanSupplier;
+import io.helenus.engine.compaction.ColdOffload;
+import io.helenus.engine.cluster.FeatureLevel;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import io.helenus.engine.backup.cold.TablePlacement.State;
 import io.helenus.engine.backup.objects.DamagedObjectException;
 import io.helenus.engine.backup.objects.StoredObject;
@@ -35,7 +40,7 @@ import org.slf4j.LoggerFactory;
 
 /// Moves SSTables between a node's disk and the object store, and releases the objects that it no longer needs. Any
 /// thread may call it; the passes run on the environment's executor.
-public final class ColdStorage {
+public final class ColdStorage implements ColdOffload.Store {
     private static final Logger LOG = LoggerFactory.getLogger(ColdStorage.class);
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final Backoff BACKOFF = new Backoff(INTERVAL_NANOS, TimeUnit.MINUTES.toNanos(5));
@@ -52,6 +57,10 @@ public final class ColdStorage {
     private final LongAdder failures = new LongAdder();
     private volatile List<String> lastErrors = List.of();
     private volatile boolean isClosed;
+
+    /// Guards the mover and its references, so that no object is released between its upload and its stub. It is fair,
+    /// because a pass and streaming each take it for one SSTable after another.
+    private final Lock moving = new ReentrantLock(true);
 
     // Of the executor's thread.
     private final Set<UUID> warnedTables = new HashSet<>();
@@ -155,7 +164,7 @@ public final class ColdStorage {
             for (TablePlacement placement : placements()) {
                 run(mover, placement, pass);
             }
-            release(mover.references(), isRequested, pass);
+            exclusively(() -> release(mover.references(), isRequested, pass));
         } catch (IOException | RuntimeException e) {
             pass.errors.add(describe(e));
         }
@@ -163,6 +172,71 @@ public final class ColdStorage {
             noteEnd(pass);
         }
         return pass;
+    }
+
+    @Override
+    public boolean accepts(TableStore table) {
+        return offloadHorizon(table) != Long.MIN_VALUE;
+    }
+
+    /// The latest timestamp of an SSTable that may move unverified. Below feature level 6 none may: repair would skip it.
+    private long offloadHorizon(TableStore table) {
+        ClusterState cluster = environment.topology().state();
+        if (!hasStore() || cluster == null || cluster.featureLevel() < FeatureLevel.SIX) {
+            return Long.MIN_VALUE;
+        }
+        TableSchema schema = cluster.schema().table(table.name().id());
+        return schema == null || !schema.options().coldStorage().isSet()
+                ? Long.MIN_VALUE
+                : schema.options()
+                        .coldHorizon(
+                                TimeUnit.MICROSECONDS.toMillis(
+                                        environment.wallMicros().getAsLong()));
+    }
+
+    @Override
+    public void offload(SSTable finished, BooleanSupplier isCancelled) throws IOException {
+        SSTableMover mover = environment.mover();
+        if (mover == null || finished.file().maxTimestamp() > offloadHorizon(finished.table())) {
+            return;
+        }
+        try {
+            exclusively(
+                    isCancelled,
+                    () -> {
+                        if (mover.moveToStore(finished, new Cancellation(isCancelled))) {
+                            noteMoved(finished);
+                        }
+                    });
+        } catch (IOException e) {
+            failures.add(isCancelled.getAsBoolean() ? 0 : 1);
+            throw e;
+        }
+    }
+
+    @FunctionalInterface
+    private interface Move {
+        void run() throws IOException;
+    }
+
+    private void exclusively(Move move) throws IOException {
+        exclusively(() -> false, move);
+    }
+
+    private void exclusively(BooleanSupplier isCancelled, Move move) throws IOException {
+        try {
+            while (!moving.tryLock(1, TimeUnit.SECONDS)) {
+                new Cancellation(isCancelled).transferred(0);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("The transfer was interrupted");
+        }
+        try {
+            move.run();
+        } finally {
+            moving.unlock();
+        }
     }
 
     private void warnOfMissingStore(TableStore table) {
@@ -177,14 +251,14 @@ public final class ColdStorage {
         for (SSTable sstable : placement.remote()) {
             StoredObject object = SSTableMover.objectOf(sstable);
             if (object != null) {
-                mover.references().adopt(object);
+                exclusively(() -> mover.references().adopt(object));
             }
         }
         TableStore table = placement.table();
         for (SSTable sstable : placement.in(State.AWAITING_RECALL, State.AWAITING_UPLOAD)) {
             if (isUnchanged(placement) && !table.retain(List.of(sstable)).isEmpty()) {
                 try {
-                    move(mover, sstable, pass);
+                    exclusively(() -> move(mover, sstable, pass));
                 } finally {
                     sstable.release();
                 }
@@ -202,7 +276,7 @@ public final class ColdStorage {
 
     /// @throws ObjectStoreException if the store fails in a way that other SSTables would meet too
     private void move(SSTableMover mover, SSTable sstable, Pass pass) throws ObjectStoreException {
-        TransferListener listener = new Cancellation(sstable);
+        TransferListener listener = new Cancellation(sstable::isRemoved);
         boolean isRecall = sstable.isCold();
         try {
             if (isRecall && mover.recall(sstable, listener)) {
@@ -211,14 +285,7 @@ public final class ColdStorage {
                 LOG.info("Table {}: recalled {} from cold storage", sstable.table(), name(sstable));
             } else if (!isRecall && mover.moveToStore(sstable, listener)) {
                 pass.moved++;
-                moved.increment();
-                LOG.info(
-                        "Table {}: moved {} to cold storage as {}; {} of its {} bytes stay local",
-                        sstable.table(),
-                        name(sstable),
-                        objectKey(sstable),
-                        sstable.localBytes(),
-                        sstable.file().bytes());
+                noteMoved(sstable);
             }
         } catch (IOException | RuntimeException e) {
             if (sstable.isRemoved() || isClosed) {
@@ -233,6 +300,17 @@ public final class ColdStorage {
                     "Cannot %s %s: %s"
                             .formatted(isRecall ? "recall" : "move", sstable, describe(e)));
         }
+    }
+
+    private void noteMoved(SSTable sstable) {
+        moved.increment();
+        LOG.info(
+                "Table {}: moved {} to cold storage as {}; {} of its {} bytes stay local",
+                sstable.table(),
+                name(sstable),
+                objectKey(sstable),
+                sstable.localBytes(),
+                sstable.file().bytes());
     }
 
     private static String name(SSTable sstable) {
@@ -250,17 +328,17 @@ public final class ColdStorage {
                 : failure.toString();
     }
 
-    /// Ends the transfer of an SSTable that has been deleted, or of a node that shuts down.
+    /// Ends the transfer of an SSTable that is no longer needed, or of a node that shuts down.
     private final class Cancellation implements TransferListener {
-        private final SSTable sstable;
+        private final BooleanSupplier isCancelled;
 
-        Cancellation(SSTable sstable) {
-            this.sstable = sstable;
+        Cancellation(BooleanSupplier isCancelled) {
+            this.isCancelled = isCancelled;
         }
 
         @Override
         public void transferred(long bytes) throws InterruptedIOException {
-            if (isClosed || sstable.isRemoved()) {
+            if (isClosed || isCancelled.getAsBoolean()) {
                 throw new InterruptedIOException("The transfer was cancelled");
             }
         }

@@ -35,6 +35,9 @@
 ///
 /// An SSTable moves only after anti-entropy repair has verified it, so every replica has its content and later repairs
 /// need not download it. [io.helenus.engine.maintenance.repair.merkle] says when they do.
+///
+/// The exception is a copy of a cold SSTable that streaming or cleanup has written. It moves at once, on their thread and
+/// before it enters the table ([io.helenus.engine.compaction.ColdOffload]). Repair reads it from the store until it is verified.
 @NullMarked
 package io.helenus.engine.backup.cold;
 

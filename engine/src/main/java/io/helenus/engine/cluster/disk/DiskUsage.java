@@ -37,6 +37,13 @@ public record DiskUsage(long capacityBytes, long freeBytes, long dataBytes, Disk
                 + effect;
     }
 
+    /// The same sizes at a level that takes no new ranges, for planning around a node that has another fault.
+    public DiskUsage closedToRanges() {
+        return acceptsRanges()
+                ? new DiskUsage(capacityBytes, freeBytes, dataBytes, DiskLevel.NO_NEW_RANGES)
+                : this;
+    }
+
     /// The usage after the node has received more data.
     public DiskUsage plus(long bytes) {
         long free = Math.max(0, freeBytes - bytes);

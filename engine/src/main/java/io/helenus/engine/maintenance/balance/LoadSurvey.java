@@ -1,5 +1,7 @@
 package io.helenus.engine.maintenance.balance;
 
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.ClusterCodec;
 import io.helenus.engine.cluster.ClusterInput;
 import io.helenus.engine.cluster.ClusterOutput;
@@ -50,6 +52,7 @@ public final class LoadSurvey {
     private final ClusterMetadata cluster;
     private final StorageEngine storage;
     private final Disks disks;
+    private final ReplicaHealth health;
     private final TopPartitions partitions;
     private final Executor workers;
     private volatile @Nullable Messenger messenger;
@@ -59,11 +62,13 @@ public final class LoadSurvey {
             ClusterMetadata cluster,
             StorageEngine storage,
             Disks disks,
+            ReplicaHealth health,
             TopPartitions partitions,
             Executor workers) {
         this.cluster = cluster;
         this.storage = storage;
         this.disks = disks;
+        this.health = health;
         this.partitions = partitions;
         this.workers = workers;
     }
@@ -90,7 +95,9 @@ public final class LoadSurvey {
                 return CompletableFuture.failedStage(
                         missing(member, "its disk capacity is not known yet"));
             }
-            usages.put(member.hostId(), disk);
+            usages.put(
+                    member.hostId(),
+                    health.can(member, Capability.TAKE_RANGES) ? disk : disk.closedToRanges());
             reports.add(ask(member, withRequests));
         }
         return CompletableFuture.allOf(reports.toArray(new CompletableFuture<?>[0]))

@@ -1,5 +1,7 @@
 package io.helenus.engine.maintenance.healing;
 
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.placement.OwnedRanges;
@@ -95,17 +97,27 @@ final class ReplicaRefetch {
     private List<Member> sources(ReplicationParams replication, ClusterNode node, List<Member> all)
             throws TransferException {
         List<Member> sources = new ArrayList<>();
-        List<Member> down = new ArrayList<>();
+        List<String> obstacles = new ArrayList<>();
         for (Member member : all) {
-            (transfers.isUp(member.endpoint()) ? sources : down).add(member);
+            Impairment obstacle =
+                    transfers.environment().health().obstacle(member, Capability.STREAM);
+            if (obstacle == null) {
+                sources.add(member);
+            } else {
+                obstacles.add(
+                        "%s %s and is needed as a streaming source: %s"
+                                .formatted(
+                                        member,
+                                        obstacle.text(),
+                                        obstacle == Impairment.DOWN
+                                                ? "start it"
+                                                : "check its disk"));
+            }
             if (QuorumOverlap.holds(replication, node.location().dataCenter(), all, sources)) {
                 return sources;
             }
         }
-        throw new TransferException(
-                Reason.TRANSIENT,
-                "%s is down and is needed as a streaming source: start it"
-                        .formatted(down.getFirst()));
+        throw new TransferException(Reason.TRANSIENT, obstacles.getFirst());
     }
 
     private void fetch(Map<UUID, RangeSet> bySource, boolean acceptsIncomplete)
@@ -138,8 +150,10 @@ final class ReplicaRefetch {
 
     private void receive(UUID source, List<SizedRange> sizes, boolean acceptsIncomplete)
             throws TransferException {
+        // The object store may be the cause of the damage, so the rows stay local if they fit.
+        boolean offloads = !transfers.hasSpaceFor(SizedRange.bytes(sizes));
         for (List<SizedRange> segment : SizedRange.segments(sizes)) {
-            receiver(source).receive(segment, acceptsIncomplete);
+            receiver(source).receive(segment, acceptsIncomplete, offloads);
             received.merge(source, SizedRange.ranges(segment), RangeSet::plus);
             bytesDone += SizedRange.bytes(segment);
         }

@@ -1,5 +1,10 @@
 package io.helenus.engine.maintenance.standby;
 
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.disk.DiskUsage;
+import io.helenus.engine.cluster.disk.Disks;
+import io.helenus.engine.cluster.health.Impairment;
+import io.helenus.engine.cluster.health.ReplicaHealth;
 import java.util.Map;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans.Joining;
@@ -15,6 +20,7 @@ import io.helenus.engine.maintenance.topology.JoinPreparation;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
+import io.helenus.gossip.ring.Member;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +49,8 @@ public final class AutoReplacement {
     private final StandbyNodes standby;
     private final PeerViews peers;
     private final Predicate<ClusterNode> isUp;
+    private final ReplicaHealth health;
+    private final Disks disks;
     private final BackgroundTasks tasks;
     private final Options options;
     private final CompletableFuture<Optional<UUID>> vacancy = new CompletableFuture<>();
@@ -57,12 +65,16 @@ public final class AutoReplacement {
             StandbyNodes standby,
             PeerViews peers,
             Predicate<ClusterNode> isUp,
+            ReplicaHealth health,
+            Disks disks,
             BackgroundTasks tasks,
             Options options) {
         this.cluster = cluster;
         this.standby = standby;
         this.peers = peers;
         this.isUp = isUp;
+        this.health = health;
+        this.disks = disks;
         this.tasks = tasks;
         this.options = options;
     }
@@ -165,14 +177,39 @@ public final class AutoReplacement {
         if (other != null && !state.isStreamingFor(other)) {
             return "the operation of %s is finishing".formatted(other);
         }
+        String unfit = unfitness(self, dead);
+        if (unfit != null) {
+            return "it " + unfit;
+        }
         for (Joining spare : standby.spares(state)) {
             if (predecessor(state, self) == null
                     && spare.location().equals(self.location())
-                    && spare.hostId().compareTo(self.hostId()) < 0) {
+                    && spare.hostId().compareTo(self.hostId()) < 0
+                    && unfitness(spare, dead) == null) {
                 return "spare %s goes first".formatted(spare.endpoint());
             }
         }
-        return QuorumCheck.STRICT.obstacle(state, dead, Map.of());
+        // A full replica is still a source, and needs the replacement most.
+        Map<UUID, String> unable = health.lacking(state, Capability.STREAM);
+        unable.remove(dead.hostId());
+        return QuorumCheck.STRICT.obstacle(state, dead, unable);
+    }
+
+    /// Why a waiting node cannot store the data of a dead one, as a sentence without its subject; null if it can.
+    private @Nullable String unfitness(Joining node, ClusterNode dead) {
+        Impairment obstacle =
+                health.obstacle(
+                        new Member(node.hostId(), node.endpoint(), node.location()),
+                        Capability.TAKE_WRITES);
+        if (obstacle != null) {
+            return obstacle.text();
+        }
+        DiskUsage disk = disks.of(node.endpoint());
+        DiskUsage lost = disks.of(dead.endpoint());
+        return disk != null && lost != null && disk.plus(lost.dataBytes()).isFull()
+                ? "has %s MiB free, too little for the %s MiB of %s"
+                        .formatted(disk.freeBytes() >> 20, lost.dataBytes() >> 20, dead)
+                : null;
     }
 
     private Next replace(ClusterNode dead) {

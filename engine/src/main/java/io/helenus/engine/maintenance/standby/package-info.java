@@ -7,6 +7,7 @@
 /// | `StandbyNodes` | gossips that this node waits, and lists the others that do | any |
 /// | `GroupAllocation` | the members of a bootstrap group, with tokens weighted by disk capacity | any |
 /// | `AutoReplacement` | decides when a spare or a wiped node replaces a dead one | its background task |
+/// | `ReplacementWatch` | aborts that replacement if the data does not fit | its background task |
 ///
 /// A waiting node follows the metadata log, but is not in it, so one that dies leaves nothing behind. The first joiner
 /// that sees no further arrivals registers all of them in one entry.

@@ -1,5 +1,7 @@
 package io.helenus.engine.maintenance.streaming;
 
+import io.helenus.engine.cluster.health.Capability;
+import java.util.Set;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.maintenance.streaming.RangeFetch.Part;
@@ -26,13 +28,16 @@ final class FileSources {
     static List<Assignment> assign(Transfers transfers, List<Part> parts) {
         ClusterState state = transfers.environment().cluster().state();
         String local = datacenter(state, transfers.environment().cluster().hostId());
+        Set<UUID> impaired =
+                transfers.environment().health().lacking(state, Capability.SEND_SSTABLES).keySet();
         Map<Key, Double> shares = new HashMap<>(); // never iterated
         Map<Key, List<Part>> assigned = new LinkedHashMap<>();
         for (Part part : parts) {
             String keyspace = part.keyspace().name();
             Comparator<UUID> preference =
                     Comparator.comparing((UUID id) -> !datacenter(state, id).equals(local))
-                            .thenComparing(id -> !transfers.streamsFiles(id))
+                            .thenComparing(
+                                    id -> !transfers.streamsFiles(id) || impaired.contains(id))
                             .thenComparing(id -> shares.getOrDefault(new Key(keyspace, id), 0.0))
                             .thenComparing(Comparator.naturalOrder());
             Map<Key, List<TokenRange>> ofPart = new LinkedHashMap<>();

@@ -69,12 +69,16 @@ public final class IncomingSSTables implements AutoCloseable {
     }
 
     /// Fsyncs the current file and builds its index parts.
-    void endFile() throws IOException {
-        if (open != null) {
-            finished.add(open.draft().finish(0));
-            open = null;
-            table.indexes().complete(finished.getLast());
+    ///
+    /// @return null if no block was appended
+    @Nullable SSTable endFile() throws IOException {
+        if (open == null) {
+            return null;
         }
+        finished.add(open.draft().finish(0));
+        open = null;
+        table.indexes().complete(finished.getLast());
+        return finished.getLast();
     }
 
     /// Adds the files to the table, durably.

@@ -295,6 +295,11 @@ public final class RangeFetch implements AutoCloseable {
         }
     }
 
+    /// Null while it makes progress.
+    public @Nullable Stall stall() {
+        return transfer.stall();
+    }
+
     public TransferProgress progress() {
         return transfer.progress();
     }

@@ -1,5 +1,8 @@
 package io.helenus.engine.maintenance.streaming;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
@@ -28,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// The caller keeps the table from purging tombstones from before [#prepare] until the last [#receive]: a tombstone that
 /// is written in between may cover data that has yet to arrive.
 public final class SSTableReceiver {
+    private static final Logger LOG = LoggerFactory.getLogger(SSTableReceiver.class);
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     /// Two nodes that truncate a table within this time of each other are taken to serve the same `TRUNCATE`.
@@ -57,13 +61,22 @@ public final class SSTableReceiver {
                 new Call(Verb.STREAM_PREPARE, request).await().payload());
     }
 
+    /// The local disk space that ranges take once they have been received and their cold SSTables offloaded.
+    long diskBytes(List<SizedRange> sizes) {
+        return SizedRange.bytes(sizes)
+                - (environment.coldOffload().accepts(table)
+                        ? sizes.stream().mapToLong(SizedRange::remoteBytes).sum()
+                        : 0);
+    }
+
     /// Fetches a segment and adds it to the table: all of it, durably, or nothing.
     ///
     /// @param acceptsIncomplete whether to take what is left on a source that has discarded an SSTable of the ranges
-    public void receive(List<SizedRange> segment, boolean acceptsIncomplete)
+    /// @param offloads whether SSTables that are cold on the source go to the object store at once
+    public void receive(List<SizedRange> segment, boolean acceptsIncomplete, boolean offloads)
             throws TransferException {
         long estimate = SizedRange.bytes(segment);
-        transfers.requireDiskSpace(table, estimate);
+        transfers.requireDiskSpace(table, offloads ? diskBytes(segment) : estimate);
         SegmentProgress progress = new SegmentProgress(transfer, estimate);
         Selection selection =
                 new Selection(table.name().id(), SizedRange.ranges(segment), acceptsIncomplete);
@@ -74,8 +87,16 @@ public final class SSTableReceiver {
             try {
                 requireSameTruncations(opened);
                 awaitSchema(response.epoch());
+                boolean isOffloading = offloads;
                 for (int file = 0; file < opened.files(); file++) {
-                    receiveFile(opened.session(), file, incoming, progress);
+                    long coldBytes = opened.coldBytes().get(file);
+                    if (coldBytes > 0) {
+                        transfers.requireDiskSpace(table, coldBytes);
+                    }
+                    SSTable received = receiveFile(opened.session(), file, incoming, progress);
+                    if (received != null && coldBytes > 0 && isOffloading) {
+                        isOffloading = offload(received, estimate);
+                    }
                 }
             } finally {
                 close(opened.session());
@@ -89,6 +110,24 @@ public final class SSTableReceiver {
                     "Cannot write a streamed SSTable of table %s: %s"
                             .formatted(table, e.getMessage()),
                     e);
+        }
+    }
+
+    /// @return false if that has failed, and the segment stays on the local disk
+    private boolean offload(SSTable received, long segmentBytes) throws TransferException {
+        try {
+            environment.coldOffload().offload(received, transfer::isCancelled);
+            return true;
+        } catch (IOException e) {
+            transfer.requireWanted();
+            String text =
+                    "Cannot move a streamed SSTable of table %s to cold storage: %s"
+                            .formatted(table, e.getMessage());
+            if (!transfers.hasSpaceFor(segmentBytes)) {
+                throw new TransferException(Reason.TRANSIENT, text, e);
+            }
+            LOG.warn("{}; keeping it on the local disk for now", text);
+            return false;
         }
     }
 
@@ -113,7 +152,7 @@ public final class SSTableReceiver {
         }
     }
 
-    private void receiveFile(
+    private @Nullable SSTable receiveFile(
             long session, int file, IncomingSSTables incoming, SegmentProgress progress)
             throws TransferException, IOException {
         Call next = read(session, file, SSTableSlice.NO_POSITION);
@@ -128,7 +167,7 @@ public final class SSTableReceiver {
             }
             incoming.append(chunk.blocks(), chunk.blocks().length);
         }
-        incoming.endFile();
+        return incoming.endFile();
     }
 
     private Call read(long session, int file, byte[] position) throws TransferException {

@@ -184,7 +184,8 @@ final class SSTableSender {
         try {
             requireComplete(table, selection);
             requireReplica(table, selection.ranges());
-            return new Opened(add(session), slices.size(), truncatedNanosAgo).encode();
+            List<Long> coldBytes = slices.stream().map(SizedRange::coldBytes).toList();
+            return new Opened(add(session), truncatedNanosAgo, coldBytes).encode();
         } catch (NotNowException | RuntimeException e) {
             leave(session);
             throw e;

@@ -23,6 +23,7 @@ final class SegmentProgress implements AutoCloseable {
 
     void complete() {
         isComplete = true;
+        transfer.noteProgress();
     }
 
     @Override

@@ -6,10 +6,13 @@ import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.file.BlockExporter;
 import io.helenus.sstable.file.CorruptSSTableException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /// A token range that does not wrap, with an estimate of the bytes that a table's SSTables have in it.
-public record SizedRange(TokenRange range, long bytes) {
+///
+/// @param remoteBytes the part of `bytes` that is only in the object store
+public record SizedRange(TokenRange range, long bytes, long remoteBytes) {
     /// An interrupted transfer repeats one segment. Larger tables get larger segments, because each segment adds one
     /// SSTable to the receiver for each SSTable of the source.
     private static final long SEGMENT_BYTES_MIN = 32 << 20;
@@ -19,17 +22,39 @@ public record SizedRange(TokenRange range, long bytes) {
     /// Measures ranges in the SSTables that a table has now. Reads their indexes, and a block of each range.
     static List<SizedRange> measure(TableStore table, List<TokenRange> ranges) {
         long[] bytes = new long[ranges.size()];
+        long[] remote = new long[ranges.size()];
         List<SSTable> pinned = SSTableSlice.pinAll(table);
         try {
-            pinned.stream().filter(SSTable::isOpen).forEach(file -> add(file, ranges, bytes));
+            for (SSTable file : pinned) {
+                if (file.isOpen()) {
+                    long[] own = new long[bytes.length];
+                    add(file, ranges, own);
+                    double remoteShare =
+                            Math.max(0, 1 - (double) file.localBytes() / file.file().bytes());
+                    for (int i = 0; i < own.length; i++) {
+                        bytes[i] += own[i];
+                        remote[i] += (long) (own[i] * remoteShare);
+                    }
+                }
+            }
         } finally {
             pinned.forEach(SSTable::release);
         }
         List<SizedRange> sizes = new ArrayList<>();
         for (int i = 0; i < bytes.length; i++) {
-            sizes.add(new SizedRange(ranges.get(i), bytes[i]));
+            sizes.add(new SizedRange(ranges.get(i), bytes[i], remote[i]));
         }
         return sizes;
+    }
+
+    /// The size of a cold SSTable's slice, at least 1; 0 if the SSTable is local.
+    static long coldBytes(SSTableSlice slice) {
+        if (!slice.file().isCold()) {
+            return 0;
+        }
+        long[] bytes = new long[slice.ranges().ranges().size()];
+        add(slice.file(), slice.ranges().ranges(), bytes);
+        return Math.max(1, Arrays.stream(bytes).sum());
     }
 
     /// Adds the bytes that a table has on the local disk in each range.
@@ -69,12 +94,15 @@ public record SizedRange(TokenRange range, long bytes) {
             long count = Math.max(1, Math.ceilDiv(size.bytes, bytesMax));
             long width = Long.divideUnsigned(size.range.right() - left, count);
             long bytes = size.bytes;
+            long remote = size.remoteBytes / count;
             for (long i = 1; i < count && width > 0; i++) {
-                parts.add(new SizedRange(new TokenRange(left, left + width), size.bytes / count));
+                parts.add(
+                        new SizedRange(
+                                new TokenRange(left, left + width), size.bytes / count, remote));
                 left += width;
                 bytes -= size.bytes / count;
             }
-            parts.add(new SizedRange(new TokenRange(left, size.range.right()), bytes));
+            parts.add(new SizedRange(new TokenRange(left, size.range.right()), bytes, remote));
         }
         return parts;
     }

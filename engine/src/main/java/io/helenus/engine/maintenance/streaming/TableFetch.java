@@ -104,7 +104,7 @@ final class TableFetch {
                 LOG.warn("{}: {}; streaming rows instead", transfer, e.getMessage());
             }
         }
-        return ranges.ranges().stream().map(range -> new SizedRange(range, 0)).toList();
+        return ranges.ranges().stream().map(range -> new SizedRange(range, 0, 0)).toList();
     }
 
     private List<Step> steps() {
@@ -129,7 +129,10 @@ final class TableFetch {
     long diskBytesNeeded() {
         return steps().stream()
                 .filter(step -> !step.hasFiles && !step.isMostlyHere)
-                .mapToLong(step -> SizedRange.bytes(step.segment))
+                .mapToLong(step ->
+                        table.followers() == null
+                                ? receiver.diskBytes(step.segment)
+                                : SizedRange.bytes(step.segment))
                 .sum();
     }
 
@@ -152,7 +155,7 @@ final class TableFetch {
 
     private void receiveFiles(Step step) throws TransferException {
         try {
-            receiver.receive(step.segment, false);
+            receiver.receive(step.segment, false, true);
         } catch (TransferException e) {
             if (e.reason() == Reason.CORRUPT) {
                 return; // comparing rows isolates the damage and reads it from other replicas

@@ -1,5 +1,6 @@
 package io.helenus.engine.maintenance.streaming;
 
+import java.time.Duration;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
 import io.helenus.engine.replication.request.BlockingWaiter;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +24,9 @@ public final class Transfer implements AutoCloseable {
     private String obstacle = "";
     private long startNanos; // of the current attempt, as the next
     private long bytesAtStart;
+    private long bytesDoneMax; // of all attempts: repeating a segment is no progress
+    private @Nullable Stall stall; // as of the latest failure
+    private long stalledAtNanos;
 
     Transfer(Transfers transfers, String operation) {
         this.transfers = transfers;
@@ -50,10 +54,32 @@ public final class Transfer implements AutoCloseable {
 
     synchronized void advance(long bytes) {
         bytesDone += bytes;
+        if (bytesDone > bytesDoneMax) {
+            bytesDoneMax = bytesDone;
+            noteProgress();
+        }
+    }
+
+    synchronized void noteProgress() {
+        stall = null;
+    }
+
+    /// Null while streaming makes progress. The duration does not grow while a retry receives data.
+    synchronized @Nullable Stall stall() {
+        return stall == null || obstacle.isEmpty() ? stall : stallUntilNow();
+    }
+
+    private Stall stallUntilNow() {
+        return new Stall(
+                Duration.ofNanos(transfers.environment().nanoTime().getAsLong() - stalledAtNanos),
+                obstacle);
     }
 
     synchronized void wrote(long partitionCount) {
         partitions += partitionCount;
+        if (partitionCount > 0 && bytesTotal == 0) { // rows of unknown size
+            noteProgress();
+        }
     }
 
     /// How many partitions were written; one that is in several SSTables counts as often.
@@ -69,6 +95,10 @@ public final class Transfer implements AutoCloseable {
     public synchronized boolean setObstacle(String why) {
         boolean isNew = !why.equals(obstacle);
         obstacle = why;
+        if (stall == null) {
+            stalledAtNanos = transfers.environment().nanoTime().getAsLong();
+        }
+        stall = stallUntilNow();
         return isNew;
     }
 

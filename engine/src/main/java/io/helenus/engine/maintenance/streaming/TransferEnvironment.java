@@ -1,5 +1,6 @@
 package io.helenus.engine.maintenance.streaming;
 
+import io.helenus.engine.compaction.ColdOffload;
 import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.messaging.Timer;
@@ -27,5 +28,6 @@ public record TransferEnvironment(
         long reservedBytes,
         Disks disks,
         ReplicaHealth health,
+        ColdOffload coldOffload,
         LatencyPacer pacer,
         BackgroundTasks tasks) {}

@@ -6,6 +6,7 @@ import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 
@@ -54,13 +55,17 @@ final class TransferMessages {
             out.writeLong(size.range().left()).writeLong(size.range().right());
             out.writeLong(size.bytes());
         }
+        sizes.forEach(size -> out.writeLong(size.remoteBytes()));
         return Binary.wrap(out);
     }
 
     static List<SizedRange> decodeSizes(ByteBuffer in) {
         List<SizedRange> sizes = new ArrayList<>();
         for (int i = count(in, RANGE_BYTES + Long.BYTES); i > 0; i--) {
-            sizes.add(new SizedRange(new TokenRange(in.getLong(), in.getLong()), in.getLong()));
+            sizes.add(new SizedRange(new TokenRange(in.getLong(), in.getLong()), in.getLong(), 0));
+        }
+        if (in.hasRemaining()) { // from internode version 8
+            sizes.replaceAll(size -> new SizedRange(size.range(), size.bytes(), in.getLong()));
         }
         return sizes;
     }
@@ -68,17 +73,34 @@ final class TransferMessages {
     /// The response to `STREAM_OPEN`.
     ///
     /// @param truncatedNanosAgo [Long#MAX_VALUE] if the source's process has not truncated the table
-    record Opened(long session, int files, long truncatedNanosAgo) {
+    /// @param coldBytes for each file, its [SizedRange#coldBytes]
+    record Opened(long session, long truncatedNanosAgo, List<Long> coldBytes) {
+        int files() {
+            return coldBytes.size();
+        }
+
         ByteBuffer encode() {
-            return Binary.wrap(
+            ByteWriter out =
                     new ByteWriter()
                             .writeLong(session)
-                            .writeInt(files)
-                            .writeLong(truncatedNanosAgo));
+                            .writeInt(files())
+                            .writeLong(truncatedNanosAgo);
+            coldBytes.forEach(out::writeLong);
+            return Binary.wrap(out);
         }
 
         static Opened decode(ByteBuffer in) {
-            return new Opened(in.getLong(), in.getInt(), in.getLong());
+            long session = in.getLong();
+            int files = in.getInt();
+            long truncatedNanosAgo = in.getLong();
+            if (!in.hasRemaining()) { // below internode version 8
+                return new Opened(session, truncatedNanosAgo, Collections.nCopies(files, 0L));
+            }
+            List<Long> coldBytes = new ArrayList<>();
+            for (int i = 0; i < files; i++) {
+                coldBytes.add(in.getLong());
+            }
+            return new Opened(session, truncatedNanosAgo, coldBytes);
         }
     }
 

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 /// The entry point to a node's streaming: starts transfers to this node, serves those of other nodes, and reports the
 /// progress of both. Any thread.
 public final class Transfers implements AutoCloseable {
+    /// Begins the errors of [#requireDiskSpace] and [#requireCapacity].
+    static final String NO_DISK_SPACE = "Not enough disk space for streaming";
+
     private static final long STATUS_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final double MIB = 1 << 20;
 
@@ -163,6 +166,12 @@ public final class Transfers implements AutoCloseable {
                             free / MIB,
                             environment.reservedBytes() / MIB));
         }
+    }
+
+    /// Whether this node could store so many more bytes and still take new ranges.
+    public boolean hasSpaceFor(long bytes) {
+        DiskUsage after = environment.disks().local().plus(bytes);
+        return after.acceptsRanges() && after.freeBytes() > 0;
     }
 
     /// A joining node may fill its disk further than a member, so that it can replace a nearly full node.

@@ -10,7 +10,7 @@
 /// | `TableFetch` | one table from one source: decides between files and rows for each segment |
 /// | `SSTableReceiver`, `SSTableSender` | the two sides of the protocol; `TransferMessages` has its payloads |
 /// | `SSTableSlice`, `IncomingSSTables` | read blocks of an SSTable, and build and publish SSTables from them |
-/// | `Transfer`, `SegmentProgress`, `TransferProgress` | progress, throttling and cancellation |
+/// | `Transfer`, `SegmentProgress`, `TransferProgress`, `Stall` | progress, throttling and cancellation |
 /// | `RangeSet`, `SizedRange` | sets of tokens; range sizes and segments |
 /// | `QuorumOverlap` | whether some sources have every write of a quorum |
 ///
@@ -26,6 +26,9 @@
 ///    SSTable, so time windows stay apart. One manifest edit adds all files of the segment.
 /// 4. If a range has further sources, the receiver compares it with them and writes the rows that it lacks: by Merkle
 ///    trees (`RowPuller`), or by digests of pages if that fails.
+///
+/// A file that is cold on the source goes to the object store before the next one is received
+/// ([io.helenus.engine.compaction.ColdOffload]).
 ///
 /// Blocks stay compressed, and only those at the edges of a range are rebuilt. The receiver builds block index, Bloom
 /// filter and secondary index parts itself: a part is ordered by term, so a token range of it cannot be cut out.
@@ -54,8 +57,8 @@
 ///
 /// | verb | request | response |
 /// |---|---|---|
-/// | `STREAM_PREPARE` | u128 table id · u8 1 to accept incomplete data · list of ranges | list of (range · i64 bytes) |
-/// | `STREAM_OPEN` | the same | i64 session · i32 files · i64 nanoseconds since the table was truncated |
+/// | `STREAM_PREPARE` | u128 table id · u8 1 to accept incomplete data · list of ranges | list of (range · i64 bytes) · from version 8, for each range i64 bytes in cold storage |
+/// | `STREAM_OPEN` | the same | i64 session · i32 files · i64 nanoseconds since the table was truncated · from version 8, for each file i64 bytes if it is cold, else 0 |
 /// | `STREAM_READ` | i64 session · i32 file · `bytes` position, empty at first | `bytes` blocks ([io.helenus.sstable.file.BlockExporter]) · `bytes` schema header, in the first chunk · `bytes` next position, empty at the end |
 /// | `STREAM_CLOSE` | i64 session | empty |
 /// | `STREAM_STATUS` | empty | list of (`bytes` operation · i64 bytes done, total and received · i64 seconds left · i32 tables left · `bytes` obstacle) |

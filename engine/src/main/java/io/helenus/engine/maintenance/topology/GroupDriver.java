@@ -32,9 +32,6 @@ public final class GroupDriver {
     private static final Logger LOG = LoggerFactory.getLogger(GroupDriver.class);
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /// Balancing outlasts a restart, but must not delay the replacement of a dead node.
-    private static final Duration BALANCING_TIMEOUT = Duration.ofMinutes(2);
-
     /// A node that gossips but does not apply the metadata, as with a full disk, is passed over after this time.
     private static final long LAG_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -45,6 +42,7 @@ public final class GroupDriver {
     private final ToLongFunction<Endpoint> epochOf;
     private final LongSupplier nanoTime;
     private final Membership membership;
+    private final BalancingWatch balancing;
     private final Predicate<ClusterNode> isUp;
     private final Duration joinerTimeout;
     private final BackgroundTask steps;
@@ -58,6 +56,7 @@ public final class GroupDriver {
     public GroupDriver(
             ClusterMetadata cluster,
             Membership membership,
+            BalancingWatch balancing,
             BackgroundTasks tasks,
             Predicate<ClusterNode> isUp,
             ToLongFunction<Endpoint> epochOf,
@@ -67,6 +66,7 @@ public final class GroupDriver {
         this.nanoTime = nanoTime;
         this.cluster = cluster;
         this.membership = membership;
+        this.balancing = balancing;
         this.isUp = isUp;
         this.joinerTimeout = joinerTimeout;
         steps =
@@ -137,12 +137,18 @@ public final class GroupDriver {
         List<ClusterNode> group = state.group();
         if (group.isEmpty() || !state.isStreamingFor(group.getFirst())) {
             downChecks.clear();
+            balancing.reset();
             return Next.IDLE;
         }
         // Without a majority in sight, this node may be the one that is cut off.
         boolean mayAct =
                 !state.automation().isPaused()
                         && 2 * cluster.membersDown().size() < state.members().size();
+        if (mayAct && group.getFirst().state() == NodeState.NORMAL) {
+            return Next.when(
+                    balancing.check(state, isLeader()).thenApply(_ -> Next.after(CHECK_NANOS)));
+        }
+        balancing.reset();
         for (ClusterNode node : state.nodes().values()) {
             if (!mayAct || isUp.test(node)) {
                 downChecks.remove(node.hostId());
@@ -158,24 +164,15 @@ public final class GroupDriver {
                         "Dropping node {} from its bootstrap group: it has been down for {} s (bootstrap_group_timeout)",
                         node,
                         down.toSeconds());
-                return abort(node, OperationKind.BOOTSTRAP);
-            }
-            if (group.getFirst().state() == NodeState.NORMAL
-                    && down.compareTo(BALANCING_TIMEOUT) > 0
-                    && isLeader()) {
-                LOG.warn(
-                        "Aborting the balancing: node {} has been down for {} s",
-                        node,
-                        down.toSeconds());
-                return abort(group.getFirst(), OperationKind.BALANCING);
+                return drop(node);
             }
         }
         return Next.after(CHECK_NANOS);
     }
 
-    private Next abort(ClusterNode member, OperationKind kind) {
+    private Next drop(ClusterNode member) {
         return Next.when(
-                cluster.propose(ClusterPlans.abort(member.hostId(), kind))
+                cluster.propose(ClusterPlans.abort(member.hostId(), OperationKind.BOOTSTRAP))
                         .thenApply(_ -> Next.after(CHECK_NANOS)));
     }
 }

@@ -1,5 +1,6 @@
 package io.helenus.engine.maintenance.topology;
 
+import io.helenus.engine.maintenance.streaming.Stall;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterPlans;
@@ -78,6 +79,12 @@ public final class Membership {
     public void movesRowsWith(RangeMovements rows, Supplier<CompletionStage<Void>> hintHandover) {
         movements = rows;
         handover = hintHandover;
+    }
+
+    /// Null unless streaming to this node for a topology change makes no progress.
+    public @Nullable Stall stall() {
+        RangeMovements rows = movements;
+        return rows == null ? null : rows.stall();
     }
 
     /// Opens a fetch that is not part of a topology change.

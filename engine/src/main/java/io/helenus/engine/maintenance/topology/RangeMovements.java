@@ -1,5 +1,7 @@
 package io.helenus.engine.maintenance.topology;
 
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.maintenance.streaming.Stall;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeOperation;
@@ -63,7 +65,13 @@ public final class RangeMovements {
                             operation(state, subject),
                             epoch,
                             state,
-                            () -> new StreamPlan(state, subject).of(cluster.hostId(), this::isUp));
+                            () ->
+                                    new StreamPlan(state, subject)
+                                            .of(cluster.hostId(), this::isUp, this::canStream));
+        }
+
+        private boolean canStream(Member source) {
+            return transfers.environment().health().can(source, Capability.STREAM);
         }
 
         private boolean isUp(Endpoint endpoint) {
@@ -184,6 +192,10 @@ public final class RangeMovements {
     /// The progress of streaming to this node for the current topology change; null if there is none.
     public synchronized @Nullable StreamProgress report() {
         return incoming == null ? null : incoming.streamer.report();
+    }
+
+    synchronized @Nullable Stall stall() {
+        return incoming == null ? null : incoming.streamer.stall();
     }
 
     /// Has every node fetch what it needs before a node that joins or leaves has come or gone. All of them follow the

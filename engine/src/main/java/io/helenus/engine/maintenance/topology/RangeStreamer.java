@@ -1,5 +1,7 @@
 package io.helenus.engine.maintenance.topology;
 
+import org.jspecify.annotations.Nullable;
+import io.helenus.engine.maintenance.streaming.Stall;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
 import io.helenus.engine.maintenance.streaming.TransferException;
@@ -87,6 +89,10 @@ final class RangeStreamer {
             phase = Phase.IDLE;
         }
         return current;
+    }
+
+    synchronized @Nullable Stall stall() {
+        return phase == Phase.DONE ? null : fetch.stall();
     }
 
     void stop() {

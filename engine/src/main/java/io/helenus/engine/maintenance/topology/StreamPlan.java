@@ -78,8 +78,9 @@ final class StreamPlan {
     /// before. Otherwise (the old replica is dead, or the range had fewer replicas than its replication factor) no single
     /// replica is known to have every write, so all live replicas are sources, and they must overlap every quorum.
     ///
+    /// @param canStream a live node that cannot is left out where others suffice, but is never taken for dead
     /// @throws IllegalStateException if a required source is down
-    List<Part> of(UUID hostId, Predicate<Endpoint> isUp) {
+    List<Part> of(UUID hostId, Predicate<Endpoint> isUp, Predicate<Member> canStream) {
         List<Part> parts = new ArrayList<>();
         movements.forEach((keyspace, ofKeyspace) -> {
             Map<Sources, List<TokenRange>> bySources = new LinkedHashMap<>();
@@ -89,7 +90,12 @@ final class StreamPlan {
                         Sources sources =
                                 isGroup
                                         ? sourcesInGroup(movement, gaining, isUp)
-                                        : sources(state.readBy(keyspace), movement, gaining, isUp);
+                                        : sources(
+                                                state.readBy(keyspace),
+                                                movement,
+                                                gaining,
+                                                isUp,
+                                                canStream);
                         bySources
                                 .computeIfAbsent(sources, _ -> new ArrayList<>())
                                 .add(movement.range());
@@ -107,9 +113,14 @@ final class StreamPlan {
             ReplicationParams replication,
             RangeMovement movement,
             Member gaining,
-            Predicate<Endpoint> isUp) {
+            Predicate<Endpoint> isUp,
+            Predicate<Member> canStream) {
         List<Member> staying = usable(movement.before().minus(movement.lost()));
-        List<Member> live = staying.stream().filter(each -> isUp.test(each.endpoint())).toList();
+        List<Member> live =
+                staying.stream()
+                        .filter(each -> isUp.test(each.endpoint()))
+                        .filter(canStream)
+                        .toList();
         List<Member> others =
                 QuorumOverlap.holds(replication, gaining.location().dataCenter(), staying, live)
                         ? live

@@ -10,6 +10,7 @@
 /// | `JoinPreparation` | frees a new node's address, and finds the dead node that it replaces |
 /// | `TopologyOperator` | the entry point for move, balancing, the decommission of a group, assassinate and abort |
 /// | `GroupDriver` | drives the nodes that join, leave or shift tokens together, and drops dead joiners |
+/// | `BalancingWatch` | aborts a balancing that makes no progress |
 /// | `OperationResumer` | resumes a decommission, move or removal that has lost its driver |
 /// | `Rebuild`, `RebuildPlan` | stream the ranges that this node already owns again |
 /// | `TopologyChangeDriver` | runs the steps of a [io.helenus.engine.cluster.StagedChange]: proposes, waits, streams |

@@ -1,5 +1,8 @@
 package io.helenus.engine.node.automation;
 
+import io.helenus.engine.maintenance.topology.BalancingWatch;
+import io.helenus.engine.maintenance.standby.ReplacementWatch;
+import io.helenus.engine.maintenance.streaming.Stall;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.agreement.Outcome;
@@ -35,10 +38,14 @@ public final class NodeAutomation implements NodeService {
     private final PeerViews peers;
     private final AutoReplacement replacement;
     private final GroupDriver groups;
+    private final Membership membership;
+    private final BalancingWatch balancing;
 
     public NodeAutomation(
             NodeContext node, Membership membership, ToLongFunction<Endpoint> epochOf) {
         this.node = node;
+        this.membership = membership;
+        balancing = new BalancingWatch(node.cluster(), membership, node.health());
         Settings settings = node.settings();
         standby = new StandbyNodes(node.cluster(), node.isUp(), node.nanoTime());
         peers = new PeerViews(node.cluster(), node::isLive, node.hints());
@@ -48,6 +55,8 @@ public final class NodeAutomation implements NodeService {
                         standby,
                         peers,
                         node::isLive,
+                        node.health(),
+                        node.disks(),
                         node.tasks(),
                         new AutoReplacement.Options(
                                 settings.get(AutomationSettings.SPARE),
@@ -57,6 +66,7 @@ public final class NodeAutomation implements NodeService {
                 new GroupDriver(
                         node.cluster(),
                         membership,
+                        balancing,
                         node.tasks(),
                         node::isLive,
                         epochOf,
@@ -90,6 +100,15 @@ public final class NodeAutomation implements NodeService {
     @Override
     public void connect(Messenger messenger) {
         peers.connect(messenger);
+    }
+
+    @Override
+    public void prepare() {
+        Settings settings = node.settings();
+        if (settings.get(AutomationSettings.SPARE)
+                || settings.get(AutomationSettings.REPLACE_WIPED)) {
+            new ReplacementWatch(node.cluster(), membership, node.health()).start(node.tasks());
+        }
     }
 
     @Override
@@ -144,6 +163,7 @@ public final class NodeAutomation implements NodeService {
                 .forEach(joiner ->
                         lines.add("Node %s waits to bootstrap".formatted(joiner.endpoint())));
         Optional.ofNullable(replacement.status()).ifPresent(lines::add);
+        Optional.ofNullable(balancing.lastAbort()).ifPresent(lines::add);
         state.relocations()
                 .forEach((keyspace, change) ->
                         lines.add(
@@ -174,5 +194,14 @@ public final class NodeAutomation implements NodeService {
                 .add(state.group().size());
         out.gauge("helenus_stop_permits", "Nodes that hold a stop permit.")
                 .add(state.automation().stopPermits().size());
+        out.counter(
+                        "helenus_balancing_aborts_total",
+                        "Balancings that this node has aborted because they made no progress.")
+                .add(balancing.aborts());
+        Stall stall = membership.stall();
+        out.gauge(
+                        "helenus_streaming_stalled_seconds",
+                        "How long streaming to this node for a topology change has failed without progress.")
+                .add(stall == null ? 0 : stall.duration().toSeconds());
     }
 }

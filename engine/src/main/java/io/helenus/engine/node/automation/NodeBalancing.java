@@ -1,5 +1,7 @@
 package io.helenus.engine.node.automation;
 
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
@@ -63,7 +65,14 @@ public final class NodeBalancing implements NodeService {
         this.node = node;
         operator = new TopologyOperator(node.cluster(), membership, node::isLive);
         worker = node.executors().bounded("helenus-balance", 1, QUEUE, IDLE_SECONDS);
-        survey = new LoadSurvey(node.cluster(), node.storage(), node.disks(), partitions, worker);
+        survey =
+                new LoadSurvey(
+                        node.cluster(),
+                        node.storage(),
+                        node.disks(),
+                        node.health(),
+                        partitions,
+                        worker);
         intervalNanos = node.settings().get(AutomationSettings.BALANCE_INTERVAL).toNanos();
         restEndNanos = node.nanoTime().getAsLong();
     }
@@ -156,10 +165,13 @@ public final class NodeBalancing implements NodeService {
         OperationChecks.requireLevel(state, FeatureLevel.SIX, "Balancing");
         OperationChecks.requireNoOperation(state, "balance the ring");
         for (ClusterNode each : state.nodes().values()) {
-            if (!node.isLive(each) || state.automation().stopPermits().contains(each.hostId())) {
+            Impairment obstacle = node.health().obstacle(each.member(), Capability.STREAM);
+            if (obstacle != null || state.automation().stopPermits().contains(each.hostId())) {
                 throw new InvalidTransformationException(
-                        "Cannot balance the ring while node %s is down or restarting"
-                                .formatted(each));
+                        "Cannot balance the ring while node %s %s"
+                                .formatted(
+                                        each,
+                                        obstacle == null ? "is restarting" : obstacle.text()));
             }
         }
     }

@@ -52,6 +52,7 @@ public final class NodeColdStorage implements NodeService {
                                 node.nanoTime(),
                                 node.wallMicros(),
                                 node.tasks()));
+        node.coldOffload().install(service);
         ColdLayer installed = layer;
         if (installed != null) {
             thread.execute(() -> loadCache(installed));

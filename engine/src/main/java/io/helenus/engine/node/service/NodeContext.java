@@ -1,5 +1,6 @@
 package io.helenus.engine.node.service;
 
+import io.helenus.engine.compaction.ColdOffload;
 import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.disk.Disks;
@@ -47,6 +48,7 @@ public record NodeContext(
         SchemaService schemas,
         StorageEngine storage,
         Compactions compactions,
+        ColdOffload coldOffload,
         Coordinator coordinator,
         Hints hints,
         Disks disks,

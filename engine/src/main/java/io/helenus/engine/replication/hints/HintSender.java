@@ -1,7 +1,6 @@
 package io.helenus.engine.replication.hints;
 
 import java.util.function.Predicate;
-import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.ReplicaNode;
@@ -112,8 +111,7 @@ public final class HintSender {
                             // failed to open the table.
                             if (WritePayload.without(payload, this::isDropped) == null) {
                                 answer.refused("the table was dropped");
-                            } else if (isLeaving
-                                    && failure.reason() == RequestFailure.Reason.REMOTE) {
+                            } else if (isLeaving) {
                                 forward(node, WritePayload.withFsync(payload), begunMillis, answer);
                             } else {
                                 answer.notNow();

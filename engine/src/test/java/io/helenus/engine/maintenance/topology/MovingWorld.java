@@ -145,7 +145,7 @@ public final class MovingWorld {
         StreamPlan plan = new StreamPlan(state, subject);
         for (UUID gaining : plan.gaining().keySet()) {
             use();
-            for (RangeFetch.Part part : plan.of(gaining, this::isUp)) {
+            for (RangeFetch.Part part : plan.of(gaining, this::isUp, _ -> true)) {
                 for (UUID from : part.from()) {
                     for (TokenRange range : part.ranges()) {
                         rowsOf(from).stream()

@@ -58,7 +58,8 @@ final class StreamPlanTest {
     private List<RangeFetch.Part> partsWithout(int... down) {
         return plan.of(
                 host(7),
-                address -> Arrays.stream(down).noneMatch(each -> endpoint(each).equals(address)));
+                address -> Arrays.stream(down).noneMatch(each -> endpoint(each).equals(address)),
+                _ -> true);
     }
 
     @Test
@@ -68,6 +69,13 @@ final class StreamPlanTest {
                 .allSatisfy(part ->
                         assertThat(part.from())
                                 .containsExactlyInAnyOrder(host(4), host(5), host(6)));
+    }
+
+    @Test
+    void aLiveReplicaThatCannotStreamIsLeftOut() {
+        assertThat(plan.of(host(7), _ -> true, each -> !each.hostId().equals(host(2))))
+                .isNotEmpty()
+                .allSatisfy(part -> assertThat(part.from()).hasSize(4).doesNotContain(host(2)));
     }
 
     @Test
@@ -93,7 +101,8 @@ final class StreamPlanTest {
         StreamPlan together = new StreamPlan(state, group.getFirst());
         assertThat(
                         group.stream()
-                                .flatMap(node -> together.of(node.hostId(), _ -> true).stream())
+                                .flatMap(node ->
+                                        together.of(node.hostId(), _ -> true, _ -> true).stream())
                                 .filter(part ->
                                         part.ranges().stream()
                                                 .anyMatch(range -> range.contains(6500)))

@@ -1,5 +1,7 @@
 package io.helenus.test.simulation.cluster.directed.disk;
 
+import io.helenus.test.simulation.cluster.bugs.HealthBugs;
+import java.io.IOException;
 import io.helenus.test.simulation.cluster.client.AdminClient;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -7,6 +9,7 @@ import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.directed.Script;
 import io.helenus.test.simulation.cluster.directed.ScriptedFaults;
 import io.helenus.test.simulation.cluster.SimulatedNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import io.helenus.engine.cluster.messaging.Verb;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
@@ -94,5 +97,20 @@ final class UnwritableReplicaTest {
         }
         script.awaitReplay();
         assertThat(script.finds(replica, ONE, 0)).isTrue();
+    }
+
+    @Tag("ci")
+    @Test
+    void injectedBugsAreFound() throws IOException {
+        Directed.assertExposes(
+                HealthBugs.named("a stop permit ignores a full replica"),
+                "not to be null",
+                getClass(),
+                "noOtherReplicaMayStop");
+        Directed.assertExposes(
+                HealthBugs.named("a hint that a full replica rejects is dropped"),
+                "the hint arrives",
+                getClass(),
+                "aHintOutlastsAFullDisk");
     }
 }

@@ -1,0 +1,50 @@
+package io.helenus.test.simulation.cluster.bugs;
+
+import java.util.List;
+
+/// Bugs around replicas that cannot write, and operations that cannot finish.
+public final class HealthBugs {
+    static final List<KnownBug> ALL =
+            List.of(
+                    KnownBug.of(
+                            "a stop permit ignores a full replica",
+                            1,
+                            "lasting-full-disk three-replicas",
+                            "maintenance/availability/StopPermits.java",
+                            "requireQuorums(state, check, Capability.TAKE_WRITES);",
+                            ""),
+                    KnownBug.of(
+                            "a hint that a full replica rejects is dropped",
+                            1,
+                            "lasting-full-disk sloppy-quorum one-replica !no-hints !short-grace",
+                            "replication/hints/HintReplay.java",
+                            "&& defer(page)",
+                            ""),
+                    KnownBug.of(
+                            "a stalled balancing never backs out",
+                            1,
+                            "auto-balance",
+                            "maintenance/topology/BalancingWatch.java",
+                            "String cause = cause(state, isDriver);",
+                            "String cause = null;"),
+                    KnownBug.of(
+                            "a new node waits behind a balancing",
+                            1,
+                            "auto-balance",
+                            "cluster/MembershipChange.java",
+                            "== OperationKind.BALANCING",
+                            "== null"),
+                    KnownBug.of(
+                            "streamed cold rows need local disk space",
+                            1,
+                            "cold-storage move-cold bootstrap",
+                            "backup/cold/ColdStorage.java",
+                            "cluster.featureLevel() < FeatureLevel.SIX",
+                            "cluster.featureLevel() > 0"));
+
+    private HealthBugs() {}
+
+    public static KnownBug named(String name) {
+        return ALL.stream().filter(bug -> bug.name().equals(name)).findFirst().orElseThrow();
+    }
+}
