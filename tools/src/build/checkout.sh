@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by the launcher in a source checkout, with its variables home, target and java_home and its functions
+# Sourced by the launcher in a source checkout, with its variables home, target, java_home and java_version and its functions
 # fail and caches_fit: builds what is missing, or older than its sources.
 : "${home:?}" "${target:?}" "${java_home:?}"
 
@@ -40,6 +40,7 @@ build() {
 # Makes the AOT caches once for each build, whether or not that succeeds.
 train_if_needed() {
   local train=$home/tools/src/build/train.sh
+  [ "${java_version:?}" = 25 ] || return 0
   if caches_fit || [ ! -x "$train" ] || [ ! -w "$target" ] || { is_built && [ "$target/trained" -nt "$newest" ]; }; then
     return
   fi

@@ -47,7 +47,9 @@ class LauncherTest {
         Path _ = Files.createDirectories(home.resolve(build).getParent());
         Path _ = Files.copy(ROOT.resolve(build), home.resolve(build));
         Path lib = Files.createDirectories(home.resolve("tools").resolve("target").resolve("lib"));
-        Path _ = Files.createFile(home.resolve("tools").resolve("target").resolve(TOOLS_JAR));
+        Path jar = Files.createFile(home.resolve("tools").resolve("target").resolve(TOOLS_JAR));
+        // Bash 3.2 compares modification times in whole seconds.
+        Path _ = Files.setLastModifiedTime(jar, FileTime.from(Instant.now().minusSeconds(60)));
         Path _ = Files.createFile(lib.resolve("b.jar"));
         Path _ = Files.createFile(lib.resolve("a.jar"));
         jdk = fakeJdk("jdk", "25.0.3");
@@ -149,6 +151,7 @@ class LauncherTest {
 
         assertThat(run(launcher("helenus"), withJdk(), "server").out())
                 .contains("-XX:AOTCache=" + target.resolve("server.aot"))
+                .contains("-XX:-AOTAdapterCaching")
                 .doesNotContain("-XX:+UseSerialGC");
         assertThat(run(launcher("helenus"), withJdk(), "shell").out())
                 .contains("-XX:AOTCache=" + target.resolve("shell.aot"), "-XX:+UseSerialGC");
@@ -280,6 +283,46 @@ class LauncherTest {
                 .containsExactly("-Xmx" + heap);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "cpu.max, 200000 100000, '', 64m",
+        "pod/cpu.max, 350000 100000, '', 128m",
+        "cpu/cpu.cfs_quota_us, 300000, '', 96m",
+        "cpu/cpu.cfs_quota_us, -1, '', 256m",
+        "cpu.max, max 100000, -Xmx16g, 3072m",
+        "cpu.max, max 100000, -Xmx256m -Xmx2G, 512m",
+        "cpu.max, max 100000, -Xmx64m, 32m",
+        "cpu.max, max 100000, -XX:MaxRAMPercentage=70, 256m",
+        "cpu.max, 200000 100000, -XX:ActiveProcessorCount=5, 160m"
+    })
+    void theYoungGenerationFollowsTheCpuQuotaAndFitsTheHeap(
+            String file, String quota, String options, String young) throws Exception {
+        inContainerOf2GiB();
+        write(directory.resolve("sys/fs/cgroup").resolve(file), quota + "\n");
+
+        assertThat(run(launcher("helenus"), onFakeHost(options), "server").out())
+                .contains("-XX:MaxNewSize=" + young);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-Xmx3g"})
+    void warnsOfAMemoryTotalAboveTheLimit(String options) throws Exception {
+        inContainerOf2GiB();
+        Path helenus = launcher("helenus");
+
+        assertThat(run(helenus, onFakeHost(options), "server", "--set=memory_total=3GiB").err())
+                .contains("memory_total is 3072MiB", "2048MiB");
+        assertThat(run(helenus, onFakeHost(options), "server", "--set=memory_total=2GiB").err())
+                .isEmpty();
+    }
+
+    private void inContainerOf2GiB() throws IOException {
+        write(directory.resolve("proc/self/status"), "Cpus_allowed_list:\t0-95\n");
+        write(directory.resolve("proc/self/cgroup"), "3:cpu,cpuacct:/\n0::/pod/node\n");
+        write(directory.resolve("sys/fs/cgroup/memory.max"), "2147483648\n");
+        write(directory.resolve("sys/fs/cgroup/cpu/cpu.cfs_period_us"), "100000\n");
+    }
+
     private Map<String, String> onFakeHost(String options) {
         return Map.of(
                 "HELENUS_JAVA_HOME",
@@ -380,8 +423,8 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"17.0.15", "2.5", "250", "26-ea"})
-    void refusesAnotherVersion(String version) throws Exception {
+    @ValueSource(strings = {"17.0.15", "2.5", "24-ea", "1.8.0_402", "x"})
+    void refusesAnOlderVersion(String version) throws Exception {
         Path other = fakeJdk("other", version);
 
         Result result =
@@ -395,11 +438,25 @@ class LauncherTest {
     }
 
     @Test
-    void buildsWhatIsMissing() throws Exception {
+    void runsANewerJavaWithAWarningAndWithoutCaches() throws Exception {
+        Path _ = Files.createFile(home.resolve("tools/target/server.aot"));
+        String newer = fakeJdk("newer", "26-ea").toString();
+
+        Result result = run(launcher("helenus"), Map.of("HELENUS_JAVA_HOME", newer), "server");
+
+        assertThat(result.err()).startsWith("Warning: '" + newer + "' is Java 26").hasLineCount(1);
+        assertThat(result.out()).startsWith(newer + "/bin/java").noneMatch(o -> o.contains("AOT"));
+        Map<String, String> both =
+                Map.of("JAVA_HOME", newer, "PATH", jdk + "/bin:" + System.getenv("PATH"));
+        assertThat(run(launcher("helenus"), both, "server").out()).startsWith(jdk + "/bin/java");
+    }
+
+    @Test
+    void buildsWhatIsMissingWithTheChosenJdk() throws Exception {
         Path target = home.resolve("tools").resolve("target");
         Files.delete(target.resolve(TOOLS_JAR));
         Path bin = Files.createDirectories(directory.resolve("maven"));
-        script(bin.resolve("mvn"), "echo \"$@\" && touch tools/target/" + TOOLS_JAR);
+        script(bin.resolve("mvn"), "echo \"$JAVA_HOME $*\" && touch tools/target/" + TOOLS_JAR);
         Map<String, String> variables = new HashMap<>(withJdk());
         variables.put("PATH", bin + File.pathSeparator + System.getenv("PATH"));
 
@@ -411,7 +468,7 @@ class LauncherTest {
         assertThat(result.out()).contains("io.helenus.tools.Main", "version");
         assertThat(target.resolve("build.log"))
                 .content(StandardCharsets.UTF_8)
-                .isEqualTo("-q -Dmaven.test.skip -pl tools -am package\n");
+                .isEqualTo(jdk + " -q -Dmaven.test.skip -pl tools -am package\n");
     }
 
     @Test
