@@ -12,14 +12,14 @@ class CqlFormatterPropertyTest {
     @Property(tries = 20_000, seed = "1")
     void treesSurviveTheirText(@ForAll long seed) {
         CqlStatement statement = new StatementGenerator(new SplittableRandom(seed)).statement();
-        String text = StatementFormatter.format(statement);
+        String text = CqlFormatter.format(statement);
         assertThat(parsed(text)).as(text).isEqualTo(statement);
     }
 
     @Property(tries = 5_000, seed = "1")
     void theirTextNeedsTheCheapPassOnly(@ForAll long seed) {
         CqlStatement statement = new StatementGenerator(new SplittableRandom(seed)).statement();
-        String text = StatementFormatter.format(statement);
+        String text = CqlFormatter.format(statement);
         assertThat(CqlParser.parsesBySll(text)).as(text).isTrue();
     }
 

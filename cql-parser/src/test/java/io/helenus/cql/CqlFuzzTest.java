@@ -165,7 +165,7 @@ class CqlFuzzTest {
 
     private static void check(String text) {
         try {
-            String formatted = StatementFormatter.format(CqlParser.parse(text));
+            String formatted = CqlFormatter.format(CqlParser.parse(text));
             assertThat(CqlParser.parse(formatted)).as(text).isEqualTo(CqlParser.parse(text));
         } catch (CqlSyntaxException error) {
             assertThat(error.position().offset()).as(text).isBetween(0, text.length());

@@ -41,9 +41,9 @@ class CqlParserTest {
     @MethodSource("accepted")
     void acceptedStatementsSurviveFormatting(String cql) {
         CqlStatement statement = CqlParser.parse(cql);
-        String formatted = StatementFormatter.format(statement);
+        String formatted = CqlFormatter.format(statement);
         assertThat(CqlParser.parse(formatted)).as(formatted).isEqualTo(statement);
-        assertThat(StatementFormatter.format(CqlParser.parse(formatted))).isEqualTo(formatted);
+        assertThat(CqlFormatter.format(CqlParser.parse(formatted))).isEqualTo(formatted);
     }
 
     @ParameterizedTest
@@ -227,7 +227,7 @@ class CqlParserTest {
     void nestingIsBounded(Nested nested) {
         for (int depth : new int[] {1, 50, 190}) {
             CqlStatement statement = CqlParser.parse(nested.text(depth));
-            assertThat(CqlParser.parse(StatementFormatter.format(statement))).isEqualTo(statement);
+            assertThat(CqlParser.parse(CqlFormatter.format(statement))).isEqualTo(statement);
         }
         for (int depth : new int[] {201, 5_000, Effort.tries(50_000)}) {
             String cql = nested.text(depth);

@@ -78,7 +78,7 @@ class CqlWordsTest {
                         null);
         String quoted = "SELECT \"%1$s\" AS \"%1$s\" FROM \"%1$s\".\"%1$s\"".formatted(lower);
         assertThat(CqlParser.parse(quoted)).isEqualTo(expected);
-        assertThat(CqlParser.parse(StatementFormatter.format(expected))).isEqualTo(expected);
+        assertThat(CqlParser.parse(CqlFormatter.format(expected))).isEqualTo(expected);
         String plain = "SELECT %1$s AS %1$s FROM %1$s.%1$s".formatted(word);
         if (CqlWords.isReserved(word)) {
             assertThat(rejects(plain)).isTrue();

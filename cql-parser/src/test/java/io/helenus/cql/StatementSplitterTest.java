@@ -105,7 +105,7 @@ class StatementSplitterTest {
         List<String> statements =
                 Statements.accepted().stream()
                         .filter(cql -> !cql.contains("--") && !cql.contains("//"))
-                        .map(cql -> StatementFormatter.format(CqlParser.parse(cql)))
+                        .map(cql -> CqlFormatter.format(CqlParser.parse(cql)))
                         .toList();
         Split split = StatementSplitter.split(String.join(";\n", statements) + ";\n");
         assertThat(split.statements()).extracting(Statement::text).isEqualTo(statements);

@@ -10,7 +10,11 @@ public sealed interface Relation {
             implements Relation {}
 
     /// `column [NOT] IN values`
-    record In(Identifier column, boolean negated, InValues values) implements Relation {}
+    record In(Identifier column, boolean negated, InValues values) implements Relation {
+        public In(Identifier column, InValues values) {
+            this(column, false, values);
+        }
+    }
 
     /// `column IS NOT NULL`
     record IsNotNull(Identifier column) implements Relation {}
@@ -40,6 +44,10 @@ public sealed interface Relation {
     record InTuple(List<Identifier> columns, boolean negated, InValues values) implements Relation {
         public InTuple {
             columns = List.copyOf(columns);
+        }
+
+        public InTuple(List<Identifier> columns, InValues values) {
+            this(columns, false, values);
         }
     }
 

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 ///         .set("native_transport_port", "9043")
 ///         .build();
 /// ```
-public final class Settings {
+public final class Settings extends SettingAccessors {
     private final SettingValues values;
     private final List<SettingNote> notes;
 
@@ -202,6 +202,7 @@ public final class Settings {
     }
 
     /// The configured value of a setting, or its default.
+    @Override
     public <T> T get(Setting<T> setting) {
         return values.get(setting);
     }
@@ -448,12 +449,6 @@ public final class Settings {
                 get(Setting.USER_DEFINED_FUNCTIONS_WARN_TIMEOUT),
                 get(Setting.USER_DEFINED_FUNCTIONS_FAIL_TIMEOUT),
                 values.machine().heapBytesMax());
-    }
-
-    /// A limit of 0 is no limit.
-    private long bytesMax(Setting<Long> limit) {
-        long bytes = get(limit);
-        return bytes == 0 ? Long.MAX_VALUE : bytes;
     }
 
     public int compactionThroughputMiB() {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Decides which tables to flush, and when; [TableFlusher] performs the flush. Also tracks whether flushes are
 /// failing, in which case a wait for memtable memory might never end. Called on any thread that may take a lock;
 /// event loops only check whether flushing is stuck.
-final class FlushScheduler implements MemtableMemory.Flusher {
+public final class FlushScheduler implements MemtableMemory.Flusher {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final StorageEngine engine;

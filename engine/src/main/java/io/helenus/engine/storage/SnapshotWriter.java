@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Links the files of a table into snapshots and backups. Any thread that may do I/O.
-final class SnapshotWriter {
+public final class SnapshotWriter {
     private final TableStore table;
     private final StorageFiles files;
 
@@ -23,7 +23,7 @@ final class SnapshotWriter {
     }
 
     /// As [TableStore#snapshot].
-    Path snapshot(String tag, @Nullable Duration timeToLive) throws IOException {
+    public Path snapshot(String tag, @Nullable Duration timeToLive) throws IOException {
         Instant now = table.engine().resources().now();
         Instant expiresAt = timeToLive == null ? null : now.plus(timeToLive);
         synchronized (table.tracker().fileLock()) {

@@ -527,7 +527,7 @@ public final class StorageEngine implements AutoCloseable {
         return memory;
     }
 
-    FlushScheduler flushes() {
+    public FlushScheduler flushes() {
         return flushes;
     }
 
@@ -607,5 +607,15 @@ public final class StorageEngine implements AutoCloseable {
 
     public Instant now() {
         return resources.now();
+    }
+
+    @Deprecated
+    public MemtableReaders readers() {
+        return resources.readers();
+    }
+
+    @Deprecated
+    public VectorMemory vectorMemory() {
+        return resources.vectorMemory();
     }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One table's data on this node: the entry point for its reads, flushes, truncations and changes of files. Its [Tracker]
 /// has the memtables and SSTables, and the locks under which they change. Any thread may read and write.
-public final class TableStore {
+public final class TableStore extends TableStoreCompatibility {
     /// The log of a table's change feed. Any thread.
     public interface ChangeLog {
         /// @throws IllegalStateException if the log could not be opened
@@ -376,7 +376,7 @@ public final class TableStore {
         }
     }
 
-    CountedMemtable newMemtable() {
+    public CountedMemtable newMemtable() {
         return engine.memory().newMemtable(engine.nanoTime(), settings.indexes());
     }
 
@@ -523,6 +523,13 @@ public final class TableStore {
         return damaged.recheck(sstable);
     }
 
+    /// Reads all of a pinned SSTable, which stays in service. One that is corrupt is marked, as by [#recheck].
+    ///
+    /// @return what is damaged; null if nothing is
+    public @Nullable String verify(SSTable sstable) throws IOException {
+        return damaged.verify(sstable);
+    }
+
     /// Gives a damaged file up: it leaves the table and is kept in `lost+found`. If other replicas can restore its
     /// token range, that is [missing][#missingRanges] until they have. Otherwise its rows are lost, and so are its
     /// deletions: what they deleted may come back.
@@ -545,7 +552,7 @@ public final class TableStore {
         return copies.snapshot(tag, timeToLive);
     }
 
-    SnapshotWriter copies() {
+    public SnapshotWriter copies() {
         return copies;
     }
 
@@ -596,27 +603,5 @@ public final class TableStore {
             }
         }
         return found;
-    }
-
-    // ---- Only for programs that were compiled against release 0.3
-
-    public long activeBytes() {
-        return tracker.view().active().bytes();
-    }
-
-    public Object fileLock() {
-        return tracker.fileLock();
-    }
-
-    public Object viewLock() {
-        return tracker.viewLock();
-    }
-
-    public void setReplayPosition(long position) throws IOException {
-        tracker.setReplayPosition(position);
-    }
-
-    public void reportDamage(Path file, RuntimeException damage) {
-        engine.listener().onDamage(this, file, damage);
     }
 }

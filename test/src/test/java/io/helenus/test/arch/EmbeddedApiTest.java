@@ -2,6 +2,8 @@ package io.helenus.test.arch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.query.ExecutionState;
+import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.junit.HelenusTest;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Checks that the embedded API is compatible with every release. `embedded-api.txt` has the stable types, and the
+/// Checks that the embedded API and the parser are compatible with every release. `embedded-api.txt` has the stable types, and the
 /// [PublicMembers] that they had in any release. `-Dhelenus.record-api=true` adds the current ones, and removes none.
 class EmbeddedApiTest {
     private static final Path ROOT = Path.of(System.getProperty("helenus.root", ".."));
@@ -49,8 +51,11 @@ class EmbeddedApiTest {
         }
         List<String> lines = new ArrayList<>();
         for (var type : RELEASED.entrySet()) {
+            Set<String> internal =
+                    type.getKey().equals(Request.class.getName()) ? PublicMembers.of(ExecutionState.class) : Set.of();
             PublicMembers.of(Class.forName(type.getKey())).stream()
                     .filter(EmbeddedApiTest::namesOnlyStableTypes)
+                    .filter(member -> !internal.contains(member))
                     .forEach(type.getValue()::add);
             lines.add(type.getKey());
             type.getValue().forEach(member -> lines.add("  " + member));
@@ -76,6 +81,13 @@ class EmbeddedApiTest {
         assertThat(missing).as("released API that was removed or changed").isEmpty();
     }
 
+    @Test
+    void aRequestDeclaresNoInternalFields() {
+        assertThat(Request.class.getDeclaredFields())
+                .as("execution state belongs in ExecutionState")
+                .allMatch(field -> namesOnlyStableTypes(field.getGenericType().getTypeName()));
+    }
+
     @ParameterizedTest
     @ValueSource(
             classes = {RequestHandler.Completion.class, WriteCallback.class, HelenusTest.class})
@@ -88,6 +100,7 @@ class EmbeddedApiTest {
         assertThat(Files.readString(ROOT.resolve("tools/manual/reference/stability.md")))
                 .contains(
                         RELEASED.keySet().stream()
+                                .filter(name -> !name.startsWith("io.helenus.cql.ast."))
                                 .map(name -> "`" + name.replaceAll(".*\\.|\\$.*", "") + "`")
                                 .toList());
     }
