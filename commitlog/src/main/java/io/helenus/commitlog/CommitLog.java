@@ -208,7 +208,8 @@ public final class CommitLog implements AutoCloseable {
         }
         segment.advanceTo(end);
         long position = LogPosition.of(segment.id, end);
-        tailPosition.setRelease(position); // pairs with getAcquire in position()
+        // Volatile: a flush that reads an older position has set a flag that this writer must see.
+        tailPosition.set(position);
         return position;
     }
 
@@ -294,7 +295,7 @@ public final class CommitLog implements AutoCloseable {
 
     /// The position of the last record. Bytes up to here are in the log, maybe not on disk.
     public long position() {
-        return tailPosition.getAcquire();
+        return tailPosition.get();
     }
 
     /// Everything up to here is on disk.

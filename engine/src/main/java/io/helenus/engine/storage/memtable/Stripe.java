@@ -76,8 +76,9 @@ final class Stripe {
     // Set with release by the holder, read by anyone.
     private long published;
 
-    /// Range deletions by their numbers; a partition knows its own. Number 0 is nobody's.
-    private @Nullable Version<RangeDeletions>[] deletions = versions(0);
+    /// Range deletions by their numbers; a partition knows its own. Number 0 is unused. Volatile, because a reader of an
+    /// old number may load a grown array, and must see the elements that were copied to it.
+    private volatile @Nullable Version<RangeDeletions>[] deletions = versions(0);
 
     // Synchronized by themselves.
     private volatile int busy;

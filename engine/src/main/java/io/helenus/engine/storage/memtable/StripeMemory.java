@@ -220,7 +220,9 @@ final class StripeMemory {
         }
         byte[][] moreArrays = Arrays.copyOf(arrays, 2 * chunks);
         int[] moreStarts = Arrays.copyOf(starts, 2 * chunks);
-        VarHandle.releaseFence(); // readers of older chunks may use the copies at once
+        // Readers of older chunks may use the copies at once. They need no fence: the load of an
+        // element depends on that of the table, which is how HotSpot orders final fields too.
+        VarHandle.releaseFence();
         arrays = moreArrays;
         starts = moreStarts;
         lengths = Arrays.copyOf(lengths, 2 * chunks);
