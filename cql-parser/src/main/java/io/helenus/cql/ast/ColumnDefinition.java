@@ -18,7 +18,8 @@ public record ColumnDefinition(
     }
 
     /// A column without constraints.
-    public ColumnDefinition(Identifier name, TypeName type, boolean isStatic, @Nullable ColumnMask mask) {
+    public ColumnDefinition(
+            Identifier name, TypeName type, boolean isStatic, @Nullable ColumnMask mask) {
         this(name, type, isStatic, mask, List.of());
     }
 }

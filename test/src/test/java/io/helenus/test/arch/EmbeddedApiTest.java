@@ -52,7 +52,9 @@ class EmbeddedApiTest {
         List<String> lines = new ArrayList<>();
         for (var type : RELEASED.entrySet()) {
             Set<String> internal =
-                    type.getKey().equals(Request.class.getName()) ? PublicMembers.of(ExecutionState.class) : Set.of();
+                    type.getKey().equals(Request.class.getName())
+                            ? PublicMembers.of(ExecutionState.class)
+                            : Set.of();
             PublicMembers.of(Class.forName(type.getKey())).stream()
                     .filter(EmbeddedApiTest::namesOnlyStableTypes)
                     .filter(member -> !internal.contains(member))

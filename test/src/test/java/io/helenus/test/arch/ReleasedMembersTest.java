@@ -29,9 +29,23 @@ class ReleasedMembersTest {
         Select parsed = (Select) CqlParser.parse(text);
         var in = (Relation.In) parsed.where().getFirst();
         var tuple = (Relation.InTuple) parsed.where().getLast();
-        List<Relation> where = List.of(new Relation.In(in.column(), in.values()), new Relation.InTuple(tuple.columns(), tuple.values()));
+        List<Relation> where =
+                List.of(
+                        new Relation.In(in.column(), in.values()),
+                        new Relation.InTuple(tuple.columns(), tuple.values()));
 
-        Select built = new Select(false, false, parsed.selection(), parsed.table(), where, List.of(), List.of(), null, parsed.limit(), false);
+        Select built =
+                new Select(
+                        false,
+                        false,
+                        parsed.selection(),
+                        parsed.table(),
+                        where,
+                        List.of(),
+                        List.of(),
+                        null,
+                        parsed.limit(),
+                        false);
 
         assertThat(built).isEqualTo(parsed);
         assertThat(CqlFormatter.format(built)).isEqualTo(text);
@@ -41,10 +55,16 @@ class ReleasedMembersTest {
     @Test
     void aProgramInspectsAndVerifiesATable() throws IOException {
         try (Helenus node = Helenus.embedded().dataDirectory(directory).start()) {
-            node.session().execute("CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
+            node.session()
+                    .execute(
+                            "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
             node.session().execute("CREATE TABLE k.t (k int PRIMARY KEY)");
             node.session().execute("INSERT INTO k.t (k) VALUES (1)");
-            TableStore table = node.storage().tables().stream().filter(each -> each.name().keyspace().equals("k")).findFirst().orElseThrow();
+            TableStore table =
+                    node.storage().tables().stream()
+                            .filter(each -> each.name().keyspace().equals("k"))
+                            .findFirst()
+                            .orElseThrow();
             assertThat(table.view().active().isEmpty()).isFalse();
             table.flush().join();
             SSTable sstable = table.sstables().getFirst();
