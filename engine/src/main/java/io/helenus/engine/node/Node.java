@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.node.maintenance.RollbackRecovery;
 import io.helenus.engine.cluster.clock.ClockWatch;
 import io.helenus.engine.cluster.disk.DiskMeter;
 import io.helenus.engine.cluster.gossip.GossipService;
@@ -77,6 +78,7 @@ public final class Node implements AutoCloseable {
     private final NodeViewBuilds views;
     private final NodeQueries queries;
     private final NodeRepair repair;
+    private final RollbackRecovery rollback;
     private final NodeAdmin admin;
     private final SafeStop safeStop;
 
@@ -168,6 +170,7 @@ public final class Node implements AutoCloseable {
 
         // Background jobs and administration. They close before the metadata service ends.
         repair = services.add("repair", new NodeRepair(node, options.cluster().repair()));
+        rollback = services.add("rollback recovery", newRollbackRecovery());
         services.add("backups", new BackupWiring(node, files.location(), opened.archive()));
         services.add("restores", restore);
         admin =
@@ -201,7 +204,7 @@ public final class Node implements AutoCloseable {
                 views.status(),
                 repair.service(),
                 automation.standby(),
-                List.of(replicas, hints, node.disks(), automation.standby()),
+                List.of(replicas, rollback, hints, node.disks(), automation.standby()),
                 services::connect);
         upkeep.finishBatches(node.coordinator());
         services.add("cold storage", new NodeColdStorage(node, files));
@@ -209,6 +212,15 @@ public final class Node implements AutoCloseable {
         catalog.setVirtualTables(
                 NodeVirtualTables.of(node.schemas()::current, services.virtualTables()));
         opened.prepared().restore(queries.processor()); // some read the virtual tables
+    }
+
+    private RollbackRecovery newRollbackRecovery() throws IOException {
+        return new RollbackRecovery(
+                node,
+                opened.counterShards(),
+                opened.agreed().restoreGuard(),
+                peers::transfers,
+                repair.service()::pull);
     }
 
     /// Opens the ports, joins the cluster and starts the services.
@@ -226,6 +238,7 @@ public final class Node implements AutoCloseable {
             peers.listen(node, access.streamSecurity());
         }
         metadata.servingStop().requireServing();
+        rollback.awaitPeers();
         serveClients();
         metadata.serving(nativeAddress());
         if (peers.isAlone()) {

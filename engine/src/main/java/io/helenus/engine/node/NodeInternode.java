@@ -267,6 +267,7 @@ final class NodeInternode implements Internode, AutoCloseable {
         messages.start();
         messenger = messages;
         gossip = made;
+        peers.messagingStarted();
         if (!hasOthers()) {
             made.join(agreed.service().state().clusterId());
         }

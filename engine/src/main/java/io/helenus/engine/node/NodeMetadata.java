@@ -263,6 +263,10 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         return stopped == null ? dataRefusal : "This node has stopped serving: " + stopped;
     }
 
+    RestoreGuard restoreGuard() {
+        return restoreGuard;
+    }
+
     /// Takes the node out of service.
     ServingStop servingStop() {
         return servingStop;

@@ -1,5 +1,8 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
+import io.helenus.engine.replication.counter.OwnShards;
+import io.helenus.engine.replication.sync.RepairTopology;
 import io.helenus.commitlog.CommitLog;
 import io.helenus.commitlog.CommitLogEnvironment;
 import io.helenus.commitlog.LogAgent;
@@ -131,6 +134,25 @@ final class NodeStorage {
             ArchiveDirectory.discard(files.storage(), directory);
         }
         return null;
+    }
+
+    /// Call it before [#replay], so that a shutdown saves the shards after it has closed the commit log.
+    OwnShards loadCounterShards(NodeMetadata metadata, MetadataFiles files) throws IOException {
+        OwnShards shards = new OwnShards(files, environment.random());
+        ClusterMetadata cluster = metadata.service();
+        shards.load(
+                engine,
+                new RepairTopology(cluster::current, cluster.hostId()),
+                metadata.restoreGuard().isRestored()
+                        || options.settings().get(Setting.COMMITLOG_IGNORE_REPLAY_ERRORS));
+        parts.add(
+                "counter shards",
+                () -> {
+                    if (!parts.hasFailed()) {
+                        shards.saveClean();
+                    }
+                });
+        return shards;
     }
 
     /// Opens the commit log and applies what it holds. Takes writes from then on.

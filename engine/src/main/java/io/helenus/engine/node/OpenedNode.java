@@ -1,9 +1,9 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.replication.counter.OwnShards;
 import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.cql.CqlParser;
-import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.disk.DiskMeter;
 import io.helenus.engine.cluster.disk.DiskUsage;
@@ -41,7 +41,6 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.encryption.EncryptionAtRest;
 import io.helenus.engine.storage.encryption.KeyUsage;
 import io.helenus.engine.storage.files.NioStorageFiles;
-import io.helenus.engine.storage.metadatalog.CounterShardId;
 import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import io.helenus.engine.storage.metadatalog.MetadataLog;
 import io.helenus.engine.udf.FunctionRuntime;
@@ -56,7 +55,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Random;
-import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +79,7 @@ record OpenedNode(
         NodeCompaction compacting,
         NodeMetadata agreed,
         NodeTimestamps timestamps,
-        UUID counterShard,
+        OwnShards counterShards,
         SavedStatements prepared,
         FunctionRuntime functions,
         SchemaService definitions,
@@ -103,7 +101,6 @@ record OpenedNode(
         takeDirectories(options, files, parts);
         NodeThreads threads = openThreads(options, nanoTime, parts, ports);
         BackgroundTasks tasks = new BackgroundTasks(NodeThreads.timer(threads.ticks()), nanoTime);
-        CounterShardId shardId = parts.add("counter shard", new CounterShardId());
         FailureGuard guard = newGuard(options, threads);
         StorageLog events = new StorageLog(guard, nanoTime);
         NodeStorage stored =
@@ -160,6 +157,7 @@ record OpenedNode(
                                 wallMicros,
                                 timeUuids,
                                 functions));
+        OwnShards shards = stored.loadCounterShards(agreed, metadataFiles);
         stored.replay(archive);
         guard.requireSound();
         definitions.afterReplay();
@@ -177,21 +175,13 @@ record OpenedNode(
                 compacting,
                 agreed,
                 timestamps,
-                shardId.claim(metadataFiles, unusedShard(agreed.service(), random)),
+                shards,
                 prepared,
                 functions,
                 definitions,
                 timeUuids,
                 archive,
                 newScheduler(options, environment, agreed, ports.loops(), threads));
-    }
-
-    /// A node that is new or alone can use its host id.
-    private static UUID unusedShard(ClusterMetadata metadata, SecureRandom random) {
-        ClusterState state = metadata.current();
-        return state == null || state.nodes().size() == 1
-                ? metadata.hostId()
-                : new UUID(random.nextLong(), random.nextLong());
     }
 
     /// Also opens the metrics port, so that the liveness probe succeeds during a long replay.
@@ -254,7 +244,7 @@ record OpenedNode(
                 new CoordinatorEnvironment(
                         options.addressForNodes(),
                         definitions.hostId(),
-                        counterShard,
+                        counterShards.selector(replicas.replicas()),
                         clock,
                         environment.nanoTime(),
                         loops.timer(timer()),

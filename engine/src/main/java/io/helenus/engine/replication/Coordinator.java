@@ -1,5 +1,6 @@
 package io.helenus.engine.replication;
 
+import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.commitlog.CommitLogException;
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.messaging.Messenger;
@@ -75,6 +76,10 @@ public final class Coordinator {
     /// See [io.helenus.engine.replication.replica.ReplicaWriter#acceptOnlyDeletions].
     public void acceptOnlyDeletions(@Nullable String reason) {
         parts.writes.acceptOnlyDeletions(reason);
+    }
+
+    public RecoveryGate recoveryGate() {
+        return parts.recoveryGate;
     }
 
     public Batchlog batchlog() {

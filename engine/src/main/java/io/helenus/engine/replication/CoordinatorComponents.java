@@ -1,5 +1,6 @@
 package io.helenus.engine.replication;
 
+import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.engine.cluster.clock.ClockProbe;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
@@ -46,6 +47,7 @@ final class CoordinatorComponents {
     final ClientErrors failures;
     final PartitionLocks queues;
     final CounterClock counterClock;
+    final RecoveryGate recoveryGate;
     final DurabilityBarrier barrier;
     final CounterLeader counters;
     final PartitionRateLimiter rateLimiter;
@@ -84,12 +86,14 @@ final class CoordinatorComponents {
         // This node as a replica.
         queues = environment.newLocks(environment.timeouts().write());
         failures = new ClientErrors(environment.self());
-        counterClock = new CounterClock(environment.counterShard(), wallMicros);
+        counterClock =
+                new CounterClock(environment.hostId(), environment.counterShards(), wallMicros);
         environment.clock().track(counterClock);
         barrier = new DurabilityBarrier(storage, environment);
         counters = newCounterLeader(coordinator);
         rateLimiter = new PartitionRateLimiter(replicas::others, nanoTime, environment.timer());
-        reader = new ReplicaReader(storage, environment.readers());
+        recoveryGate = new RecoveryGate(environment.timer(), nanoTime);
+        reader = new ReplicaReader(storage, environment.readers(), recoveryGate);
         baseTables = new BaseTableWriter(storage, environment);
         admission =
                 new ReplicaAdmission(storage, environment.epochs(), nanoTime, environment.timer());
@@ -130,7 +134,8 @@ final class CoordinatorComponents {
         changeOrder.resolveWith(
                 ChangeHold.Kind.LWT, LwtHolds.resolver(paxos, environment.tables()));
         transactions = new Transactions(storage, environment, paxos);
-        changeReader = new ChangeReader(storage, calls, changeOrder, environment.readers());
+        changeReader =
+                new ChangeReader(storage, calls, changeOrder, environment.readers(), recoveryGate);
         server = newServer(acceptor);
     }
 

@@ -175,7 +175,7 @@ final class Counters {
         return new CoordinatorEnvironment(
                 self,
                 hostId,
-                hostId,
+                (_, _) -> hostId.getMostSignificantBits(),
                 ClockGuard.trusting(wallMicros),
                 () -> 1_000 * wallMicros.getAsLong(),
                 (_, _) -> {}, // nothing times out

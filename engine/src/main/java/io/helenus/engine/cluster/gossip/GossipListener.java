@@ -5,6 +5,9 @@ import io.helenus.gossip.exchange.GossipEffect.DownReason;
 
 /// Receives gossip events about other nodes. Called on the gossip service's serial executor; must not block.
 public interface GossipListener {
+    /// Messages can be sent from now on. Precedes all other events.
+    default void messagingStarted() {}
+
     /// A node that was not known.
     default void discovered(Endpoint endpoint, long generation) {}
 

@@ -124,6 +124,11 @@ public final class PeerDirectory implements GossipListener {
     }
 
     @Override
+    public void messagingStarted() {
+        tell(GossipListener::messagingStarted);
+    }
+
+    @Override
     public void discovered(Endpoint endpoint, long generation) {
         gossiped.put(endpoint, new Gossiped(generation));
         tell(each -> each.discovered(endpoint, generation));

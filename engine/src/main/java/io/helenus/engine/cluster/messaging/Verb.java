@@ -90,6 +90,8 @@ public enum Verb {
     PEER_VIEW(201, false, Duration.ofSeconds(10)),
     /// Since version 7: bytes and requests by token; see [io.helenus.engine.maintenance.balance].
     RING_LOAD(202, false, Duration.ofMinutes(1)),
+    /// Since version 8: witness the state of a data directory; see [io.helenus.engine.cluster.lineage].
+    LINEAGE(203, true, Duration.ofSeconds(5)),
     /// A request of [io.helenus.engine.maintenance.topology].
     FETCH_ROWS(20, false, Duration.ofSeconds(10));
 

@@ -155,7 +155,7 @@ public final class MetadataService implements ClusterMetadata {
         upgrade.check();
     }
 
-    /// Declares, after [#restore] and before [#connect], that the log is from a copy. The node does not vote
+    /// Declares, after [#restore], that the log is from a copy. The node does not vote
     /// until it has rebuilt its votes from the other members.
     ///
     /// @param recovered runs on the applier once that is durable

@@ -14,6 +14,7 @@ public final class RestoreGuard implements ClusterListener {
 
     private final RestoreDetector detector;
     private final MetadataService service;
+    private volatile boolean isRestored;
 
     public RestoreGuard(RestoreDetector detector, MetadataService service) {
         this.detector = detector;
@@ -32,9 +33,24 @@ public final class RestoreGuard implements ClusterListener {
                             + " have forgotten metadata votes. It does not vote until all other metadata members"
                             + " have responded; {} exists until then (see manual/operate/snapshots.md)",
                     detector.describeMarker());
+            isRestored = true;
             service.recoverVotes(this::recovered);
         }
         changed(null, state);
+    }
+
+    /// Whether this process has found that the directory is a copy.
+    public boolean isRestored() {
+        return isRestored;
+    }
+
+    /// A peer has seen a later state of this node. Blocks for an fsync.
+    public void rolledBack() throws IOException {
+        if (!isRestored) {
+            detector.mark();
+            isRestored = true;
+            service.recoverVotes(this::recovered);
+        }
     }
 
     private void recovered() {

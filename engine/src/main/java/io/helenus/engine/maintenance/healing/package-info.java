@@ -6,6 +6,7 @@
 /// | `TableHealing` | heals the damaged and discarded SSTables of one table |
 /// | `SSTableDamage` | finds the token ranges that an SSTable cannot serve |
 /// | `ReplicaRefetch` | chooses the replicas for those ranges and streams from them |
+/// | `RollbackCatchUp` | copies what a rollback of the whole data directory has lost ([io.helenus.engine.cluster.lineage]) |
 ///
 /// # Steps
 ///

@@ -142,7 +142,7 @@ public final class Transfer implements AutoCloseable {
         }
     }
 
-    boolean isCancelled() {
+    public boolean isCancelled() {
         return isCancelled;
     }
 

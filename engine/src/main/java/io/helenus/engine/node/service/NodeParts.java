@@ -13,6 +13,7 @@ public final class NodeParts implements AutoCloseable {
     private record Part(String name, AutoCloseable closing) {}
 
     private final Deque<Part> parts = new ArrayDeque<>(); // the last one first
+    private boolean hasFailed;
 
     /// @return what was started
     public <T extends AutoCloseable> T add(String name, T started) {
@@ -31,6 +32,11 @@ public final class NodeParts implements AutoCloseable {
         parts.push(part);
     }
 
+    /// Whether closing a part has failed so far.
+    public boolean hasFailed() {
+        return hasFailed;
+    }
+
     /// Ends the parts in the reverse order of their start, and goes on if one of them fails. An interruption
     /// waits until all have ended: it would close the files before the last force.
     @Override
@@ -42,7 +48,9 @@ public final class NodeParts implements AutoCloseable {
                 part.closing().close();
             } catch (InterruptedException e) {
                 interrupted = true;
+                hasFailed = true;
             } catch (Exception e) {
+                hasFailed = true;
                 LOG.error("Closing the {} failed", part.name(), e);
             }
         }

@@ -5,6 +5,7 @@
 /// |---|---|
 /// | `ReplicatedCounterWrites` | chooses the leader and forwards the increment to it |
 /// | `CounterLeader` | applies increments to this node's shards |
+/// | `OwnShards`, `TableShards`, `SavedShards` | select these shards, and pass them to the next process |
 ///
 /// 1. The coordinator chooses one replica as the leader: itself if it is a replica, else the nearest.
 /// 2. The leader takes the partition lock, reads its own shard, adds the increment
@@ -18,6 +19,32 @@
 ///
 /// Called by `Coordinator`, and by `ReplicaServer` for forwarded increments, on any thread. An increment runs within
 /// the call if its partitions are unlocked and its shards are in memory, and otherwise on an executor.
+///
+/// # Which shard a node continues
+///
+/// A total that is computed from a stale one supersedes the right one on all replicas. So **a node continues a shard only for
+/// tokens whose rows it has held without interruption** since the shard was last known to be complete there.
+///
+/// | event | the node's shard |
+/// |---|---|
+/// | cleanup removes rows | new for their tokens. Storage reports this, so it does not matter why the range was lost |
+/// | `TRUNCATE`; a corrupt SSTable is given up | new for the table |
+/// | clean restart | continued once peers confirm the start ([io.helenus.engine.cluster.lineage]); a temporary one until then |
+/// | crash | retired. A later crash reuses it if all replicas have been repaired in between |
+/// | copied or rolled-back directory | new |
+///
+/// Confirmed restarts therefore add no shard, and crashes only as many as occur between two repairs. The only replica of a
+/// token uses a fixed shard, because no other node can have a later total.
+///
+/// # `metadata/counter-shards`
+///
+/// Written at startup, and with the clean flag at shutdown. Losing it costs a new shard.
+///
+/// | part | fields, as in [io.helenus.engine.cluster] |
+/// |---|---|
+/// | file | u8 version (1) · list of tables · u32 CRC32C |
+/// | table | id · flag clean · i64 last truncation · i64 highest SSTable generation · shards · list of (retired shards · i64 ms) |
+/// | shards | list of (i64 last token · i64 first half of the shard id) |
 @NullMarked
 package io.helenus.engine.replication.counter;
 

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.paxos;
 
+import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.replication.replica.PartitionLocks;
@@ -106,7 +107,11 @@ public final class PaxosAcceptor {
             asker.failed(e);
             return;
         }
-        new ServedRequest(question, table, asker).begin();
+        if (ranges.gate().admits(question.table(), RecoveryGate.Use.PAXOS)) {
+            new ServedRequest(question, table, asker).begin();
+        } else {
+            ranges.gate().defer(asker, () -> ask(payload, asker));
+        }
     }
 
     /// One prepare or propose request.

@@ -11,15 +11,15 @@ import java.util.function.LongSupplier;
 /// a node that lost the end of its commit log does not reuse a value that other nodes have seen. A shard that a wrong
 /// clock has left in the future continues from its own value, without advancing the others. Any thread.
 public final class CounterClock implements IssuedTimes {
-    final long nodeHigh;
+    final ShardSelector shards;
     final long nodeLow;
     private final LongSupplier wallMicros;
     private final AtomicLong latest = new AtomicLong();
 
     /// @param wallMicros microseconds since 1970
-    public CounterClock(UUID shardId, LongSupplier wallMicros) {
-        nodeHigh = shardId.getMostSignificantBits();
-        nodeLow = shardId.getLeastSignificantBits();
+    public CounterClock(UUID hostId, ShardSelector shards, LongSupplier wallMicros) {
+        this.shards = shards;
+        nodeLow = hostId.getLeastSignificantBits();
         this.wallMicros = wallMicros;
     }
 

@@ -42,6 +42,7 @@ public final class IncrementResolver {
     private final RowView row = new RowView();
     private final RowView stored = new RowView();
     private boolean hasStoredCell;
+    private long shardHigh; // of the current partition
     private final RowWriter writer = new RowWriter();
     private final ByteWriter key = new ByteWriter(128);
     private final ByteWriter position = new ByteWriter(64);
@@ -99,6 +100,7 @@ public final class IncrementResolver {
                 partition + RowKeys.PARTITION_KEY_OFFSET,
                 reader.partitionLength() - RowKeys.PARTITION_KEY_OFFSET);
         try (ReadView view = table.read(context)) {
+            shardHigh = clock.shards.shardOf(table, reader.token());
             Operation operation = reader.next();
             while (operation != Operation.END) {
                 if (operation == Operation.RANGE_DELETION) {
@@ -226,7 +228,7 @@ public final class IncrementResolver {
         writer.counterShard(
                 increment.columnId(),
                 timestamp,
-                clock.nodeHigh,
+                shardHigh,
                 clock.nodeLow,
                 clock.next(before),
                 count);
@@ -239,7 +241,7 @@ public final class IncrementResolver {
             hasStoredCell = stored.nextCell();
         }
         return hasStoredCell && cell.columnId() == columnId
-                ? CounterShards.find(stored.array(), cell, clock.nodeHigh, clock.nodeLow)
+                ? CounterShards.find(stored.array(), cell, shardHigh, clock.nodeLow)
                 : -1;
     }
 

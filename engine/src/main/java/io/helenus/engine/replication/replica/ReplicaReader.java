@@ -73,6 +73,7 @@ public final class ReplicaReader {
 
     private final StorageEngine storage;
     private final Executor readers;
+    private final RecoveryGate gate;
     private final Queue<Buffers> idle = new ConcurrentLinkedQueue<>();
 
     /// Idle buffers for reads from memory, so that event loops do not share the queue.
@@ -80,13 +81,23 @@ public final class ReplicaReader {
             new AtomicReferenceArray<>(ThreadStripes.ARRAY_LENGTH);
 
     /// @param readers run what has to wait for a disk
-    public ReplicaReader(StorageEngine storage, Executor readers) {
+    public ReplicaReader(StorageEngine storage, Executor readers, RecoveryGate gate) {
+        this.gate = gate;
         this.storage = storage;
         this.readers = readers;
     }
 
+    public RecoveryGate gate() {
+        return gate;
+    }
+
     /// Answers at once if all of it is in memory and not much, else later.
     public void ask(ReadRequest question, Requester asker) {
+        if (!gate.admits(question.table(), RecoveryGate.Use.READ)
+                && !question.grace().equals(GracePeriod.OF_SYNC)) {
+            gate.defer(asker, () -> ask(question, asker));
+            return;
+        }
         ByteWriter answer = new ByteWriter(256);
         try {
             if (answer(question, false, answer)) {

@@ -11,7 +11,8 @@
 /// | `ReplicaWriter` | applies writes to storage, with their view updates |
 /// | `ReplicaReader` | serves reads from storage |
 /// | `PartitionLocks` | serializes read-before-write operations on a partition, without blocking a thread |
-/// | `IncrementResolver`, `CounterClock` | turn counter increments into this node's shards |
+/// | `IncrementResolver`, `CounterClock`, `ShardSelector` | turn counter increments into this node's shards |
+/// | `RecoveryGate` | keeps a rolled-back replica out of quorums |
 /// | `HintSink`, `ViewMaintenance`, `ChangeFence` | interfaces to hinted handoff, view updates and change feeds, which are in higher packages |
 ///
 /// A request starts on the event loop where it arrives. A read moves to a reader thread if it needs a block from disk.

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.request;
 
+import io.helenus.engine.replication.replica.ShardSelector;
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.cluster.messaging.Timer;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param self this node's internode address, which failure responses name
 /// @param hostId of this node
-/// @param counterShard the id of the counter shards that this node adds to
+/// @param counterShards selects the counter shards that this node adds to
 /// @param clock the wall clock
 /// @param nanoTime monotonic
 /// @param timer schedules timeouts and retries
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public record CoordinatorEnvironment(
         InetSocketAddress self,
         UUID hostId,
-        UUID counterShard,
+        ShardSelector counterShards,
         ClockGuard clock,
         LongSupplier nanoTime,
         Timer timer,

@@ -154,7 +154,7 @@ public final class ReplicaSync {
             requireSameAddresses(usual);
             ReadRequest question =
                     new ReadRequest(
-                            table, ROWS_MAX, bytesMax, GracePeriod.ENDLESS, left.nextPage());
+                            table, ROWS_MAX, bytesMax, GracePeriod.OF_SYNC, left.nextPage());
             SyncPage page =
                     new SyncPage(
                             calls, storage, question, readable(usual, nodes, corrupt), isDigest);

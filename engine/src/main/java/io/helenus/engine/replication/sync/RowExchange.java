@@ -60,7 +60,7 @@ public final class RowExchange {
     public Step read(Predicate<ReplicaNode> targets) throws ReplicaSyncException {
         int bytesMax = Math.min(BYTES_MAX, calls.repairBytesMax());
         ReadRequest request =
-                new ReadRequest(table, ROWS_MAX, bytesMax, GracePeriod.ENDLESS, left.nextPage());
+                new ReadRequest(table, ROWS_MAX, bytesMax, GracePeriod.OF_SYNC, left.nextPage());
         SyncPage page = new SyncPage(calls, storage, request, nodes, false);
         SyncPage.Failure failure = page.read();
         if (failure != null) {

@@ -31,11 +31,16 @@ public final class RestoreDetector {
     /// @param epoch that the metadata log leads to
     public boolean isRestored(long epoch) throws IOException {
         if (!files.exists(MARKER) && isCopy(epoch)) {
-            files.open(MARKER).close();
-            files.forceDirectory();
+            mark();
             stamp(epoch); // so that an operator who deletes the marker is not overruled
         }
         return files.exists(MARKER);
+    }
+
+    /// Marks the directory as a copy, durably. Any thread.
+    public void mark() throws IOException {
+        files.open(MARKER).close();
+        files.forceDirectory();
     }
 
     private boolean isCopy(long epoch) throws IOException {

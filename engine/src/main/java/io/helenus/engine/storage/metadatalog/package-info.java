@@ -63,9 +63,10 @@
 /// time, or a log before that epoch, creates the empty file `restored`, which an operator may create too. It is
 /// deleted when the node has rebuilt its votes.
 ///
-/// # `counter-shard`
+/// # `counter-shards`, `lineage`
 ///
-/// A version byte, 1, and the 16 bytes of the `CounterShardId`. A clean shutdown writes it, and the next start deletes it.
+/// See [io.helenus.engine.replication.counter] and [io.helenus.engine.cluster.lineage]. The `counter-shard` of earlier releases
+/// is deleted at startup.
 ///
 /// # `prepared.log`
 ///

@@ -33,6 +33,8 @@ public final class TableVerification {
     private final VerificationFile file;
     private volatile State state = new State(VerifiedRanges.NONE, 0, 0); // set under the file lock
     private long cleanups; // guarded by the file lock
+    private long lossCount; // guarded by the file lock
+    private volatile TokenMap losses = TokenMap.constant(0); // set under the file lock
     private long savedAtMillis; // guarded by the file lock
 
     public TableVerification(Tracker table, UUID tableId, BooleanSupplier isTruncating) {
@@ -179,9 +181,16 @@ public final class TableVerification {
         return state.lapses();
     }
 
+    /// For each token, the number of the latest [#lapse] or [#forget] that covered it since the table was opened, or 0. It
+    /// changes before a read can miss the rows.
+    public TokenMap losses() {
+        return losses;
+    }
+
     /// Forgets all verifications, durably. To be called before the table loses rows.
     public void lapse() throws IOException {
         synchronized (table.fileLock()) {
+            losses = TokenMap.constant(++lossCount);
             state = new State(VerifiedRanges.NONE, state.lapses() + 1, 0);
             file.delete();
         }
@@ -194,6 +203,12 @@ public final class TableVerification {
     public void forget(List<VerifiedRange> removed) throws IOException {
         synchronized (table.fileLock()) {
             cleanups++;
+            lossCount++;
+            TokenMap lost = losses;
+            for (VerifiedRange range : removed) {
+                lost = lost.with(range.left(), range.right(), lossCount);
+            }
+            losses = lost;
             State before = state;
             VerifiedRanges rest = before.ranges().with(removed);
             if (List.copyOf(rest.all()).equals(List.copyOf(before.ranges().all()))) {

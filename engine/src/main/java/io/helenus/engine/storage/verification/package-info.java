@@ -8,6 +8,7 @@
 /// | `ReplicatedRange` | a token range with its current replicas |
 /// | `PurgeLimits` | the deletion times from which the tombstones of some SSTables are unverified |
 /// | `ChangedTokens` | finds the tokens that have unverified data |
+/// | `TokenMap` | a number for each token, such as that of its latest loss of rows |
 /// | `VerificationFile` | the file `verified` |
 ///
 /// # Arrivals and marks

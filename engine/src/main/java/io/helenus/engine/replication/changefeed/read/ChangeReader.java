@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.changefeed.read;
 
+import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.Callbacks;
@@ -25,10 +26,14 @@ public final class ChangeReader {
 
     /// @param readers run the requests of other coordinators
     public ChangeReader(
-            StorageEngine storage, ReplicaClient calls, ChangeOrder order, Executor readers) {
+            StorageEngine storage,
+            ReplicaClient calls,
+            ChangeOrder order,
+            Executor readers,
+            RecoveryGate gate) {
         this.calls = calls;
         this.order = order;
-        server = new ChangeServer(storage, readers, order);
+        server = new ChangeServer(storage, readers, order, gate);
     }
 
     /// Serves an admitted `READ_CHANGES` of another coordinator. Does not block.

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.changefeed.read;
 
+import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.replica.ReplicaReader;
@@ -37,10 +38,12 @@ final class ChangeServer {
     private final StorageEngine storage;
     private final Executor readers;
     private final ChangeOrder order;
+    private final RecoveryGate gate;
     private final Queue<ReadContext> idle = new ArrayBlockingQueue<>(CONTEXTS_KEPT);
 
     /// @param readers run the requests of other nodes
-    ChangeServer(StorageEngine storage, Executor readers, ChangeOrder order) {
+    ChangeServer(StorageEngine storage, Executor readers, ChangeOrder order, RecoveryGate gate) {
+        this.gate = gate;
         this.storage = storage;
         this.readers = readers;
         this.order = order;
@@ -53,6 +56,10 @@ final class ChangeServer {
             request = ChangesRequest.decode(payload);
         } catch (ReplicaFormatException e) {
             requester.failed(e);
+            return;
+        }
+        if (!gate.admits(request.log(), RecoveryGate.Use.CHANGE_FEED)) {
+            gate.defer(requester, () -> serve(payload, requester));
             return;
         }
         Trace trace = Trace.current();
@@ -82,6 +89,9 @@ final class ChangeServer {
         TableStore log = storage.table(logId);
         if (log == null) {
             throw new UnknownTableException(logId);
+        }
+        if (!gate.admits(logId, RecoveryGate.Use.CHANGE_FEED)) {
+            throw RecoveryGate.refusal();
         }
         ReadContext context = idle.poll();
         return new LocalChanges(

@@ -9,6 +9,9 @@ import io.helenus.sstable.model.PurgeRules;
 public record GracePeriod(long nowSeconds, int graceSeconds) implements PurgeRules {
     public static final GracePeriod ENDLESS = new GracePeriod(0, 0);
 
+    /// Endless too, and marks the reads of repair and streaming, which a replica serves even while it is catching up.
+    public static final GracePeriod OF_SYNC = new GracePeriod(0, 1);
+
     public boolean isEndless() {
         return nowSeconds == 0;
     }

@@ -10,9 +10,36 @@ final class RecoveryBugs {
                             "a counter shard continues after a power loss",
                             1,
                             "counters power-loss !synced-commit-log",
-                            "replication/CoordinatorComponents.java",
-                            "environment.counterShard()",
-                            "environment.hostId()"));
+                            "replication/replica/IncrementResolver.java",
+                            "clock.shards.shardOf(table, reader.token())",
+                            "1"),
+                    KnownBug.of(
+                            "a counter shard continues in a range that was lost",
+                            1,
+                            "counters lasting-full-disk",
+                            "storage/verification/TableVerification.java",
+                            "losses = lost;",
+                            ""),
+                    KnownBug.of(
+                            "a counter shard continues from an old directory",
+                            1,
+                            "counters vm-rollback",
+                            "replication/counter/OwnShards.java",
+                            "tables.clear();",
+                            "",
+                            "node/maintenance/RollbackRecovery.java",
+                            "table.verification().lapse();",
+                            "",
+                            "maintenance/healing/RollbackCatchUp.java",
+                            "puller.pull(table, ranges, sources, pace);",
+                            "transfers.sync().live(sources);"),
+                    KnownBug.of(
+                            "a rollback goes unnoticed",
+                            1,
+                            "vm-rollback",
+                            "cluster/lineage/Lineage.java",
+                            "seen.sequence() <= floor",
+                            "seen.sequence() >= 0"));
 
     private RecoveryBugs() {}
 }

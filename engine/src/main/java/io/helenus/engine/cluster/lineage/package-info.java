@@ -1,0 +1,55 @@
+/// Detects that a node has started from an old or cloned data directory, as after the rollback of a virtual machine.
+///
+/// | class | job |
+/// |---|---|
+/// | `Checkpoint` | names a state of a directory |
+/// | `Lineage` | the checkpoints of this directory, and those witnessed for other nodes |
+/// | `RollbackDetector` | exchanges and compares checkpoints, on the thread `helenus-lineage` |
+/// | `StateFile` | the envelope of the files `lineage` and `counter-shards` |
+///
+/// `node.maintenance.RollbackRecovery` is the caller. Nothing is stored or sent below feature level 7.
+///
+/// # Detection
+///
+/// A node fsyncs a checkpoint and then sends it to peers, its *witnesses*: to all at startup and shutdown, and to four every
+/// 2 s while it stores writes. A witness fsyncs the first checkpoint of a process before it responds, and later ones within 2 s.
+/// It replaces a checkpoint only when the node has read it. One that is not in the node's own history proves a rollback.
+///
+/// A starting node holds back quorum requests for up to 2 s while it reads the checkpoints. It then serves without the
+/// silent peers, and compares with each when it returns. The start is *confirmed* once all live peers have responded and a
+/// majority of the peers has stored it. Two such majorities overlap, so of two starts from one state at most one is confirmed
+/// without a detected rollback. Nodes that were all stopped and then copied agree with each other, and detect nothing.
+///
+/// # What a node numbers or promises from local state
+///
+/// | state | after a crash | after losing a range or an SSTable | after a rollback |
+/// |---|---|---|---|
+/// | counter shards | retired | new shard for those tokens | continued only after a confirmed start |
+/// | LWT and transaction promises and proposals | fsynced, or below `PromiseLimit` | streamed with the range; a corrupt block fails the request | no part in Paxos until copied from replicas that overlap every quorum |
+/// | acknowledged writes | commit log | streamed before reads | copied likewise; no replica reads while that runs |
+/// | metadata votes | fsynced | not affected | no vote until `AcceptorRecovery` has rebuilt them |
+/// | sibling actors | random for each process | retired | random for each process |
+/// | feed clock, fence and holds | below `ClockLimit`; holds are fsynced | copied from the sources | no feed reads until clock, holds and changes are copied |
+/// | repair verifications | recorded after an fsync | forgotten first | forgotten; repair also compares all rows if the replicas' repair ids differ |
+/// | hint files and replay offsets | new file; replay is idempotent | not affected | numbers never leave the node; later hints are lost, and repair delivers their writes |
+/// | archive positions | scoped by a random timeline id | not affected | new timeline if the store is ahead |
+/// | SSTable generations | manifest | not affected | reused, but objects are named by content |
+/// | encryption nonces | random start whenever a file is opened | not affected | the same as after a crash |
+/// | ballots, batch ids, write timestamps | wall clock | not affected | wall clock, which is compared with the peers' |
+/// | gossip generation | fsynced | not affected | raised above the one that peers know |
+///
+/// A process that is resumed from a memory snapshot passes no startup, so it detects the rollback only with its next checkpoint.
+///
+/// # Formats
+///
+/// Fields are those of [io.helenus.engine.cluster]. A checkpoint is i64 run · i64 sequence, or zeros for none.
+///
+/// | what | fields |
+/// |---|---|
+/// | `metadata/lineage` | u8 version (1) · i64 floor · list of checkpoints · flag catching up · list of (host id · checkpoint) · u32 CRC32C |
+/// | `LINEAGE` request | sender's and recipient's host id · expected checkpoint · new checkpoint, or none to read · flag catching up |
+/// | response | the stored checkpoint · flag catching up |
+@NullMarked
+package io.helenus.engine.cluster.lineage;
+
+import org.jspecify.annotations.NullMarked;

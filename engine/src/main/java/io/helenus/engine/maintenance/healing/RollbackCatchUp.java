@@ -1,0 +1,217 @@
+package io.helenus.engine.maintenance.healing;
+
+import java.util.ArrayList;
+import java.util.concurrent.CancellationException;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.HashSet;
+import io.helenus.engine.schema.KeyspaceSchema;
+import java.util.LinkedHashMap;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.helenus.engine.cluster.placement.OwnedRanges;
+import io.helenus.engine.maintenance.streaming.QuorumOverlap;
+import io.helenus.engine.maintenance.streaming.RangeSet;
+import io.helenus.engine.replication.sync.ReplicaSync;
+import io.helenus.engine.replication.sync.ReplicaSyncException;
+import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.engine.maintenance.streaming.RowPuller;
+import io.helenus.engine.schema.SchemaNames;
+import java.util.Set;
+import io.helenus.engine.replication.sync.SyncSession;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.maintenance.streaming.Transfer;
+import io.helenus.engine.maintenance.streaming.Transfers;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import io.helenus.gossip.ring.Member;
+import io.helenus.gossip.ring.Placement;
+import io.helenus.gossip.ring.TokenRange;
+
+/// Copies from the other replicas what this node has lost in one rollback of its data directory: Paxos state, change feed
+/// holds and rows. [#run] blocks, on one thread at a time; the queries are for any thread.
+public final class RollbackCatchUp {
+    private static final Logger LOG = LoggerFactory.getLogger(RollbackCatchUp.class);
+
+    /// @param down a replica that is needed and down; null if the sources overlap every quorum
+    private record Plan(Map<Set<UUID>, RangeSet> bySources, @Nullable Member down) {}
+
+    private final Transfers transfers;
+    private final RowPuller puller;
+    private final ClusterMetadata cluster;
+    private final Set<UUID> complete = ConcurrentHashMap.newKeySet(); // tables
+    private final Set<UUID> waiting = ConcurrentHashMap.newKeySet(); // tables
+    private volatile @Nullable Set<UUID> affected; // null before the first run
+    private volatile String obstacle = "";
+
+    public RollbackCatchUp(Transfers transfers, RowPuller puller) {
+        this.transfers = transfers;
+        this.puller = puller;
+        cluster = transfers.environment().cluster();
+    }
+
+    /// Whether the node again has all that it has acknowledged for a table as part of a quorum.
+    public boolean isComplete(UUID table) {
+        Set<UUID> known = affected;
+        return known != null && (!known.contains(table) || complete.contains(table));
+    }
+
+    /// Whether a table cannot catch up at present, as when a replica is down.
+    public boolean isWaiting(UUID table) {
+        return waiting.contains(table);
+    }
+
+    /// Why the last run was incomplete; empty before that.
+    public String obstacle() {
+        return obstacle;
+    }
+
+    /// @return false if it has to be called again
+    public boolean run() {
+        ClusterState state = cluster.state();
+        Map<String, Plan> plans = new TreeMap<>();
+        Set<UUID> tables = new HashSet<>();
+        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
+            if (!SchemaNames.isSystem(keyspace.name())
+                    && keyspace.replication().strategy() != ReplicationParams.Strategy.LOCAL) {
+                Plan plan = plan(state, keyspace);
+                if (!plan.bySources().isEmpty()) {
+                    plans.put(keyspace.name(), plan);
+                    tables.addAll(ids(keyspace));
+                }
+            }
+        }
+        affected = tables;
+        List<String> errors = new ArrayList<>();
+        plans.forEach((name, plan) -> {
+            KeyspaceSchema keyspace = Objects.requireNonNull(state.schema().keyspace(name));
+            String error = complete.containsAll(ids(keyspace)) ? null : catchUp(keyspace, plan);
+            if (error != null) {
+                waiting.addAll(ids(keyspace));
+                errors.add("keyspace %s: %s".formatted(name, error));
+            }
+        });
+        if (!errors.isEmpty() && !errors.getFirst().equals(obstacle)) {
+            obstacle = errors.getFirst();
+            LOG.info("Catching up after the rollback is delayed by {}; retrying", obstacle);
+        }
+        return errors.isEmpty();
+    }
+
+    private static List<UUID> ids(KeyspaceSchema keyspace) {
+        return keyspace.storedTables().stream().map(TableSchema::id).toList();
+    }
+
+    private Plan plan(ClusterState state, KeyspaceSchema keyspace) {
+        UUID self = cluster.hostId();
+        ClusterNode node = state.node(self);
+        RangeSet owned = new RangeSet(OwnedRanges.of(state, keyspace, self));
+        ReplicationParams replication = state.readBy(keyspace);
+        Placement placement = Placement.of(state.ring(), replication.onRing());
+        Map<Set<UUID>, RangeSet> bySources = new LinkedHashMap<>();
+        Member down = null;
+        for (int i = 0; node != null && i < placement.rangeCount(); i++) {
+            RangeSet ranges = owned.intersect(RangeSet.of(placement.range(i)));
+            List<Member> others =
+                    placement.naturalOfRange(i).members().stream()
+                            .filter(each ->
+                                    !each.hostId().equals(self)
+                                            && !state.operations().isWrittenOff(each.hostId()))
+                            .toList();
+            if (ranges.isEmpty() || others.isEmpty()) {
+                continue;
+            }
+            // All live replicas, because some of them may have been rolled back too.
+            List<Member> live =
+                    others.stream().filter(each -> transfers.isUp(each.endpoint())).toList();
+            if (!QuorumOverlap.holds(replication, node.location().dataCenter(), others, live)) {
+                down =
+                        others.stream()
+                                .filter(each -> !live.contains(each))
+                                .findFirst()
+                                .orElseThrow();
+            }
+            bySources.merge(
+                    new TreeSet<>(live.stream().map(Member::hostId).toList()),
+                    ranges,
+                    RangeSet::plus);
+        }
+        return new Plan(bySources, down);
+    }
+
+    /// @return the error, or null
+    private @Nullable String catchUp(KeyspaceSchema keyspace, Plan plan) {
+        if (plan.down() != null) {
+            return "replica %s is down; start, replace or remove it"
+                    .formatted(plan.down().endpoint());
+        }
+        ids(keyspace).forEach(waiting::remove);
+        ReplicaSync sync = transfers.sync();
+        Set<UUID> here = Set.of(cluster.hostId());
+        try (Transfer transfer = transfers.track("Catch-up of keyspace " + keyspace.name())) {
+            ReplicaSync.Pace pace =
+                    (_, _) -> {
+                        if (transfer.isCancelled()) {
+                            throw new CancellationException(transfer + " was cancelled");
+                        }
+                    };
+            SyncSession session = sync.begin(here);
+            List<TableSchema> tables =
+                    keyspace.storedTables().stream()
+                            .filter(table -> !complete.contains(table.id()))
+                            .toList();
+            // First, so that the rows include every commit and released hold that this state
+            // implies.
+            for (Map.Entry<Set<UUID>, RangeSet> part : plan.bySources().entrySet()) {
+                sync.copyPaxosState(
+                        tables.stream().map(TableSchema::id).toList(),
+                        part.getValue().ranges(),
+                        new ReplicaSync.Nodes(part.getKey(), here, part.getKey()),
+                        here,
+                        pace);
+                if (keyspace.tables().values().stream()
+                        .anyMatch(table -> table.changeLog() != null)) {
+                    sync.copyFeedState(part.getKey());
+                }
+            }
+            for (TableSchema table : tables) {
+                for (Map.Entry<Set<UUID>, RangeSet> part : plan.bySources().entrySet()) {
+                    pull(table, part.getValue().ranges(), part.getKey(), pace);
+                }
+                session.makeDurable();
+                complete.add(table.id());
+            }
+            return null;
+        } catch (ReplicaSyncException | CancellationException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    private void pull(
+            TableSchema table, List<TokenRange> ranges, Set<UUID> sources, ReplicaSync.Pace pace)
+            throws ReplicaSyncException {
+        if (cluster.state().schema().table(table.id()) == null) {
+            return;
+        }
+        try {
+            puller.pull(table, ranges, sources, pace);
+        } catch (ReplicaSyncException e) {
+            // Comparing pages also works around corrupt blocks.
+            LOG.debug("Cannot compare table {} by Merkle trees", table, e);
+            transfers
+                    .sync()
+                    .copyRows(
+                            table.id(),
+                            ranges,
+                            new ReplicaSync.Nodes(sources, Set.of(cluster.hostId()), sources),
+                            pace);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.helenus.engine.replication.replica;
+
+import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
+import java.util.concurrent.TimeUnit;
+import io.helenus.engine.cluster.messaging.Timer;
+import java.util.UUID;
+
+/// Keeps this replica out of quorums while it may have forgotten what it has acknowledged. Requests are first held back,
+/// because most checks and small recoveries end at once, and then fail, so that coordinators use other replicas. Any thread.
+public final class RecoveryGate {
+    private static final long HOLD_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /// The kinds of request that rely on a replica's memory.
+    public enum Use {
+        READ,
+        PAXOS,
+        CHANGE_FEED
+    }
+
+    private final Timer timer;
+    private final LongSupplier nanoTime;
+    private volatile @Nullable BiPredicate<UUID, Use> isServed; // null while it is open
+    private volatile long closedAtNanos;
+
+    public RecoveryGate(Timer timer, LongSupplier nanoTime) {
+        this.timer = timer;
+        this.nanoTime = nanoTime;
+    }
+
+    /// @param exceptions by table id; must not block
+    public void close(BiPredicate<UUID, Use> exceptions) {
+        closedAtNanos = nanoTime.getAsLong();
+        isServed = exceptions;
+    }
+
+    public void open() {
+        isServed = null;
+    }
+
+    public boolean admits(UUID table, Use use) {
+        BiPredicate<UUID, Use> exceptions = isServed;
+        return exceptions == null || exceptions.test(table, use);
+    }
+
+    /// Retries or fails a request that is not admitted. It stays charged to the replica's budget meanwhile.
+    public void defer(ReplicaReader.Requester requester, Runnable retry) {
+        if (requester.isExpired()) {
+            requester.failed(RequestDroppedException.expired());
+        } else if (nanoTime.getAsLong() - closedAtNanos < HOLD_NANOS) {
+            timer.after(POLL_NANOS, retry);
+        } else {
+            requester.failed(refusal());
+        }
+    }
+
+    public static RuntimeException refusal() {
+        return new IllegalStateException(
+                "The replica may have been rolled back to an old data directory, and has not caught up yet; see 'nodetool status' there");
+    }
+}
