@@ -137,10 +137,28 @@ final class ChangeLogTest {
                         "(10,20) [2] -> (20) [3]",
                         " -> (7)",
                         "(20) [3] -> ",
-                        "null -> null",
+                        " -> ",
                         " -> ",
                         " -> (5)",
                         " -> (6)");
+    }
+
+    @Test
+    void rangeAndPartitionDeletionsHaveImagesOfTheRowsThatTheyCover() {
+        run("CREATE TABLE ks.covered" + COLUMNS);
+        for (int c = 1; c <= 4; c++) {
+            run(
+                    "UPDATE ks.covered USING TIMESTAMP %s SET v = %s, m[0] = 0 WHERE k = 1 AND c = %s"
+                            .formatted(c, c, c));
+        }
+        run(
+                "ALTER TABLE ks.covered WITH cdc = {'enabled': true, 'postimage': true}",
+                "DELETE FROM ks.covered USING TIMESTAMP 2 WHERE k = 1 AND c > 1 AND c <= 3",
+                "DELETE FROM ks.covered WHERE k = 1");
+
+        assertThat(LoggedChange.of(node(), "ks.covered"))
+                .map(change -> change.before() + " -> " + change.after())
+                .containsExactly("(2) [0] (3) [0] -> (3) [0]", "(1) [0] (3) [0] (4) [0] -> ");
     }
 
     @Test

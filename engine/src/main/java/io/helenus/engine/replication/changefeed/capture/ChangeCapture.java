@@ -27,6 +27,9 @@ public final class ChangeCapture {
     /// Left free in a commit log record, for its header and a Paxos commit marker with the longest partition key.
     private static final int RECORD_RESERVE_BYTES = 66 << 10;
 
+    /// Of the rows that the range and partition deletions of one request read for their images.
+    private static final int COVERED_BYTES_MAX = 1 << 20;
+
     private ChangeCapture() {}
 
     /// Marks the only mutation of a request to a table without images.
@@ -53,8 +56,10 @@ public final class ChangeCapture {
             long nowSeconds,
             @Nullable UUID transaction) {
         int changes = 0;
+        long writtenBytes = 0;
         for (int i = 0; i < batch.count(); i++) {
             changes += batch.table(i).changeFeed().isEnabled() ? 1 : 0;
+            writtenBytes += batch.mutation(i).length();
         }
         if (changes == 0) {
             return;
@@ -69,14 +74,19 @@ public final class ChangeCapture {
             if (feed.isEnabled()) {
                 RowImages images =
                         feed.hasImages()
-                                ? RowImages.read(table, mutation, reads, nowSeconds)
+                                ? RowImages.read(
+                                        table,
+                                        mutation,
+                                        reads,
+                                        nowSeconds,
+                                        coveredBytesMax(table, writtenBytes) / changes)
                                 : null;
                 Details details =
                         new Details(
                                 ChangeKind.WRITE,
                                 transaction,
                                 changes,
-                                images != null && feed.preimage() ? images.before() : null,
+                                images != null ? images.before() : null,
                                 images != null && feed.postimage() ? images.after() : null);
                 ChangeMark.append(mutation, index++, details);
                 bytes += mutation.length() + ChangeLogWriter.OVERHEAD_BYTES;
@@ -84,6 +94,13 @@ public final class ChangeCapture {
             requireFits(table, bytes);
         }
         batch.mutationsChanged();
+    }
+
+    /// A small part of what the commit log record has left beside the writes and their copies.
+    private static long coveredBytesMax(ReplicatedTable table, long writtenBytes) {
+        return Math.min(
+                COVERED_BYTES_MAX,
+                (table.store().engine().recordBytesMax() - 2 * writtenBytes) / 8);
     }
 
     /// A replica that could not write the record would fail every replay of a hint or an accepted Paxos proposal.

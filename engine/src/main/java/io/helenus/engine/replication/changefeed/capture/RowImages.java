@@ -26,9 +26,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The rows that one mutation writes, before and after it. The image after is the stored row reconciled with the mutation,
-/// so a write with an old timestamp leaves it unchanged. Rows that only a range or partition deletion covers are not read,
-/// as their number has no bound, except in a table without clustering columns. One thread.
+/// so a write with an old timestamp leaves it unchanged. Of the rows that only a range or partition deletion covers, it
+/// reads the first up to a limit, so that a consumer can delete them by key. One thread.
 final class RowImages {
+    /// Of rows, collection elements and tombstones that are read in the deleted ranges.
+    private static final int COVERED_ITEMS_MAX = 10_000;
+
     /// The entries of one row by position, and the timestamp up to which a range deletion covers it.
     private static final class Row {
         final NavigableMap<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
@@ -39,6 +42,8 @@ final class RowImages {
     private final ByteWriter mutation;
     private final long nowSeconds;
     private final NavigableMap<byte[], Row> stored = new TreeMap<>(Arrays::compareUnsigned);
+    private final NavigableMap<byte[], Row> covered = new TreeMap<>(Arrays::compareUnsigned);
+    private final List<PositionRange> deletedRanges = new ArrayList<>();
     private final MutationReader reader = new MutationReader();
     private final RowReconciler reconciler = new RowReconciler();
     private final ElementView element = new ElementView();
@@ -52,19 +57,25 @@ final class RowImages {
         this.nowSeconds = nowSeconds;
     }
 
-    /// @return null if the mutation names no row
+    /// @param coveredBytesMax of the rows that are read in the deleted ranges
+    /// @return null if the mutation names and covers no row
     static @Nullable RowImages read(
             ReplicatedTable table,
             ByteWriter mutation,
             Function<ReadCommand, RowAccess> reads,
-            long nowSeconds) {
+            long nowSeconds,
+            long coveredBytesMax) {
         RowImages images = new RowImages(table, mutation, nowSeconds);
         images.findRows();
-        if (images.stored.isEmpty()) {
-            return null;
+        if (!images.stored.isEmpty()) {
+            images.readRows(reads);
         }
-        images.readRows(reads);
-        return images;
+        if (!images.deletedRanges.isEmpty()) {
+            images.readCoveredRows(reads, coveredBytesMax);
+            images.covered.keySet().removeAll(images.stored.keySet());
+            images.stored.putAll(images.covered);
+        }
+        return images.stored.isEmpty() ? null : images;
     }
 
     private MutationReader operations() {
@@ -81,6 +92,13 @@ final class RowImages {
         for (Operation each = reader.next(); each != Operation.END; each = reader.next()) {
             if (each == Operation.ENTRY) {
                 stored.putIfAbsent(rowPosition(), new Row());
+            } else if (reader.array()[reader.startOffset()] == RowKeys.POSITION_PARTITION) {
+                deletedRanges.add(PositionRange.rows());
+            } else {
+                deletedRanges.add(
+                        new PositionRange(
+                                copy(reader.array(), reader.startOffset(), reader.startLength()),
+                                copy(reader.array(), reader.endOffset(), reader.endLength())));
             }
         }
     }
@@ -107,10 +125,7 @@ final class RowImages {
                 ranges.add(PositionRange.row(position));
             }
         }
-        ReadCommand command = new ReadCommand();
-        command.partition(table, null, ranges, false)
-                .writeBytes(reader.array(), reader.partitionOffset(), reader.partitionLength());
-        try (RowAccess rows = reads.apply(command)) {
+        try (RowAccess rows = reads.apply(command(ranges))) {
             int range = 0;
             for (Map.Entry<byte[], Row> row : stored.entrySet()) {
                 try (RowCursor cursor =
@@ -119,6 +134,62 @@ final class RowImages {
                 }
             }
         }
+    }
+
+    private ReadCommand command(List<PositionRange> ranges) {
+        ReadCommand command = new ReadCommand();
+        command.partition(table, null, ranges, false)
+                .writeBytes(reader.array(), reader.partitionOffset(), reader.partitionLength());
+        return command;
+    }
+
+    /// Stops at the limits instead of failing, so that a partition of any size can be deleted.
+    private void readCoveredRows(Function<ReadCommand, RowAccess> reads, long bytesMax) {
+        List<PositionRange> ranges = PositionRange.union(deletedRanges);
+        int prefix = reader.partitionLength();
+        long bytes = 0;
+        int items = 0;
+        try (RowAccess rows = reads.apply(command(ranges))) {
+            for (int range = 0; range < ranges.size(); range++) {
+                try (RowCursor cursor = rows.range(0, range)) {
+                    for (Kind kind = cursor.next(); kind != Kind.END; kind = cursor.next()) {
+                        boolean isFull = ++items > COVERED_ITEMS_MAX;
+                        if (kind != Kind.BOUNDARY) {
+                            bytes += cursor.keyLength() - prefix + cursor.valueLength();
+                            isFull |= bytes > bytesMax;
+                            addCovered(cursor, kind, isFull);
+                        }
+                        if (isFull) {
+                            return;
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    /// @param isFull the entry does not fit, so its row gets no image
+    private void addCovered(RowCursor cursor, Kind kind, boolean isFull) {
+        int prefix = reader.partitionLength();
+        byte[] position =
+                copy(cursor.keyArray(), cursor.keyOffset() + prefix, cursor.keyLength() - prefix);
+        int suffix =
+                kind == Kind.ROW
+                        ? 0
+                        : element.wrap(
+                                        cursor.valueArray(),
+                                        cursor.valueOffset(),
+                                        cursor.valueLength())
+                                .suffixLength();
+        byte[] rowPosition = copy(position, 0, position.length - suffix);
+        if (isFull) {
+            covered.remove(rowPosition);
+            return;
+        }
+        Row row = covered.computeIfAbsent(rowPosition, _ -> new Row());
+        row.entries.put(
+                position, copy(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength()));
+        row.deletedTo = Math.max(row.deletedTo, cursor.afterTimestamp());
     }
 
     private void readRow(RowCursor cursor, Row row) {
@@ -140,8 +211,12 @@ final class RowImages {
         row.deletedTo = Math.max(row.deletedTo, cursor.beforeTimestamp());
     }
 
-    ByteWriter before() {
-        return encode(stored);
+    /// Covered rows have a preimage also without the option `preimage`, because nothing else in the change has their keys.
+    @Nullable ByteWriter before() {
+        if (table.changeFeed().preimage()) {
+            return encode(stored);
+        }
+        return covered.isEmpty() ? null : encode(covered);
     }
 
     ByteWriter after() {
