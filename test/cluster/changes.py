@@ -261,6 +261,8 @@ def check_recipe() -> None:
     session.execute(item + "(1, 'tea', 5)")
     start_recipe()
     mirror(item + "(2, 'rye', 1)", "UPDATE shop.items SET stock = 4 WHERE id = 1")
+    mirror("DELETE FROM shop.items USING TIMESTAMP 1 WHERE id = 1", item + "(2, 'old', 0) USING TIMESTAMP 1",
+           item + "(6, 'nut', 3)")
     mirror("TRUNCATE shop.items", item + "(3, 'oat', 2)", item + "(4, 'fig', 9)")
     (work / "items.csv").write_text("id,name,stock\n5,loaded,7\n")
     helenus("bulk", "import", "--table", "shop.items", "--input", work / "items.csv", "--host", hosts[0],

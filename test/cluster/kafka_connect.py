@@ -5,7 +5,8 @@
 
 Writers update shop.items at QUORUM while the worker is killed during the snapshot, the number of tasks
 changes and a node is killed. The topic must have every existing row once, and every acknowledged write once
-and in order per key. Then come the types, each kind of event, schema changes, and lost positions.
+and in order per key. Then come the types, each kind of event, schema changes, lost positions, copies
+after TRUNCATE with several tasks, and a record above the size limit.
 
 --long adds, under the same load, a bootstrap, a decommission and an outage of all nodes."""
 
@@ -22,7 +23,8 @@ from contextlib import suppress
 from typing import Any
 
 from harness import ROOT, Server, helenus, say, wait_until, workspace
-from kafka_harness import Kafka
+from kafka_harness import TYPES, Kafka
+from kafka_sinks import COLUMNS, by_position, in_order, table_rows
 
 from cassandra import ConsistencyLevel, DriverException
 from cassandra.auth import PlainTextAuthProvider
@@ -30,40 +32,13 @@ from cassandra.cluster import Cluster, NoHostAvailable
 from cassandra.concurrent import execute_concurrent_with_args
 from cassandra.connection import ConnectionException
 from cassandra.policies import ConstantReconnectionPolicy, FallthroughRetryPolicy
+from cassandra.query import dict_factory
 
 PASSWORD = "admin password"
 # Of "secret", at the lowest bcrypt cost, because there are many logins.
 SECRET_HASH = "$2a$04$abcdefghijklmnopqrstuu2r9OfJnfCsdneAXAGHnS4UpFFP8WIrW"
 EXISTING = range(100, 600)
 WRITERS, KEYS_PER_WRITER, RANGES, SHORT_TTL = 2, 8, 4, 5
-UUID = "50554d6e-29bb-11e5-b345-feff819cdc9f"
-# CQL type and value; Connect's schema name or type, and the JSON converter's value.
-TYPES: list[tuple[str, str, str, object]] = [
-    ("boolean", "true", "boolean", True),
-    ("tinyint", "-128", "int8", -128),
-    ("smallint", "2", "int16", 2),
-    ("int", "blobAsInt(0x)", "int32", None),
-    ("bigint", "9223372036854775807", "int64", 2**63 - 1),
-    ("float", "1.5", "float", 1.5),
-    ("double", "0.1", "double", 0.1),
-    ("ascii", "''", "string", ""),
-    ("text", "'née 😀'", "string", "née 😀"),
-    ("inet", "'10.0.0.1'", "string", "10.0.0.1"),
-    ("varint", str(10**30), "string", str(10**30)),
-    ("decimal", "1.230", "string", "1.230"),
-    ("duration", "1mo2d3ns", "string", "1mo2d3ns"),
-    ("uuid", UUID, "io.debezium.data.Uuid", UUID),
-    ("timeuuid", UUID, "io.debezium.data.Uuid", UUID),
-    ("timestamp", "-1", "org.apache.kafka.connect.data.Timestamp", -1),
-    ("date", "'1969-12-31'", "org.apache.kafka.connect.data.Date", -1),
-    ("time", "'00:00:01.000000001'", "io.debezium.time.NanoTime", 10**9 + 1),
-    ("blob", "0x00ff", "bytes", "AP8="),
-    ("list<frozen<set<date>>>", "[{'1970-01-02'}, {}]", "array", [[1], []]),
-    ("vector<float, 2>", "[1.5, 2]", "array", [1.5, 2]),
-    ("map<text, int>", "{'a': 1}", "map", {"a": 1}),
-    ("map<int, frozen<tuple<int, text>>>", "{1: (2, null)}", "map", [[1, {"_1": 2, "_2": None}]]),
-    ("list<frozen<point>>", "[{x: 1}]", "array", [{"x": 1, "tags": None}]),
-]
 
 parser = argparse.ArgumentParser()
 parser.add_argument("--network", default="127.0.76")
@@ -86,7 +61,7 @@ def connect() -> Any:
         reconnection_policy=ConstantReconnectionPolicy(1, max_attempts=None),
         protocol_version=4, connect_timeout=60, control_connection_timeout=60, schema_metadata_enabled=False)
     connected = cleanup.enter_context(cluster).connect(wait_for_all_pools=True)
-    connected.default_timeout = 60
+    connected.default_timeout, connected.row_factory = 60, dict_factory
     connected.default_consistency_level = ConsistencyLevel.QUORUM
     return connected
 
@@ -174,7 +149,8 @@ def check_delivery() -> None:
                 acknowledged.append((key, n))
 
     def received(op: str) -> list[tuple[int, int]]:
-        return [(each["after"]["id"], each["after"]["n"]) for each in events("items") if each["op"] == op]
+        return [(each["after"]["id"], each["after"]["n"]) for each in events("items")
+                if each and each["op"] == op]
 
     def await_writes(what: str) -> None:
         goal = len(acknowledged) + 20
@@ -218,7 +194,7 @@ def check_delivery() -> None:
     expected = set(acknowledged)
     wait_until("the last writes", lambda: expected <= set(received("u")))
     assert sorted(key for key, _ in received("r") if key in EXISTING) == list(EXISTING)
-    resumed = sum(each["op"] == "r" and each["ts_ms"] > killed_millis for each in events("items"))
+    resumed = sum(each["op"] == "r" and each["ts_ms"] > killed_millis for each in events("items") if each)
     say(f"{resumed} snapshot rows were read after the first kill")
     changes = received("u")
     assert len(changes) == len(set(changes)), "a write was delivered twice"
@@ -248,7 +224,8 @@ def check_types() -> None:
     assert key["payload"] == {"id": 1} and scanned["payload"]["after"] == row, scanned
     assert scanned["schema"] == updated["schema"] and scanned["schema"]["name"] == "prod.shop.Types.Envelope"
     columns = scanned["schema"]["fields"][0]["fields"]
-    schemas = {each["field"]: each.get("name", each["type"]) for each in columns}
+    schemas = {each["field"]: "map" if each["type"] == "map" else each.get("name", each["type"])
+               for each in columns}
     assert schemas == {"id": "int32"} | {f"c{i}": each[2] for i, each in enumerate(TYPES)}, schemas
     say("every type, in the snapshot and in images that span pages")
 
@@ -259,7 +236,8 @@ def check_events() -> None:
     where = "WHERE p = 1 AND c = 2"
     event = change("INSERT INTO shop.wide (p, c, v) VALUES (1, 2, null) USING TTL 99")
     assert (event["op"], event["unchanged"], event["source"]["ttl"]) == ("c", list("lmsu"), 99), event
-    event = change(f"UPDATE shop.wide SET s = s - {{1}}, m = m - {{2}}, l = l + [3], u.x = null {where}")
+    event = change(f"UPDATE shop.wide SET s = s - {{1}}, m = m - {{2}}, l = l + [3], u.x = null {where}",
+                   records=2)  # the whole list follows in a correction
     assert without_nulls(event["removed"]) == {"s": [1], "m": [2], "u": ["x"]}, event
     assert without_nulls(event["added"]) == {"l": [3]} and len(event["element_ids"]["l"]) == 1, event
     event = change(f"BEGIN TRANSACTION UPDATE shop.wide SET v = 1 {where}; COMMIT TRANSACTION")
@@ -276,7 +254,7 @@ def check_events() -> None:
     session.execute("ALTER TYPE shop.point ADD y int")
     event = change(f"UPDATE shop.wide SET u = {{y: 7}} {where}")
     assert event["after"]["u"]["y"] == 7, event
-    truncation = change("TRUNCATE shop.wide", records=RANGES)
+    truncation = change("TRUNCATE shop.wide")
     assert truncation["op"] == "t" and truncation["source"]["position"] > event["source"]["position"]
     say("writes, deletions, a transaction, ALTER TABLE, ALTER TYPE and TRUNCATE")
 
@@ -307,6 +285,52 @@ def check_lost_positions() -> None:
     say("other ranges, an expired position and DROP TABLE fail the task; deleting the offsets restarts it")
 
 
+def check_copy() -> None:
+    """The topic of shop.single has one partition, and that of shop.spread has three."""
+    sinks = {"single": in_order, "spread": by_position}
+    both = dict(helenus_tables="shop.single,shop.spread", tasks_max=3, topic_creation_groups="one",
+                topic_creation_default_replication_factor=1, topic_creation_default_partitions=3,
+                topic_creation_one_include=".*single", topic_creation_one_partitions=1)
+    for table in sinks:
+        session.execute(
+            f"CREATE TABLE shop.{table} {COLUMNS} WITH cdc = {{'enabled': true, 'postimage': true}}")
+    configure(**both)
+    for table, sink in sinks.items():
+        await_feed(table)
+        for statement in (f"UPDATE @ SET a = 1 WHERE p IN {tuple(range(12))} AND c = 0",
+                          "TRUNCATE @",
+                          f"UPDATE @ SET b = 2 WHERE p IN {tuple(range(6, 18))} AND c IN (0, 1)",
+                          "DELETE FROM @ USING TIMESTAMP 1 WHERE p = 6",
+                          "DELETE FROM @ WHERE p = 7",
+                          "DELETE FROM @ WHERE p = 8 AND c > 0",
+                          "BEGIN BATCH DELETE FROM @ WHERE p = 9 AND c > 0;"
+                          " UPDATE @ SET a = 5 WHERE p = 9 AND c = 0 IF b = 2; APPLY BATCH",
+                          "UPDATE @ USING TIMESTAMP 1 SET a = 3 WHERE p = 7 AND c = 0",
+                          "UPDATE @ SET a = 4 WHERE p IN (6, 7, 8) AND c = 9"):
+            session.execute(statement.replace("@", f"shop.{table}"))
+        rows = table_rows(session, f"shop.{table}")
+        wait_until(f"the copy of {table}", lambda: sink(events(table)) == rows)
+        assert sum(each["op"] == "t" for each in events(table) if each) == 1
+    say("copies equal their tables after TRUNCATE and changes that lose by timestamp")
+
+
+def check_large_row() -> None:
+    session.execute("CREATE TABLE shop.large (id int PRIMARY KEY, v blob) WITH cdc = {'enabled': true}")
+    session.execute("INSERT INTO shop.large (id, v) VALUES (1, %s)", [bytes(1 << 20)])
+    configure(helenus_tables="shop.large", tasks_max=1)
+    await_failure("RecordTooLargeException")
+    configure(helenus_tables="shop.large", tasks_max=1, max_record_bytes=1_000_000)
+    wait_until("the trimmed row", lambda: [each["omitted"] for each in events("large")] == [["after.v"]])
+    configure(helenus_tables="shop.large", tasks_max=2, topic_prefix="prod2",
+              producer_override_max_request_size=4 << 20, topic_creation_default_max_message_bytes=4 << 20,
+              topic_creation_default_replication_factor=1, topic_creation_default_partitions=1)
+    wait_until("two tasks", lambda: [task["state"] for task in tasks()] == ["RUNNING"] * 2)
+    session.execute("INSERT INTO shop.large (id, v) VALUES (2, %s)", [bytes(1 << 20)])
+    wait_until("the whole row", lambda: kafka.records("prod2.shop.large"))
+    assert len(kafka.records("prod2.shop.large")[0][1]["payload"]["after"]["v"]) > 1 << 20
+    say("a large row fails the task, until max.record.bytes is set or Kafka's limits are raised")
+
+
 with workspace() as (work, cleanup):
     authority = str(work / "security/ca.pem")
     os.environ.update(SSL_CERTFILE=authority, HELENUS_SUPERUSER_PASSWORD=PASSWORD,
@@ -328,4 +352,6 @@ with workspace() as (work, cleanup):
     check_types()
     check_events()
     check_lost_positions()
+    check_copy()
+    check_large_row()
     say("All passed")

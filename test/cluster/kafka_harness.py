@@ -14,6 +14,35 @@ from typing import Any
 
 from harness import HTTP, ROOT, USER_HOME, wait_until
 
+UUID = "50554d6e-29bb-11e5-b345-feff819cdc9f"
+# CQL type and value; Connect's schema name or type, and the JSON converter's value.
+TYPES: list[tuple[str, str, str, object]] = [
+    ("boolean", "true", "boolean", True),
+    ("tinyint", "-128", "int8", -128),
+    ("smallint", "2", "int16", 2),
+    ("int", "blobAsInt(0x)", "int32", None),
+    ("bigint", "9223372036854775807", "int64", 2**63 - 1),
+    ("float", "1.5", "float", 1.5),
+    ("double", "0.1", "double", 0.1),
+    ("ascii", "''", "string", ""),
+    ("text", "'née 😀'", "string", "née 😀"),
+    ("inet", "'10.0.0.1'", "string", "10.0.0.1"),
+    ("varint", str(10**30), "string", str(10**30)),
+    ("decimal", "1.230", "string", "1.230"),
+    ("duration", "1mo2d3ns", "string", "1mo2d3ns"),
+    ("uuid", UUID, "io.debezium.data.Uuid", UUID),
+    ("timeuuid", UUID, "io.debezium.data.Uuid", UUID),
+    ("timestamp", "-1", "org.apache.kafka.connect.data.Timestamp", -1),
+    ("date", "'1969-12-31'", "org.apache.kafka.connect.data.Date", -1),
+    ("time", "'00:00:01.000000001'", "io.debezium.time.NanoTime", 10**9 + 1),
+    ("blob", "0x00ff", "bytes", "AP8="),
+    ("list<frozen<set<date>>>", "[{'1970-01-02'}, {}]", "array", [[1], []]),
+    ("vector<float, 2>", "[1.5, 2]", "array", [1.5, 2]),
+    ("map<text, int>", "{'a': 1}", "map", {"a": 1}),
+    ("map<int, frozen<tuple<int, text>>>", "{1: (2, null)}", "map", [[1, {"_1": 2, "_2": None}]]),
+    ("list<frozen<point>>", "[{x: 1}]", "array", [{"x": 1, "tags": None}]),
+]
+
 
 def maven(*arguments: str) -> None:
     subprocess.run(["mvn", "-q", *arguments], cwd=ROOT, env=os.environ | USER_HOME, check=True, timeout=900)

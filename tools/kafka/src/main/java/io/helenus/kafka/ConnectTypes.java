@@ -1,5 +1,6 @@
 package io.helenus.kafka;
 
+import com.datastax.oss.driver.api.core.CqlIdentifier;
 import com.datastax.oss.driver.api.core.data.ByteUtils;
 import com.datastax.oss.driver.api.core.data.GettableByIndex;
 import com.datastax.oss.driver.api.core.type.ContainerType;
@@ -17,7 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
@@ -62,32 +63,40 @@ final class ConnectTypes {
 
     private ConnectTypes() {}
 
-    /// @param path names the structs in the type
-    static Schema schema(DataType type, String path) {
+    /// @param path names the structs and maps in the type
+    static Schema schema(DataType type, String path, FieldNames names) {
         if (type instanceof ContainerType container) {
-            return array(schema(container.getElementType(), path));
+            return array(schema(container.getElementType(), path, names));
         }
         if (type instanceof MapType map) {
+            // Avro converters make a record type of the entries, `MapEntry` for every unnamed map.
+            // Avro resolves records by their unqualified name, so it can still read those.
             return SchemaBuilder.map(
-                            schema(map.getKeyType(), path + ".key"),
-                            schema(map.getValueType(), path + ".value"))
+                            schema(map.getKeyType(), path + ".key", names),
+                            schema(map.getValueType(), path + ".value", names))
+                    .name(avroName(path + ".MapEntry"))
                     .optional()
                     .build();
         }
         if (type instanceof TupleType tuple) {
-            return composite(path, tuple.getComponentTypes(), i -> "_" + (i + 1));
+            List<DataType> types = tuple.getComponentTypes();
+            List<String> fields =
+                    IntStream.rangeClosed(1, types.size()).mapToObj(i -> "_" + i).toList();
+            return composite(path, fields, types, names);
         }
         if (type instanceof UserDefinedType user) {
-            return composite(
-                    path, user.getFieldTypes(), i -> user.getFieldNames().get(i).asInternal());
+            List<String> fields =
+                    user.getFieldNames().stream().map(CqlIdentifier::asInternal).toList();
+            return composite(path, names.adjust(fields, path), user.getFieldTypes(), names);
         }
         return SCALARS.getOrDefault(type, Schema.OPTIONAL_BYTES_SCHEMA);
     }
 
-    private static Schema composite(String path, List<DataType> types, IntFunction<String> names) {
+    private static Schema composite(
+            String path, List<String> fields, List<DataType> types, FieldNames names) {
         SchemaBuilder struct = struct(path);
         for (int i = 0; i < types.size(); i++) {
-            struct.field(names.apply(i), schema(types.get(i), path + "." + names.apply(i)));
+            struct.field(fields.get(i), schema(types.get(i), path + "." + fields.get(i), names));
         }
         return struct.build();
     }
@@ -100,9 +109,9 @@ final class ConnectTypes {
         return SchemaBuilder.struct().name(avroName(name)).optional();
     }
 
-    /// Avro allows letters, digits and underscores between the dots, and no leading digit.
+    /// Avro allows letters, digits and underscores between the dots, and no leading digit or empty part.
     static String avroName(String name) {
-        return name.replaceAll("[^\\w.]|(?<![^.])(?=\\d)", "_");
+        return name.replaceAll("[^\\w.]|(?<![^.])(?=[\\d.])", "_");
     }
 
     static @Nullable Object value(Schema schema, GettableByIndex values, int index) {

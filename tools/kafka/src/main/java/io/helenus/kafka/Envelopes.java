@@ -8,8 +8,11 @@ import com.datastax.oss.driver.api.core.type.UserDefinedType;
 import io.helenus.tools.lib.feed.ChangeEvent;
 import io.helenus.tools.lib.feed.ColumnValues;
 import io.helenus.tools.lib.feed.FeedRow;
+import io.helenus.tools.lib.feed.FeedTable;
 import io.helenus.tools.lib.feed.ResultLayout;
 import io.helenus.tools.lib.feed.TableName;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +21,12 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Builds record keys and Debezium envelopes for one version of a table's columns.
 final class Envelopes {
+    private static final Logger LOG = LoggerFactory.getLogger(Envelopes.class);
     private static final Schema SOURCE =
             SchemaBuilder.struct()
                     .name("io.helenus.kafka.Source")
@@ -37,6 +43,7 @@ final class Envelopes {
                     .field("write_timestamp", Schema.OPTIONAL_INT64_SCHEMA)
                     .field("ttl", Schema.OPTIONAL_INT32_SCHEMA)
                     .field("expires_at", ConnectTypes.TIMESTAMP)
+                    .field("correction", Schema.OPTIONAL_BOOLEAN_SCHEMA)
                     .build();
     private static final Schema TRANSACTION =
             ConnectTypes.struct("io.helenus.kafka.Transaction")
@@ -52,9 +59,22 @@ final class Envelopes {
     private final ResultLayout layout;
     private final Schema key;
     private final Schema envelope;
+    private final FieldNames names;
+    private final List<String> fields;
+    private final Map<String, String> columnsByField = new HashMap<>();
+    private final List<String> userTypeFields = new ArrayList<>();
+    private final @Nullable RecordTrimmer trimmer;
 
-    Envelopes(String prefix, TableRange range, ResultLayout layout, int keyLength) {
-        this.prefix = prefix;
+    Envelopes(
+            SourceConfig config,
+            TableRange range,
+            FeedTable definition,
+            ResultLayout layout,
+            FieldNames names) {
+        prefix = config.getString(SourceConfig.TOPIC_PREFIX);
+        int keyLength = config.recordKeyLength(definition);
+        this.names = names;
+        fields = names.adjust(layout.columns(), range.tableName());
         this.layout = layout;
         table = range.table();
         topic = prefix + "." + range.tableName();
@@ -62,9 +82,10 @@ final class Envelopes {
         SchemaBuilder columns = ConnectTypes.struct(topic + ".Value");
         SchemaBuilder removed = ConnectTypes.struct(topic + ".Removed");
         for (int i = 0; i < layout.columns().size(); i++) {
-            String name = layout.columns().get(i);
+            String name = fields.get(i);
+            columnsByField.put(name, layout.columns().get(i));
             DataType type = layout.types().get(i);
-            Schema schema = ConnectTypes.schema(type, topic + ".columns." + name);
+            Schema schema = ConnectTypes.schema(type, topic + ".columns." + name, names);
             columns.field(name, schema);
             if (i < keyLength) {
                 keys.field(name, schema);
@@ -72,7 +93,10 @@ final class Envelopes {
                 removed.field(name, schema);
             } else if (type instanceof MapType) {
                 removed.field(name, ConnectTypes.array(schema.keySchema()));
-            } else if (type instanceof ListType || type instanceof UserDefinedType) {
+            } else if (type instanceof ListType) {
+                removed.field(name, STRINGS);
+            } else if (type instanceof UserDefinedType) {
+                userTypeFields.add(name);
                 removed.field(name, STRINGS);
             }
         }
@@ -100,7 +124,10 @@ final class Envelopes {
                             "element_ids",
                             SchemaBuilder.map(Schema.STRING_SCHEMA, STRINGS).optional().build());
         }
-        envelope = members.build();
+        envelope = members.field("omitted", STRINGS).build();
+        int limit = config.getInt(SourceConfig.RECORD_BYTES);
+        trimmer =
+                limit == 0 ? null : new RecordTrimmer(limit, key, envelope, definition.keyLength());
     }
 
     String topic() {
@@ -108,7 +135,10 @@ final class Envelopes {
     }
 
     boolean fits(ResultLayout other) {
-        return layout.columns().equals(other.columns()) && layout.types().equals(other.types());
+        return layout.columns().equals(other.columns())
+                && layout.types()
+                        .subList(0, fields.size())
+                        .equals(other.types().subList(0, fields.size()));
     }
 
     /// Never null, which a compacted topic would refuse.
@@ -129,8 +159,9 @@ final class Envelopes {
         if (after != null) {
             value.put(
                     "unchanged",
-                    layout.columns().stream()
-                            .filter(column -> !after.indexes().containsKey(column))
+                    fields.stream()
+                            .filter(field ->
+                                    !after.indexes().containsKey(columnsByField.get(field)))
                             .toList());
         }
         if (envelope.field("added") != null) {
@@ -150,19 +181,38 @@ final class Envelopes {
             putFunction(transaction, "last", event.last(), "last_in_transaction");
             value.put("transaction", transaction);
         }
+        List<String> omitted = trimmer == null ? List.of() : trimmer.trim(key(event), value);
+        if (!omitted.isEmpty()) {
+            value.put("omitted", omitted);
+            LOG.warn(
+                    "Omitting {} from a record of {} at position {}: it exceeds {}",
+                    omitted,
+                    topic,
+                    position,
+                    SourceConfig.RECORD_BYTES);
+        }
         return value;
     }
 
-    private static void putElements(Struct value, ChangeEvent event) {
+    private void putElements(Struct value, ChangeEvent event) {
         put(value, "added", event.added());
         put(value, "removed", event.removed());
+        Struct removed = value.getStruct("removed");
+        for (String field : userTypeFields) {
+            if (removed != null && removed.get(field) != null) {
+                removed.put(
+                        field,
+                        removed.<String>getArray(field).stream().map(names::adjust).toList());
+            }
+        }
         ColumnValues ids = event.elementIds();
         if (ids != null) {
             Map<String, @Nullable Object> byColumn = new LinkedHashMap<>();
             ids.indexes()
                     .forEach((column, index) ->
                             byColumn.put(
-                                    column, ConnectTypes.value(STRINGS, ids.row().row(), index)));
+                                    names.adjust(column),
+                                    ConnectTypes.value(STRINGS, ids.row().row(), index)));
             value.put("element_ids", byColumn);
         }
     }
@@ -180,7 +230,9 @@ final class Envelopes {
                         .put("snapshot", String.valueOf(event.isSnapshot()))
                         .put("operation", event.operation())
                         .put("position", position);
-        if (!event.isSnapshot()) {
+        if (event.isCorrection()) {
+            source.put("correction", true);
+        } else if (event.isFromFeed()) {
             putFunction(source, "write_timestamp", event.row(), "write_timestamp");
             putFunction(source, "ttl", event.row(), "write_ttl");
             putFunction(source, "expires_at", event.row(), "expires_at");
@@ -188,7 +240,7 @@ final class Envelopes {
         return source;
     }
 
-    private static void put(Struct target, String member, @Nullable ColumnValues values) {
+    private void put(Struct target, String member, @Nullable ColumnValues values) {
         if (values != null) {
             target.put(member, struct(target.schema().field(member).schema(), values));
         }
@@ -202,10 +254,10 @@ final class Envelopes {
     }
 
     /// By name, because the rows of a change can be of pages before and after an `ALTER TABLE`.
-    private static Struct struct(Schema schema, ColumnValues values) {
+    private Struct struct(Schema schema, ColumnValues values) {
         Struct struct = new Struct(schema);
         for (Field field : schema.fields()) {
-            Integer index = values.indexes().get(field.name());
+            Integer index = values.indexes().get(columnsByField.get(field.name()));
             if (index != null) {
                 struct.put(field, ConnectTypes.value(field.schema(), values.row().row(), index));
             }

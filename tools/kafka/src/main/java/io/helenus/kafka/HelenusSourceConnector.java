@@ -92,7 +92,7 @@ public final class HelenusSourceConnector extends SourceConnector {
                         .findFirst()
                         .orElseThrow(
                                 () -> new ConnectException("Unknown source partition " + partition))
-                        .progress(offset);
+                        .decode(offset);
             }
         });
         return true;

@@ -9,8 +9,9 @@ import io.helenus.engine.util.background.Backoff;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.feed.FeedCursor;
 import io.helenus.tools.lib.feed.FeedException;
-import io.helenus.tools.lib.feed.Progress;
+import io.helenus.tools.lib.feed.TableName;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,18 +54,23 @@ public final class HelenusSourceTask extends SourceTask {
         config = new SourceConfig(properties);
         int index = Integer.parseInt(properties.get(INDEX));
         int count = Integer.parseInt(properties.get(COUNT));
-        List<TableRange> ranges = config.ranges();
-        // Each task checks all offsets: after the number of ranges has grown, its own may have
-        // none.
-        var offsets =
-                context.offsetStorageReader()
-                        .offsets(ranges.stream().map(TableRange::partition).toList());
-        for (int i = 0; i < ranges.size(); i++) {
-            TableRange range = ranges.get(i);
-            Map<String, Object> offset = offsets.get(range.partition());
-            Progress progress = offset == null ? null : range.progress(offset);
-            if (i % count == index) {
-                schedule(new RangeReader(config, range, progress), 0, 0);
+        OffsetStorageReader storage = context.offsetStorageReader();
+        int dealt = 0;
+        for (TableName table : config.tables()) {
+            List<TableRange> ranges = config.ranges(table);
+            List<TableRange> own = new ArrayList<>();
+            for (TableRange range : ranges) {
+                if (dealt++ % count == index) {
+                    own.add(range);
+                }
+            }
+            Map<TableRange, RangeOffset> offsets = TableRange.readOffsets(ranges, storage);
+            TruncateBarrier barrier =
+                    new TruncateBarrier(
+                            config, ranges, offsets, own.equals(ranges) ? null : storage);
+            FieldNames names = config.fieldNames(offsets.values());
+            for (TableRange range : own) {
+                schedule(new RangeReader(config, range, names, barrier, offsets.get(range)), 0, 0);
             }
         }
     }
@@ -100,6 +107,7 @@ public final class HelenusSourceTask extends SourceTask {
                         e);
             }
             LOG.warn("{}; retrying in {} ms", message, BACKOFF.millis(read.failures));
+            reader.disconnect(); // its cursor may be ahead of the published records
             schedule(reader, BACKOFF.nanos(read.failures), read.failures + 1);
             if (e instanceof NoNodeAvailableException) {
                 disconnect(); // the contact points may have new addresses

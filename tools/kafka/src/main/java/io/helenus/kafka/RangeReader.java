@@ -1,5 +1,6 @@
 package io.helenus.kafka;
 
+import io.helenus.kafka.RangeOffset.Sent;
 import io.helenus.tools.lib.feed.ChangeEvent;
 import io.helenus.tools.lib.feed.FeedClient;
 import io.helenus.tools.lib.feed.FeedCursor;
@@ -41,16 +42,28 @@ final class RangeReader {
     private final TableRange range;
     private final Map<String, String> partition;
     private final String prefix;
-    private @Nullable Progress progress;
+    private final FieldNames names;
+    private final TruncateBarrier barrier;
+
+    /// Covers exactly the records that the polls have returned.
+    private @Nullable RangeOffset offset;
+
     private @Nullable FeedCursor cursor;
     private @Nullable Envelopes envelopes;
     private long nextHeartbeatNanos = System.nanoTime();
 
-    /// @param progress null if Connect has no offset
-    RangeReader(SourceConfig config, TableRange range, @Nullable Progress progress) {
+    /// @param offset null if Connect has none
+    RangeReader(
+            SourceConfig config,
+            TableRange range,
+            FieldNames names,
+            TruncateBarrier barrier,
+            @Nullable RangeOffset offset) {
         this.config = config;
         this.range = range;
-        this.progress = progress;
+        this.names = names;
+        this.barrier = barrier;
+        this.offset = offset;
         partition = range.partition();
         prefix = config.getString(SourceConfig.TOPIC_PREFIX);
     }
@@ -59,73 +72,137 @@ final class RangeReader {
         return range;
     }
 
-    /// Makes the next read resume on a new connection.
+    /// Makes the next read resume from the offset.
     void disconnect() {
         cursor = null;
     }
 
     Batch read(ClusterConnection connection) throws InterruptedException {
+        if (offset == null) {
+            cursor = FeedCursor.atEnd(client(connection), config.takesSnapshot(), verifies());
+            offset =
+                    new RangeOffset(
+                            Objects.requireNonNull(cursor.progress()), names, null, 0, Sent.NONE);
+        }
+        RangeOffset before = offset;
+        RangeOffset released = null;
+        boolean isVerified = before.progress().verifyFrom() == null;
+        if (isVerified && before.waitsAt() != null) {
+            released = barrier.tryPass(range, before);
+            if (released == null) {
+                return finish(new ArrayList<>(), before, before, false);
+            }
+        } else if (isVerified) {
+            RangeOffset snapshot = barrier.snapshotIfErased(before);
+            if (snapshot != null) {
+                LOG.info("Taking a new snapshot of {}: a truncate record followed its rows", range);
+                disconnect();
+                return finish(new ArrayList<>(), before, snapshot, true);
+            }
+        }
         if (cursor == null) {
-            FeedClient client = connection.client(range.table(), range.shard());
-            cursor =
-                    progress == null
-                            ? FeedCursor.atEnd(client, config.takesSnapshot())
-                            : FeedCursor.resume(client, progress);
-            progress = cursor.progress();
-            LOG.info(
-                    "Reading the {} of {}",
-                    cursor.isInSnapshot() ? "snapshot" : "change feed",
-                    range);
+            cursor = FeedCursor.resume(client(connection), before.progress(), verifies());
         }
-        Progress before = Objects.requireNonNull(progress);
-        Map<String, String> offset = range.offset(before);
-        List<SourceRecord> records = new ArrayList<>();
-        FeedCursor.Status status =
-                cursor.next(
-                        event -> add(event, before.position(), offset, records), Long.MAX_VALUE);
-        progress = Objects.requireNonNull(cursor.progress());
-        if (!records.isEmpty()
-                || before.snapshotPage() != null
-                || System.nanoTime() - nextHeartbeatNanos >= 0) {
-            records.add(heartbeat(progress));
-            nextHeartbeatNanos = System.nanoTime() + config.nanos(SourceConfig.HEARTBEAT_INTERVAL);
+        PageSink page = new PageSink(before, released);
+        boolean hasMore = cursor.next(page, Long.MAX_VALUE) == FeedCursor.Status.MORE_PAGES;
+        RangeOffset after = page.state.with(Objects.requireNonNull(cursor.progress()));
+        if (after.waitsAt() != null && after.isPast(after.waitsAt())) {
+            // The event of a failed TRUNCATE can be on too few replicas to be read twice.
+            after = after.withBarrier(null, after.seen(), after.sent());
         }
-        return new Batch(
-                records,
-                status == FeedCursor.Status.MORE_PAGES
-                        ? 0
-                        : config.nanos(SourceConfig.POLL_INTERVAL));
+        return finish(page.records, before, after, hasMore);
     }
 
-    /// @param start the position before the page
+    private boolean verifies() {
+        return config.getBoolean(SourceConfig.VERIFY);
+    }
+
+    private FeedClient client(ClusterConnection connection) throws InterruptedException {
+        LOG.info("Reading {}", range);
+        return connection.client(range.table(), range.shard());
+    }
+
+    /// An offset in which only the position has advanced waits for the heartbeat interval.
+    private Batch finish(
+            List<SourceRecord> records, RangeOffset before, RangeOffset after, boolean hasMore) {
+        if (!records.isEmpty()
+                || !after.with(new Progress(before.progress().position(), null)).equals(before)
+                || System.nanoTime() - nextHeartbeatNanos >= 0) {
+            records.add(heartbeat(after));
+            nextHeartbeatNanos = System.nanoTime() + config.nanos(SourceConfig.HEARTBEAT_INTERVAL);
+        }
+        offset = after;
+        barrier.published(range, after);
+        return new Batch(records, hasMore ? 0 : config.nanos(SourceConfig.POLL_INTERVAL));
+    }
+
+    /// Collects the records of one page, which ends before a truncation that the barrier has not released.
+    private final class PageSink implements FeedCursor.Sink {
+        final List<SourceRecord> records = new ArrayList<>();
+        RangeOffset state;
+
+        private final RangeOffset before;
+        private final @Nullable RangeOffset released;
+        private final Map<String, String> start;
+
+        /// Of the last change. Snapshot rows and corrections have it too, so no earlier deletion applies to them.
+        private String position;
+
+        PageSink(RangeOffset before, @Nullable RangeOffset released) {
+            this.before = before;
+            this.released = released;
+            state = before;
+            start = range.encode(before, names);
+            position = before.progress().position();
+        }
+
+        @Override
+        public boolean admitsTruncation(String truncation) {
+            if (!truncation.equals(state.waitsAt())) {
+                LOG.info(
+                        "{} has reached a TRUNCATE, and waits for the table's other ranges", range);
+                state = barrier.arrive(state, truncation);
+            } else if (released != null) {
+                state = released;
+            }
+            return state.waitsAt() == null;
+        }
+
+        @Override
+        public void event(ChangeEvent event) {
+            if (event.isFromFeed()) {
+                position = event.last().position();
+            }
+            if (!event.isTruncation() || !state.sent().equals(before.sent())) {
+                add(event, position, start, records);
+            }
+        }
+    }
+
+    /// @param start the offset before the page
     private void add(
             ChangeEvent event,
-            String start,
-            Map<String, String> offset,
+            String position,
+            Map<String, String> start,
             List<SourceRecord> records) {
-        int keyLength = config.recordKeyLength(event.table());
         ResultLayout layout = event.last().layout();
         if (envelopes == null || !envelopes.fits(layout)) {
-            envelopes = new Envelopes(prefix, range, layout, keyLength);
+            envelopes = new Envelopes(config, range, event.table(), layout, names);
         }
         String topic = envelopes.topic();
         Struct key = envelopes.key(event);
-        Struct value = envelopes.value(event, event.isSnapshot() ? start : event.last().position());
+        Struct value = envelopes.value(event, position);
         records.add(
                 new SourceRecord(
-                        partition, offset, topic, key.schema(), key, value.schema(), value));
-        boolean deletesKey =
-                event.operation().equals("delete_partition")
-                        || (event.operation().equals("delete")
-                                && keyLength == event.table().keyLength());
-        // A tombstone would compact away the only record of a partition deletion whose rows have
-        // other keys.
-        if (deletesKey
-                && event.row().has(keyLength - 1)
+                        partition, start, topic, key.schema(), key, value.schema(), value));
+        // A tombstone would compact away the only record of a deletion whose rows have other keys.
+        if (event.op().equals("d")
+                && !event.isRangeDeletion()
+                && event.keyBytes().size() == config.recordKeyLength(event.table())
                 && config.getBoolean(SourceConfig.TOMBSTONES)) {
-            records.add(new SourceRecord(partition, offset, topic, key.schema(), key, null, null));
+            records.add(new SourceRecord(partition, start, topic, key.schema(), key, null, null));
         }
-        if (event.operation().equals("load")) {
+        if (event.isLoad()) {
             LOG.warn(
                     "Rows were bulk loaded into {} and are not in its change feed. For a new snapshot, {}",
                     range,
@@ -133,7 +210,8 @@ final class RangeReader {
         }
     }
 
-    private SourceRecord heartbeat(Progress reached) {
+    private SourceRecord heartbeat(RangeOffset after) {
+        Progress reached = after.progress();
         Struct key =
                 new Struct(HEARTBEAT_KEY)
                         .put("table", range.tableName())
@@ -145,7 +223,7 @@ final class RangeReader {
                         .put("snapshot", reached.snapshotPage() != null);
         return new SourceRecord(
                 partition,
-                range.offset(reached),
+                range.encode(after, names),
                 "__debezium-heartbeat." + prefix,
                 HEARTBEAT_KEY,
                 key,

@@ -8,11 +8,12 @@ import static org.apache.kafka.common.config.ConfigDef.Type.STRING;
 import io.helenus.tools.lib.feed.FeedTable;
 import io.helenus.tools.lib.feed.Shard;
 import io.helenus.tools.lib.feed.TableName;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -35,6 +36,9 @@ final class SourceConfig extends AbstractConfig {
     static final String SNAPSHOT_MODE = "snapshot.mode";
     static final String RECORD_KEY = "record.key";
     static final String TOMBSTONES = "tombstones.on.delete";
+    static final String VERIFY = "verify.changes";
+    static final String FIELD_NAMES = "field.name.adjustment.mode";
+    static final String RECORD_BYTES = "max.record.bytes";
     static final String BATCH_SIZE = "max.batch.size";
     static final String POLL_INTERVAL = "poll.interval.ms";
     static final String HEARTBEAT_INTERVAL = "heartbeat.interval.ms";
@@ -47,7 +51,7 @@ final class SourceConfig extends AbstractConfig {
     }
 
     static ConfigDef definition() {
-        return defineRecords(defineConnection());
+        return defineContent(defineRecords(defineConnection()));
     }
 
     private static ConfigDef defineConnection() {
@@ -150,6 +154,30 @@ final class SourceConfig extends AbstractConfig {
                         "How often the offset of an idle range advances.");
     }
 
+    private static ConfigDef defineContent(ConfigDef definition) {
+        return definition
+                .define(
+                        VERIFY,
+                        BOOLEAN,
+                        true,
+                        Importance.MEDIUM,
+                        "Read each changed row, and publish a correction if a copy would differ from the table.")
+                .define(
+                        FIELD_NAMES,
+                        STRING,
+                        "auto",
+                        ValidString.in("auto", "escape", "avro", "none"),
+                        Importance.MEDIUM,
+                        "How column names that Avro forbids become field names.")
+                .define(
+                        RECORD_BYTES,
+                        INT,
+                        0,
+                        Range.atLeast(0),
+                        Importance.MEDIUM,
+                        "Omit the largest values of a record above this size; 0 never omits any.");
+    }
+
     /// Checks a string, or each element of a list that must not be empty.
     private static ConfigDef.Validator matching(Pattern form, String expected) {
         return (name, value) -> {
@@ -171,13 +199,30 @@ final class SourceConfig extends AbstractConfig {
     }
 
     List<TableRange> ranges() {
-        List<TableRange> ranges = new ArrayList<>();
-        for (TableName table : tables()) {
-            for (int number = 1; number <= getInt(RANGES); number++) {
-                ranges.add(new TableRange(table, new Shard(number, getInt(RANGES))));
+        return tables().stream().flatMap(table -> ranges(table).stream()).toList();
+    }
+
+    List<TableRange> ranges(TableName table) {
+        return IntStream.rangeClosed(1, getInt(RANGES))
+                .mapToObj(number -> new TableRange(table, new Shard(number, getInt(RANGES))))
+                .toList();
+    }
+
+    /// By default a table keeps the names that its topic has, as other names would also change the record keys.
+    FieldNames fieldNames(Collection<RangeOffset> offsets) {
+        if (!getString(FIELD_NAMES).equals("auto")) {
+            return FieldNames.parse(getString(FIELD_NAMES));
+        }
+        for (RangeOffset offset : offsets) {
+            if (offset.fieldNames() != null) {
+                return offset.fieldNames();
             }
         }
-        return ranges;
+        boolean isJson =
+                Stream.of("key.converter", "value.converter")
+                        .allMatch(name ->
+                                String.valueOf(originals().get(name)).endsWith("JsonConverter"));
+        return isJson || !offsets.isEmpty() ? FieldNames.NONE : FieldNames.ESCAPE;
     }
 
     boolean takesSnapshot() {

@@ -6,10 +6,35 @@
 /// A poll returns one page. Its events carry the offset before the page, and a closing heartbeat the offset after it. So no
 /// committed offset is inside a change, also if a transformation drops events.
 ///
-/// | stored by Connect | members                                                                        |
-/// |-------------------|--------------------------------------------------------------------------------|
-/// | source partition  | `table` as `keyspace.table`, `range` from 1                                    |
-/// | source offset     | `ranges` (their number), `position`, and during the snapshot `snapshot_page`   |
+/// # Truncation
+///
+/// Every range reads a `TRUNCATE`, but the topic needs one record, after all earlier rows and before all later ones. Tasks share
+/// nothing but committed offsets, so [TruncateBarrier] uses those. Connect commits an offset only when Kafka has the range's
+/// earlier records.
+///
+/// 1. A range stops before the truncation, and publishes an offset that says so.
+/// 2. When all ranges have reached it, the first that waits publishes the record, and an offset with the record's number.
+/// 3. The others continue when they read that number.
+///
+/// A task with all ranges of a table does not wait for commits, so a crash can leave its offsets on both sides of the truncation.
+/// So can ranges that start at different times. The ranges before it then publish another record. A range that is already past it
+/// finds a number that it has not seen, and takes a new snapshot.
+///
+/// # Offsets
+///
+/// A source partition has `table` as `keyspace.table`, and `range` from 1. The members of its offset are strings:
+///
+/// | member | since version | meaning |
+/// |---|---|---|
+/// | `version` | 2 | absent in version 1 |
+/// | `ranges` | 1 | their number |
+/// | `position` | 1 | in the feed |
+/// | `snapshot_page` | 1 | the paging state, during a snapshot |
+/// | `verify_from` | 2 | the position after which published changes are not yet verified, if any |
+/// | `field_names` | 2 | the topic's [FieldNames]; version 1 adjusted none |
+/// | `truncate_waits_at` | 2 | the position of the truncation at which the range waits, if any |
+/// | `truncate_seen` | 2 | the number of the last truncate record that the range has accounted for, if any |
+/// | `truncate_sent`, `truncate_sent_at` | 2 | the number and position of the last one that it has published, if any |
 @NullMarked
 package io.helenus.kafka;
 

@@ -58,8 +58,11 @@ final class EnvelopePrinter {
         } else {
             absent("transaction");
         }
-        if (event.isSnapshot()) {
+        if (!event.isFromFeed()) {
             beginSource(event.operation(), event.micros(), null);
+            if (event.isCorrection()) {
+                line.value("correction").append("true");
+            }
         } else {
             beginSource(event.operation(), event.micros(), event.last().position());
             function("write_timestamp", row, "write_timestamp");
@@ -92,7 +95,7 @@ final class EnvelopePrinter {
         line.object("message").member("prefix", prefix).member("content", "").close();
     }
 
-    /// @param position null in a snapshot
+    /// @param position null for a snapshot row or a correction
     private void beginSource(String operation, long micros, @Nullable String position) {
         line.member("ts_ms", System.currentTimeMillis())
                 .object("source")
@@ -103,7 +106,7 @@ final class EnvelopePrinter {
                 .member("table", table.name())
                 .member("ts_ms", Math.floorDiv(micros, 1000))
                 .member("ts_us", micros)
-                .member("snapshot", String.valueOf(position == null))
+                .member("snapshot", String.valueOf(operation.equals("snapshot")))
                 .member("operation", operation);
         if (position != null) {
             line.member("position", position);

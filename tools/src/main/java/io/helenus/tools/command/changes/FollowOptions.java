@@ -36,6 +36,12 @@ final class FollowOptions {
     @Option(names = "--snapshot", description = "Print the existing rows first.")
     boolean snapshot;
 
+    @Option(
+            names = "--verify",
+            description =
+                    "Read each changed row, and print a correction if a copy would differ from the table.")
+    boolean verify;
+
     /// [#NOW], a position or epoch milliseconds.
     @Option(
             names = "--since",

@@ -39,11 +39,15 @@ final class Follower implements FeedCursor.Sink {
         this.checkpoint = checkpoint;
         saved = checkpoint == null ? null : checkpoint.load();
         if (saved != null) {
-            cursor = FeedCursor.resume(client, saved);
+            cursor = FeedCursor.resume(client, saved, options.verify);
         } else if (options.snapshot || FollowOptions.NOW.equals(options.since)) {
-            cursor = FeedCursor.atEnd(client, options.snapshot);
+            cursor = FeedCursor.atEnd(client, options.snapshot, options.verify);
         } else {
-            cursor = FeedCursor.since(client, Objects.requireNonNullElse(options.since, "null"));
+            cursor =
+                    FeedCursor.since(
+                            client,
+                            Objects.requireNonNullElse(options.since, "null"),
+                            options.verify);
         }
     }
 
@@ -102,7 +106,8 @@ final class Follower implements FeedCursor.Sink {
 
     private void save() throws InterruptedException {
         out.flush();
-        Progress progress = cursor.progress();
+        Progress reached = cursor.progress();
+        Progress progress = reached == null ? null : reached.verified();
         if (checkpoint != null && progress != null && !progress.equals(saved)) {
             out.sync();
             checkpoint.save(progress);

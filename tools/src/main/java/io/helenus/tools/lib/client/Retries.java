@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import io.helenus.engine.util.background.Backoff;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
@@ -40,8 +41,14 @@ public record Retries(int limit, Consumer<String> log) {
     /// Executes a statement without a retry. Unlike the driver's synchronous call, it can be interrupted.
     public static AsyncResultSet executeOnce(CqlSession session, Statement<?> statement)
             throws InterruptedException {
+        return await(session.executeAsync(statement));
+    }
+
+    /// Waits for a response, at most for the driver's request timeout.
+    public static AsyncResultSet await(CompletionStage<AsyncResultSet> response)
+            throws InterruptedException {
         try {
-            return session.executeAsync(statement).toCompletableFuture().get();
+            return response.toCompletableFuture().get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof DriverException failure) {
                 throw failure;

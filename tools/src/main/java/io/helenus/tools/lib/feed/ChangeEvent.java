@@ -3,7 +3,10 @@ package io.helenus.tools.lib.feed;
 import io.helenus.tools.lib.feed.FeedTable.Kind;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,12 +14,13 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// One event in Debezium's envelope: a snapshot row, or a row of the feed with its images. `tools/manual/cql/change-feed.md` describes the
+/// One event in Debezium's envelope: a snapshot row, a correction, or a row of the feed with its images. `tools/manual/cql/change-feed.md` describes the
 /// members; a method returns null for a member that the event lacks.
 ///
 /// @param operation that of the feed, or `snapshot`
 /// @param micros the change time, or the time of the scan
 /// @param last the row after which a consumer of this event resumes
+/// @param correctedKeyLength the number of key columns of a correction; 0 for other events
 public record ChangeEvent(
         FeedTable table,
         String operation,
@@ -24,42 +28,69 @@ public record ChangeEvent(
         FeedRow row,
         @Nullable FeedRow preimage,
         @Nullable FeedRow postimage,
-        FeedRow last) {
+        FeedRow last,
+        int correctedKeyLength) {
     private static final String SNAPSHOT = "snapshot";
 
     static ChangeEvent ofSnapshot(FeedTable table, FeedRow row, long micros) {
-        return new ChangeEvent(table, SNAPSHOT, micros, row, null, null, row);
+        return new ChangeEvent(table, SNAPSHOT, micros, row, null, null, row, 0);
     }
 
-    /// An event for each row of a change that is not an image.
+    /// An event for each row of a change that is not an image, and for each imaged row that a range or partition deletion covers.
     static List<ChangeEvent> ofChange(FeedTable table, List<FeedRow> rows) {
         int keyLength = table.keyLength();
         Map<List<ByteBuffer>, FeedRow> preimages = new HashMap<>();
         Map<List<ByteBuffer>, FeedRow> postimages = new HashMap<>();
-        List<FeedRow> deltas = new ArrayList<>();
+        Set<List<ByteBuffer>> written = new HashSet<>();
+        FeedRow wideDeletion = null;
         for (FeedRow row : rows) {
             switch (row.operation()) {
                 case "preimage" -> preimages.put(row.key(keyLength), row);
                 case "postimage" -> postimages.put(row.key(keyLength), row);
-                default -> deltas.add(row);
+                case "delete_range", "delete_partition" -> wideDeletion = row;
+                default -> written.add(row.key(keyLength));
             }
         }
-        List<ChangeEvent> events = new ArrayList<>(deltas.size());
-        for (FeedRow row : deltas) {
+        List<ChangeEvent> events = new ArrayList<>();
+        for (FeedRow row : rows) {
             List<ByteBuffer> key = row.key(keyLength);
+            FeedRow before = preimages.get(key);
+            FeedRow after = postimages.get(key);
+            String operation = row.operation();
+            long micros = row.changeMicros();
+            if (!operation.equals("preimage") && !operation.equals("postimage")) {
+                events.add(new ChangeEvent(table, operation, micros, row, before, after, row, 0));
+            } else if (wideDeletion != null
+                    && key.size() == keyLength
+                    && !written.contains(key)
+                    && (after == null || operation.equals("postimage"))) {
+                // A row that survives comes after the deletion, and so is restored in a copy.
+                events.add(
+                        new ChangeEvent(
+                                table, "delete", micros, wideDeletion, before, after, row, 0));
+            }
+        }
+        if (!events.isEmpty()) {
             // The last event resumes after the images that follow its row.
-            FeedRow last = events.size() == deltas.size() - 1 ? rows.get(rows.size() - 1) : row;
-            events.add(
-                    new ChangeEvent(
-                            table,
-                            row.operation(),
-                            row.changeMicros(),
-                            row,
-                            preimages.get(key),
-                            postimages.get(key),
-                            last));
+            events.add(events.remove(events.size() - 1).endingAt(rows.get(rows.size() - 1)));
         }
         return events;
+    }
+
+    private ChangeEvent endingAt(FeedRow end) {
+        return new ChangeEvent(table, operation, micros, row, preimage, postimage, end, 0);
+    }
+
+    /// A correction with a stored row, or with its static columns if the key ends before the clustering columns.
+    ChangeEvent correctTo(FeedTable current, FeedRow stored, int keyLength) {
+        return new ChangeEvent(current, SNAPSHOT, micros, stored, null, null, stored, keyLength);
+    }
+
+    /// A correction that deletes this event's row, or the partition of its static columns.
+    ChangeEvent correctToAbsent() {
+        int keyLength = keyBytes().size();
+        String deletion = keyLength == table.keyLength() ? "delete" : "delete_partition";
+        return new ChangeEvent(table, deletion, micros, keyRow(), null, null, last, keyLength);
     }
 
     public String op() {
@@ -67,7 +98,8 @@ public record ChangeEvent(
             case SNAPSHOT -> "r";
             case "insert" -> "c";
             case "update" -> "u";
-            case "delete", "delete_partition", "delete_range" -> "d";
+            case "delete" -> isUpsert() ? "u" : "d";
+            case "delete_partition", "delete_range" -> "d";
             case "truncate" -> "t";
             default -> "m";
         };
@@ -77,21 +109,77 @@ public record ChangeEvent(
         return operation.equals(SNAPSHOT);
     }
 
+    public boolean isCorrection() {
+        return correctedKeyLength > 0;
+    }
+
+    /// Whether the event has a position and a write timestamp of its own.
+    public boolean isFromFeed() {
+        return !isSnapshot() && !isCorrection();
+    }
+
+    public boolean isTruncation() {
+        return operation.equals("truncate");
+    }
+
+    public boolean isLoad() {
+        return operation.equals("load");
+    }
+
+    public boolean isPartitionDeletion() {
+        return operation.equals("delete_partition");
+    }
+
+    /// A write, or the deletion of a row that has newer cells and so survives.
+    boolean isUpsert() {
+        return isWrite() || (operation.equals("delete") && postimage != null);
+    }
+
     public boolean isRangeDeletion() {
         return operation.equals("delete_range");
     }
 
     public boolean isInTransaction() {
-        return !isSnapshot() && row.has("transaction_id");
+        return isFromFeed() && row.has("transaction_id");
     }
 
     private boolean isWrite() {
         return operation.equals("insert") || operation.equals("update");
     }
 
+    /// Of a row that a range or partition deletion covers, only the images have the key.
+    private FeedRow keyRow() {
+        return preimage != null ? preimage : postimage != null ? postimage : row;
+    }
+
+    private int keyLength() {
+        return isCorrection() ? correctedKeyLength : table.keyLength();
+    }
+
+    /// The serialized values of the key, or of its prefix.
+    public List<ByteBuffer> keyBytes() {
+        return keyRow().key(keyLength());
+    }
+
     public @Nullable ColumnValues key() {
-        int keyLength = table.keyLength();
-        return ColumnValues.nonNull(row, i -> i < keyLength ? i : -1);
+        int keyLength = keyLength();
+        return ColumnValues.nonNull(keyRow(), i -> i < keyLength ? i : -1);
+    }
+
+    /// The columns outside the primary key that a copy changes, wholly or in part.
+    List<String> writtenColumns() {
+        Set<String> columns = new LinkedHashSet<>();
+        for (ColumnValues values : Arrays.asList(after(), added(), removed())) {
+            if (values != null) {
+                values.indexes()
+                        .forEach((column, index) -> {
+                            if (index >= table.keyLength()) {
+                                columns.add(column);
+                            }
+                        });
+            }
+        }
+        return new ArrayList<>(columns);
     }
 
     public @Nullable ColumnValues before() {
@@ -102,8 +190,14 @@ public record ChangeEvent(
     }
 
     public @Nullable ColumnValues after() {
-        if (isWrite()) {
+        if (isUpsert()) {
             return postimage == null ? ColumnValues.of(row, assigned()) : image(postimage);
+        }
+        if (isSnapshot() && isCorrection()) {
+            Kind kind = correctedKeyLength == table.keyLength() ? Kind.REGULAR : Kind.STATIC;
+            List<String> columns = row.layout().columns();
+            return ColumnValues.of(
+                    row, i -> i < correctedKeyLength || table.kinds().get(columns.get(i)) == kind);
         }
         return isSnapshot() ? ColumnValues.of(row, i -> true) : null;
     }

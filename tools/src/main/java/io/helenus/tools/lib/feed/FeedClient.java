@@ -7,6 +7,7 @@ import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBui
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.internal.core.specex.ConstantSpeculativeExecutionPolicy;
 import io.helenus.tools.lib.client.Retries;
 import java.nio.ByteBuffer;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /// Sends the requests for one token range of a table, with retries. Statements are not prepared, so that every page has current result metadata.
@@ -25,7 +27,7 @@ public final class FeedClient {
     private final TableName name;
     private final ConsistencyLevel consistency;
     private final int pageSize;
-    private final String rows;
+    private final Shard shard;
     private FeedTable table;
 
     /// @param next the paging state; null on the last page
@@ -45,7 +47,7 @@ public final class FeedClient {
         this.consistency = consistency;
         this.pageSize = pageSize;
         table = retries.run(failures -> FeedTable.read(session, name));
-        rows = name + shard.restriction(table.token());
+        this.shard = shard;
     }
 
     /// Turns on speculative execution, or a coordinator that hangs would stall the feed for the whole request timeout.
@@ -63,23 +65,71 @@ public final class FeedClient {
 
     /// @param since a CQL term
     Page changes(String since, @Nullable ByteBuffer pagingState) throws InterruptedException {
-        String cql = "SELECT * FROM CHANGES OF %s SINCE %s WITH HEARTBEAT".formatted(rows, since);
-        return page(execute(cql, pagingState), true);
+        return page(
+                select("CHANGES OF ", " SINCE " + since + " WITH HEARTBEAT", pagingState), true);
     }
 
     Page snapshot(@Nullable ByteBuffer pagingState) throws InterruptedException {
-        return page(execute("SELECT * FROM " + rows, pagingState), false);
+        return page(select("", "", pagingState), false);
+    }
+
+    /// The token range names the partition key columns, so the query is repeated if one was renamed.
+    private AsyncResultSet select(String source, String clauses, @Nullable ByteBuffer pagingState)
+            throws InterruptedException {
+        while (true) {
+            String rows = rows();
+            try {
+                return execute("SELECT * FROM " + source + rows + clauses, pagingState);
+            } catch (InvalidQueryException e) {
+                if (!FeedCursor.isPositionLost(e)) {
+                    refreshTable();
+                }
+                if (rows().equals(rows)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private String rows() {
+        return name + shard.restriction(table.token());
+    }
+
+    /// Runs the lookups concurrently, and returns their pages in the same order.
+    List<Page> lookUp(List<RowLookup> lookups) throws InterruptedException {
+        return retries.run(failures -> {
+            List<CompletionStage<AsyncResultSet>> responses = new ArrayList<>();
+            for (RowLookup lookup : lookups) {
+                SimpleStatement statement = lookup.statement(table, shard);
+                responses.add(
+                        session.executeAsync(
+                                statement.setConsistencyLevel(consistency).setIdempotent(true)));
+            }
+            List<Page> pages = new ArrayList<>();
+            for (CompletionStage<AsyncResultSet> response : responses) {
+                pages.add(page(Retries.await(response), false));
+            }
+            return pages;
+        });
+    }
+
+    void refreshTable() throws InterruptedException {
+        FeedTable altered = retries.run(failures -> FeedTable.read(session, name));
+        if (!altered.id().equals(table.id())) {
+            throw new FeedException("table %s was dropped and created again".formatted(name));
+        }
+        table = altered;
+    }
+
+    void warn(String message) {
+        retries.log().accept(message);
     }
 
     private Page page(AsyncResultSet result, boolean isFeed) throws InterruptedException {
         result.getExecutionInfo().getWarnings().forEach(retries.log());
         ResultLayout layout = new ResultLayout(result.getColumnDefinitions(), isFeed);
         if (!table.kinds().keySet().containsAll(layout.columns())) {
-            FeedTable altered = retries.run(failures -> FeedTable.read(session, name));
-            if (!altered.id().equals(table.id())) {
-                throw new FeedException("table %s was dropped and created again".formatted(name));
-            }
-            table = altered;
+            refreshTable();
         }
         List<FeedRow> page = new ArrayList<>(result.remaining());
         result.currentPage().forEach(row -> page.add(new FeedRow(row, layout)));

@@ -7,10 +7,11 @@ import io.helenus.tools.lib.feed.FeedClient.Page;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the snapshot and then the feed, page by page. A request that fails leaves the cursor unchanged.
+/// Reads the snapshot and then the feed, page by page. After a failure, resume a new cursor from [#progress].
 public final class FeedCursor {
     /// Receives the events of whole changes.
     public interface Sink {
@@ -18,6 +19,11 @@ public final class FeedCursor {
 
         /// All changes up to this time have been delivered.
         default void heartbeat(long micros) {}
+
+        /// Whether the truncation with this position may be delivered. If not, the page ends before it.
+        default boolean admitsTruncation(String position) {
+            return true;
+        }
     }
 
     public enum Status {
@@ -31,38 +37,52 @@ public final class FeedCursor {
     /// The first rows of a change that spans pages.
     private final List<FeedRow> change = new ArrayList<>();
 
+    private final @Nullable Verifier verifier;
+
+    /// The changes up to this position were delivered before a restart, and are read again only to verify them.
+    private final String delivered;
+
     private @Nullable Progress progress;
+    private @Nullable Progress verified;
     private String since;
     private @Nullable ByteBuffer pagingState;
 
-    private FeedCursor(FeedClient client, String since, @Nullable Progress progress) {
+    // How the last page ended, which is reported after its corrections.
+    private Status status = Status.MORE_PAGES;
+    private OptionalLong heartbeatMicros = OptionalLong.empty();
+
+    private FeedCursor(
+            FeedClient client, String since, @Nullable Progress start, boolean verifies) {
         this.client = client;
         this.since = since;
-        this.progress = progress;
+        verifier = verifies ? new Verifier(client) : null;
+        delivered = start == null ? "" : start.position();
+        progress = start == null ? null : start.verified();
+        verified = progress;
     }
 
     /// @param start the CQL term of `SINCE`
-    public static FeedCursor since(FeedClient client, String start) {
-        return new FeedCursor(client, start, null);
+    /// @param verifies whether the sink also receives corrections
+    public static FeedCursor since(FeedClient client, String start, boolean verifies) {
+        return new FeedCursor(client, start, null, verifies);
     }
 
     /// Starts at the end of the feed. That position is taken before the scan, so the feed has whatever the scan misses.
-    public static FeedCursor atEnd(FeedClient client, boolean withSnapshot)
+    public static FeedCursor atEnd(FeedClient client, boolean withSnapshot, boolean verifies)
             throws InterruptedException {
         String position = client.end().position();
-        return new FeedCursor(
-                client,
-                position,
-                new Progress(position, withSnapshot ? Progress.FIRST_PAGE : null));
+        Progress start =
+                withSnapshot ? Progress.beforeSnapshot(position) : new Progress(position, null);
+        return new FeedCursor(client, position, start, verifies);
     }
 
-    public static FeedCursor resume(FeedClient client, Progress progress)
+    public static FeedCursor resume(FeedClient client, Progress progress, boolean verifies)
             throws InterruptedException {
         if (progress.snapshotPage() != null) {
             // Fails now, rather than after the scan, if the position has expired.
             client.changes(progress.position(), null);
         }
-        return new FeedCursor(client, progress.position(), progress);
+        return new FeedCursor(client, progress.verified().position(), progress, verifies);
     }
 
     /// Whether the server has refused a position, so that the consumer has to start again.
@@ -72,14 +92,21 @@ public final class FeedCursor {
 
     /// Covers exactly what the sink has received. Null until the server has returned a position.
     public @Nullable Progress progress() {
-        return progress;
+        if (progress == null || verified == null) {
+            return null;
+        }
+        String position = Progress.later(progress.position(), delivered);
+        return new Progress(
+                position,
+                progress.snapshotPage(),
+                verified.position().equals(position) ? null : verified.position());
     }
 
     public boolean isInSnapshot() {
         return progress != null && progress.snapshotPage() != null;
     }
 
-    /// Reads one page.
+    /// Reads one page, or continues to verify the last one.
     ///
     /// @param untilMicros the change time at which the cursor is finished
     public Status next(Sink sink, long untilMicros) throws InterruptedException {
@@ -87,19 +114,45 @@ public final class FeedCursor {
             progress = new Progress(progress.position(), scan(progress.snapshotPage(), sink));
             return Status.MORE_PAGES;
         }
+        if (verifier == null || verifier.isIdle()) {
+            status = readChanges(sink, untilMicros);
+        }
+        if (verifier != null && !verifier.isIdle()) {
+            verifier.step(sink);
+            if (!verifier.isIdle()) {
+                return Status.MORE_PAGES;
+            }
+        }
+        verified = progress;
+        heartbeatMicros.ifPresent(sink::heartbeat);
+        heartbeatMicros = OptionalLong.empty();
+        return status;
+    }
+
+    private Status readChanges(Sink sink, long untilMicros) throws InterruptedException {
         Page page = client.changes(since, pagingState);
+        pagingState = page.next();
         for (FeedRow row : page.rows()) {
+            if (row.operation().equals("truncate")
+                    && isNew(row.position())
+                    && !sink.admitsTruncation(row.position())) {
+                pagingState = null;
+                break;
+            }
             if (accept(row, sink, untilMicros)) {
                 return Status.FINISHED;
             }
         }
-        pagingState = page.next();
         if (pagingState != null) {
             return Status.MORE_PAGES;
         }
         change.clear();
         since = progress == null ? since : progress.position();
         return Status.CAUGHT_UP;
+    }
+
+    private boolean isNew(String position) {
+        return position.compareTo(delivered) > 0;
     }
 
     /// @return the paging state of the next page, if there is one
@@ -119,18 +172,27 @@ public final class FeedCursor {
         long micros = row.changeMicros();
         if (row.operation().equals("heartbeat")) {
             progress = new Progress(row.position(), null);
-            sink.heartbeat(micros);
+            heartbeatMicros = OptionalLong.of(micros);
             return micros >= untilMicros;
         }
         if (micros > untilMicros) {
-            sink.heartbeat(untilMicros);
+            heartbeatMicros = OptionalLong.of(untilMicros);
             return true;
         }
         change.add(row);
         if (row.is("last_in_change")) {
-            ChangeEvent.ofChange(client.table(), change).forEach(sink::event);
+            String position = row.position();
+            List<ChangeEvent> events = ChangeEvent.ofChange(client.table(), change);
+            if (isNew(position)) {
+                events.forEach(sink::event);
+            }
             change.clear();
-            progress = new Progress(row.position(), null);
+            progress = new Progress(position, null);
+            if (verifier == null) {
+                verified = progress;
+            } else {
+                events.forEach(verifier::add);
+            }
         }
         return false;
     }

@@ -41,6 +41,15 @@ public record FeedRow(Row row, ResultLayout layout) {
         return has(layout.function(function));
     }
 
+    long bytes() {
+        long bytes = 0;
+        for (int i = 0; i < row.size(); i++) {
+            ByteBuffer value = row.getBytesUnsafe(i);
+            bytes += value == null ? 0 : value.remaining();
+        }
+        return bytes;
+    }
+
     /// The key columns that the row has: no clustering columns for static columns and partitions, a prefix for ranges.
     List<ByteBuffer> key(int keyLength) {
         List<ByteBuffer> key = new ArrayList<>(keyLength);

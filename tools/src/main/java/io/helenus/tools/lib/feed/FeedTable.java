@@ -4,7 +4,6 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,14 +16,14 @@ import java.util.stream.Collectors;
 
 /// What result metadata does not say about the table that is followed.
 ///
-/// @param keyLength the number of primary key columns, with which `SELECT *` begins
 /// @param kinds of all columns, by name
 public record FeedTable(
         TableName name,
         UUID id,
         List<String> partitionKey,
-        int keyLength,
-        Map<String, Kind> kinds) {
+        List<String> clustering,
+        Map<String, Kind> kinds,
+        boolean hasMaskedKey) {
     public enum Kind {
         PARTITION_KEY,
         CLUSTERING,
@@ -35,6 +34,7 @@ public record FeedTable(
     static FeedTable read(CqlSession session, TableName name) {
         Row table = query(session, "id", "tables", name).one();
         SortedMap<Integer, String> partitionKey = new TreeMap<>();
+        SortedMap<Integer, String> clustering = new TreeMap<>();
         Map<String, Kind> kinds = new HashMap<>();
         for (Row row : query(session, "column_name, kind, position", "columns", name)) {
             String column = Objects.requireNonNull(row.getString(0));
@@ -43,17 +43,35 @@ public record FeedTable(
             kinds.put(column, kind);
             if (kind == Kind.PARTITION_KEY) {
                 partitionKey.put(row.getInt(2), column);
+            } else if (kind == Kind.CLUSTERING) {
+                clustering.put(row.getInt(2), column);
             }
         }
         if (table == null || kinds.isEmpty()) {
             throw new FeedException("table %s does not exist".formatted(name));
         }
+        boolean hasMaskedKey =
+                query(session, "column_name", "column_masks", name).all().stream()
+                        .map(mask -> kinds.get(mask.getString(0)))
+                        .anyMatch(kind -> kind == Kind.PARTITION_KEY || kind == Kind.CLUSTERING);
         return new FeedTable(
                 name,
                 Objects.requireNonNull(table.getUuid(0)),
                 List.copyOf(partitionKey.values()),
-                partitionKey.size() + Collections.frequency(kinds.values(), Kind.CLUSTERING),
-                Map.copyOf(kinds));
+                List.copyOf(clustering.values()),
+                Map.copyOf(kinds),
+                hasMaskedKey);
+    }
+
+    /// The number of primary key columns, with which `SELECT *` begins.
+    public int keyLength() {
+        return partitionKey.size() + clustering.size();
+    }
+
+    String quotedKeyColumn(int index) {
+        int partition = partitionKey.size();
+        return TableName.quoted(
+                index < partition ? partitionKey.get(index) : clustering.get(index - partition));
     }
 
     private static ResultSet query(

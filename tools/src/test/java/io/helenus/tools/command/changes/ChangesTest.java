@@ -297,6 +297,49 @@ class ChangesTest {
     }
 
     @Test
+    void imagesShowWhichRowsADeletionRemoves() {
+        execute(
+                "CREATE TABLE ks.covered (k int, c int, PRIMARY KEY (k, c))",
+                "INSERT INTO ks.covered (k, c) VALUES (1, 1) USING TIMESTAMP 1",
+                "INSERT INTO ks.covered (k, c) VALUES (1, 2) USING TIMESTAMP 3",
+                "ALTER TABLE ks.covered WITH cdc = {'enabled': true, 'postimage': true}",
+                "DELETE FROM ks.covered USING TIMESTAMP 2 WHERE k = 1 AND c = 2",
+                "DELETE FROM ks.covered USING TIMESTAMP 2 WHERE k = 1");
+
+        assertThat(run("ks.covered --page-size 1").changes())
+                .containsExactly(
+                        "{'op':'u','key':{'k':1,'c':2},'after':{'k':1,'c':2}}",
+                        "{'op':'d','key':{'k':1,'c':1},'before':{'k':1,'c':1}}",
+                        "{'op':'d','key':{'k':1},'before':{'k':1}}",
+                        "{'op':'u','key':{'k':1,'c':2},'before':{'k':1,'c':2},'after':{'k':1,'c':2}}");
+    }
+
+    @Test
+    void verificationCorrectsOnlyTheChangesThatLoseByTimestamp() {
+        createAndFill("ks.verified", 3);
+        execute(
+                "UPDATE ks.verified SET v = 1 WHERE k = 0",
+                "UPDATE ks.verified SET v = 2 WHERE k = 0",
+                "DELETE FROM ks.verified WHERE k = 2",
+                "UPDATE ks.verified USING TIMESTAMP 1 SET v = 3 WHERE k = 0",
+                "DELETE FROM ks.verified USING TIMESTAMP 1 WHERE k = 1",
+                "UPDATE ks.verified USING TIMESTAMP 1 SET v = 4 WHERE k = 2");
+
+        Outcome outcome = run("ks.verified --verify --page-size 3");
+
+        assertThat(outcome.changes())
+                .hasSize(12)
+                .endsWith(
+                        "{'op':'r','key':{'k':0},'after':{'k':0,'v':2}}",
+                        "{'op':'r','key':{'k':1},'after':{'k':1,'v':null}}",
+                        "{'op':'d','key':{'k':2},'before':{'k':2}}");
+        assertThat(outcome.lines().getLast().text()).contains("\"correction\":true");
+        assertThat(run("ks.verified --verify --heartbeat").lines().get(11).text("op"))
+                .as("a heartbeat follows the corrections")
+                .isEqualTo("d");
+    }
+
+    @Test
     void followsSchemaChangesWhileItRuns() {
         createAndFill("ks.altered", 1);
         List<String> steps =

@@ -40,8 +40,9 @@ class FeedCheckpointTest {
                         new TableName("ks", table, "ks." + table),
                         new UUID(0, id),
                         List.of(),
-                        0,
-                        Map.of()),
+                        List.of(),
+                        Map.of(),
+                        false),
                 shard);
     }
 
