@@ -95,6 +95,7 @@ public final class SSTableUploader {
         ObjectStore store = objects.store();
         if (!isDamaged
                 && store.find(object.key()).filter(it -> it.size() == object.bytes()).isPresent()) {
+            store.extendRetention(object.key());
             listener.reused(object.bytes());
             return;
         }

@@ -99,6 +99,11 @@ public final class GuardedStore implements ObjectStore {
     }
 
     @Override
+    public void extendRetention(String key) throws IOException {
+        store.extendRetention(key);
+    }
+
+    @Override
     public void delete(String key) throws IOException {
         guard.require();
         store.delete(key);

@@ -58,6 +58,10 @@ public interface ObjectStore extends AutoCloseable {
     /// @param folder empty, or ending with a slash
     List<String> folders(String folder) throws IOException;
 
+    /// Protects an existing object for at least as long as one that is stored now. Only a bucket with Object Lock has
+    /// such a period.
+    default void extendRetention(String key) throws IOException {}
+
     /// Deletes an object, if it exists.
     ///
     /// @throws DeletionRefusedException if the store protects it

@@ -33,6 +33,7 @@ public final class S3Store implements ObjectStore {
 
     private final StoreLocation.Bucket bucket;
     private final S3Client client;
+    private final S3ObjectLock objectLock;
     private final LongSupplier random;
     private final AtomicBoolean hasLoggedRefusal = new AtomicBoolean();
     private volatile @Nullable Boolean conditionalWrites; // null until it has been probed
@@ -48,6 +49,7 @@ public final class S3Store implements ObjectStore {
         this.bucket = bucket;
         this.random = random;
         this.client = new S3Client(bucket, environment, retries, clock, random);
+        objectLock = new S3ObjectLock(client, clock);
     }
 
     @Override
@@ -289,6 +291,11 @@ public final class S3Store implements ObjectStore {
                                 .formatted(bucket.describe(prefix)));
             }
         }
+    }
+
+    @Override
+    public void extendRetention(String key) throws IOException {
+        objectLock.extend(key, path(key));
     }
 
     @Override

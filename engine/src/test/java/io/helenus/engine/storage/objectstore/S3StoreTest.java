@@ -3,16 +3,25 @@ package io.helenus.engine.storage.objectstore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.github.davidmoten.aws.lw.client.HttpMethod;
+import io.helenus.engine.backup.objects.SSTableObjects;
+import io.helenus.engine.backup.objects.SSTableUploader;
+import io.helenus.engine.backup.objects.StoredObject;
+import io.helenus.engine.backup.objects.TransferListener;
+import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.testing.S3Server;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -96,6 +105,74 @@ final class S3StoreTest extends ObjectStoreContract {
                 .hasMessageContainingAll("Cannot read s3://helenus/test/", cause);
         assertThatThrownBy(() -> store.list("")).hasMessageContainingAll("Cannot list", cause);
         assertThatThrownBy(() -> store.find("b")).isExactlyInstanceOf(ObjectStoreException.class);
+    }
+
+    @Test
+    void aReusedSSTableIsLockedForTheDefaultRetentionOfTheBucket() throws Exception {
+        String location = "s3://locked?endpoint=" + server.endpoint();
+        S3Request bucket = S3Request.of(HttpMethod.PUT, "");
+        var _ = call(location, bucket.withHeader("x-amz-bucket-object-lock-enabled", "true"));
+        List<StoredObject> objects =
+                List.of(new StoredObject("a".repeat(64), 1), new StoredObject("b".repeat(64), 1));
+        try (ObjectStore locked = open(location, S3Server.CREDENTIALS, RETRIES)) {
+            // The first object gets no lock, and the second a short one.
+            for (StoredObject object : objects) {
+                locked.put(object.key(), bytes(1));
+                String rule =
+                        "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
+                                + "<Mode>COMPLIANCE</Mode><Days>%s</Days></DefaultRetention></Rule></ObjectLockConfiguration>"
+                                        .formatted(object.equals(objects.getFirst()) ? 1 : 30);
+                var _ =
+                        call(
+                                location,
+                                bucket.withQuery(Map.of("object-lock", ""))
+                                        .withBody(rule.getBytes(StandardCharsets.UTF_8)));
+            }
+            SSTableUploader uploader =
+                    new SSTableUploader(
+                            new SSTableObjects(locked, System::nanoTime, _ -> {}, UUID::randomUUID),
+                            new NioStorageFiles());
+            for (StoredObject object : objects) {
+                uploader.upload(object, directory.resolve("not read"), TransferListener.NONE);
+
+                String lock =
+                        call(
+                                location,
+                                S3Request.of(HttpMethod.GET, object.key())
+                                        .withQuery(Map.of("retention", "")));
+                Instant until =
+                        Instant.parse(lock.replaceAll("(?s).*<RetainUntilDate>([^<]*).*", "$1"));
+                assertThat(lock).contains("COMPLIANCE");
+                assertThat(Duration.between(Instant.now(), until).toDays()).isBetween(30L, 32L);
+            }
+            server.fault("kind=error");
+            assertThatThrownBy(() -> locked.extendRetention("a")).hasMessageContaining("retention");
+            server.fault("kind=denied");
+            locked.extendRetention("a"); // only warns
+        }
+    }
+
+    @Test
+    void aBucketWithoutObjectLockCostsOneRequest() throws Exception {
+        var _ = server.requests();
+        store.extendRetention("a");
+        store.extendRetention("b");
+
+        assertThat(server.requests()).singleElement().asString().contains("object-lock");
+    }
+
+    private static String call(String location, S3Request request) throws IOException {
+        try (S3Client client =
+                new S3Client(
+                        (StoreLocation.Bucket) StoreLocation.parse(location),
+                        new AwsEnvironment(S3Server.CREDENTIALS, directory),
+                        RETRIES,
+                        InstantSource.system(),
+                        () -> 0)) {
+            return new String(
+                    client.call("call", "", request, S3Store::successful).body(),
+                    StandardCharsets.UTF_8);
+        }
     }
 
     @Test
