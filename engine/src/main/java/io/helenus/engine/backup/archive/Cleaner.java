@@ -91,7 +91,7 @@ final class Cleaner {
         }
     }
 
-    /// This node's earlier timelines, and those of removed nodes. A member that is down may continue its own.
+    /// This node's earlier timelines, and those of removed or lost nodes. A member that is down may continue its own.
     private void deleteEndedTimelines(TimelineId current, long horizon) throws IOException {
         for (TimelineId other : store.timelines(current.cluster())) {
             boolean hasEnded =

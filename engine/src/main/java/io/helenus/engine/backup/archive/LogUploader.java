@@ -9,7 +9,6 @@ import io.helenus.engine.backup.archive.format.Catalog;
 import io.helenus.engine.backup.archive.format.Head;
 import io.helenus.engine.backup.archive.format.LogChunkWriter;
 import io.helenus.engine.backup.archive.format.RegisterEntries;
-import io.helenus.engine.storage.encryption.MissingKeyException;
 import io.helenus.engine.storage.write.ArrivalMarks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,6 +33,7 @@ final class LogUploader {
     private final ArchiveEnvironment environment;
     private final ArchiveStore store;
     private final Recorder recorder;
+    private final ContinuityCheck continuity;
     private final CommitLog log;
     private final LongAdder uploadedBytes;
     private final AtomicLong requestedThrough = new AtomicLong();
@@ -48,6 +48,7 @@ final class LogUploader {
         this.environment = environment;
         store = environment.store();
         this.recorder = recorder;
+        continuity = new ContinuityCheck(environment, recorder);
         this.log = log;
         this.uploadedBytes = uploadedBytes;
         uploadedThrough = environment.nowMillis();
@@ -64,11 +65,7 @@ final class LogUploader {
     }
 
     void run() throws IOException {
-        Timeline timeline = recorder.timeline();
-        if (timeline != null && !matchesStore(timeline)) {
-            recorder.restart(timeline, "the store and the data directory no longer matched");
-            timeline = recorder.timeline();
-        }
+        Timeline timeline = continuity.verifiedTimeline();
         if (timeline == null) {
             return;
         }
@@ -97,24 +94,6 @@ final class LogUploader {
         }
         round.upload(end, through);
         round.uploadHead();
-    }
-
-    /// False if the store has lost the timeline, or the data directory has been replaced by an older copy.
-    private boolean matchesStore(Timeline timeline) throws IOException {
-        Progress progress = timeline.progress();
-        if (progress.hasUploaded() && store.hasLost(timeline.id())) {
-            return false;
-        }
-        try {
-            return timeline.uploadedCatalog() != null
-                    || store.head(timeline.id()).map(Head::through).orElse(0L)
-                            <= progress.through();
-        } catch (MissingKeyException e) {
-            if (e.isTemporary()) {
-                throw e;
-            }
-            return false; // the key was removed before this node could replace the head
-        }
     }
 
     private final class Round {
@@ -187,6 +166,7 @@ final class LogUploader {
             Progress before = timeline.progress();
             long logEnd = before.logEnd();
             if (!chunk.isEmpty()) {
+                continuity.verifyChunk(timeline, chunk.name());
                 uploadedBytes.add(store.put(timeline.id(), chunk, position));
                 logEnd = position;
                 chunk.begin(logEnd);

@@ -5,6 +5,7 @@ import io.helenus.engine.backup.archive.format.ArchiveEvent.ClusterPart;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.Definition;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.KeyspaceDrop;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.Members;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.MetadataEpoch;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.Ranges;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.TableDrop;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.TableGap;
@@ -37,6 +38,7 @@ final class MetadataEvents {
     private final Map<String, RangeSet> keyspaces = new LinkedHashMap<>();
     private final Map<ClusterDefinitions.Key, ByteBuffer> parts = new LinkedHashMap<>();
     private List<UUID> members = List.of();
+    private long epoch;
 
     private MetadataEvents(Catalog catalog, ClusterState state, long time) {
         host = catalog.timeline().host();
@@ -49,6 +51,7 @@ final class MetadataEvents {
                 case Ranges ranges -> keyspaces.put(ranges.keyspace(), ranges.ranges());
                 case KeyspaceDrop drop -> keyspaces.remove(drop.keyspace());
                 case Members known -> members = known.hosts();
+                case MetadataEpoch known -> epoch = known.epoch();
                 case ClusterPart part when part.isDrop() -> parts.remove(part.key());
                 case ClusterPart part -> parts.put(part.key(), part.content());
                 default -> {}
@@ -58,6 +61,16 @@ final class MetadataEvents {
 
     static List<ArchiveEvent> between(Catalog catalog, ClusterState state, long time) {
         return new MetadataEvents(catalog, state, time).compute();
+    }
+
+    /// Whether a catalog has metadata that a state does not descend from.
+    static boolean contradicts(Catalog catalog, ClusterState state) {
+        return catalog.events().stream()
+                .anyMatch(event ->
+                        event.epoch() > state.epoch()
+                                || (event instanceof MetadataEpoch known
+                                        && known.epoch() == state.epoch()
+                                        && !known.hash().equals(state.hash())));
     }
 
     private List<ArchiveEvent> compute() {
@@ -80,6 +93,15 @@ final class MetadataEvents {
         // Below that level, a node of an earlier release may have to read this catalog.
         if (state.featureLevel() >= FeatureLevel.SIX) {
             compareParts();
+        }
+        if (state.featureLevel() >= FeatureLevel.SEVEN && state.epoch() != epoch) {
+            added.add(
+                    new MetadataEpoch(
+                            time,
+                            state.epoch(),
+                            state.hash(),
+                            List.copyOf(state.members()),
+                            List.copyOf(state.operations().lost())));
         }
         return added;
     }

@@ -1,6 +1,7 @@
 package io.helenus.engine.backup.archive;
 
 import io.helenus.commitlog.CommitLog;
+import io.helenus.engine.backup.archive.format.ArchiveEvent;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.Cleanup;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.Downtime;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.FileSet;
@@ -44,6 +45,7 @@ final class Recorder implements UnloggedChanges {
     private volatile @Nullable Timeline timeline; // null until the node is in a cluster
     private volatile @Nullable ClusterState state;
     private ArchiveDirectory.@Nullable Saved saved;
+    private @Nullable Timeline interrupted; // the last process's, if it cannot be continued
     private String startCause = "the node was not archiving";
     private long startPosition; // of the last timeline that this process has begun
     private boolean isRunning;
@@ -69,20 +71,36 @@ final class Recorder implements UnloggedChanges {
         isRunning = true;
         ArchiveDirectory.Saved last = saved;
         saved = null;
-        if (last != null && !last.location().equals(environment.store().location())) {
-            startCause = "the node archived to another location";
-        } else if (last != null
-                && (!last.catalog().timeline().host().equals(environment.hostId())
-                        || !log.isReadableFrom(last.progress().position()))) {
-            startCause = "commit log segments were lost before their upload";
-            LOG.warn("The archive has a gap: {}", startCause);
-        } else if (last != null) {
-            resume(new Timeline(environment, directory, last.catalog(), last.progress()));
-        }
         ClusterState known = state;
+        if (last != null) {
+            Timeline previous =
+                    new Timeline(environment, directory, last.catalog(), last.progress());
+            String obstacle = whyNotResumable(last, known);
+            if (obstacle == null) {
+                resume(previous);
+            } else {
+                LOG.warn("The archive has a gap: {}", obstacle);
+                startCause = obstacle;
+                interrupted = previous;
+            }
+        }
         if (known != null) {
             follow(known);
         }
+    }
+
+    private @Nullable String whyNotResumable(
+            ArchiveDirectory.Saved last, @Nullable ClusterState known) {
+        if (!last.location().equals(environment.store().location())) {
+            return "the node archived to another location";
+        }
+        if (!last.catalog().timeline().host().equals(environment.hostId())
+                || !log.isReadableFrom(last.progress().position())) {
+            return "commit log segments were lost before their upload";
+        }
+        return known != null && MetadataEvents.contradicts(last.catalog(), known)
+                ? "the metadata was replaced by an older copy"
+                : null;
     }
 
     private void resume(Timeline resumed) {
@@ -115,7 +133,8 @@ final class Recorder implements UnloggedChanges {
 
     boolean isMember(UUID host) {
         ClusterState known = state;
-        return known == null || known.node(host) != null;
+        return known == null
+                || (known.node(host) != null && !known.operations().lost().contains(host));
     }
 
     boolean isDoubtful(UUID table) {
@@ -140,23 +159,33 @@ final class Recorder implements UnloggedChanges {
         }
         Timeline current = timeline;
         if (current == null || !current.id().cluster().equals(latest.clusterId())) {
-            begin(latest, startCause);
+            begin(latest, startCause, false);
         } else {
             current.record(time -> MetadataEvents.between(current.catalog(), latest, time));
         }
     }
 
     /// Ends a timeline where its uploads have ended, unless that has happened, and releases all that it holds.
-    synchronized void restart(Timeline broken, String cause) {
+    void restart(Timeline broken, String cause) {
+        restart(broken, cause, false);
+    }
+
+    /// The same for a timeline that is behind what this node has archived.
+    void fork(Timeline stale) {
+        restart(stale, "the data directory was replaced by an older copy", true);
+    }
+
+    private synchronized void restart(Timeline broken, String cause, boolean isRollback) {
         if (isRunning && broken.equals(timeline)) {
             LOG.warn("The archive has a gap until new bases are uploaded: {}", cause);
             gaps.increment();
-            begin(Objects.requireNonNull(state), cause);
+            begin(Objects.requireNonNull(state), cause, isRollback);
         }
     }
 
-    private void begin(ClusterState latest, String cause) {
-        Timeline previous = timeline;
+    private void begin(ClusterState latest, String cause, boolean isRollback) {
+        Timeline previous = timeline == null ? interrupted : timeline;
+        interrupted = null;
         if (previous != null) {
             previous.end();
         }
@@ -164,11 +193,18 @@ final class Recorder implements UnloggedChanges {
         long now = environment.nowMillis();
         TimelineId id =
                 new TimelineId(latest.clusterId(), environment.hostId(), environment.newId());
+        List<ArchiveEvent> parent =
+                previous != null
+                                && previous.id().cluster().equals(id.cluster())
+                                && previous.id().host().equals(id.host())
+                                && latest.featureLevel() >= FeatureLevel.SEVEN
+                        ? List.of(previous.asParent(now, isRollback))
+                        : List.of();
         Timeline next =
                 new Timeline(
                         environment,
                         directory,
-                        new Catalog(id, 0, now, cause, List.of()),
+                        new Catalog(id, 0, now, cause, parent),
                         new Progress(position, position, now, 0));
         next.record(time -> MetadataEvents.between(next.catalog(), latest, time));
         timeline = next;

@@ -8,6 +8,8 @@ import io.helenus.engine.backup.archive.format.ArchiveEvent.Downtime;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.FileSet;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.KeyspaceDrop;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.Members;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.MetadataEpoch;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.Parent;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.Ranges;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.TableDrop;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.TableGap;
@@ -18,6 +20,10 @@ import java.util.UUID;
 
 /// Removes the catalog events that are not needed to restore any moment from a given horizon on. Stateless.
 final class Retention {
+    /// The latest metadata epochs stay at any age: a node on an abandoned branch can keep its timeline for longer than
+    /// the retention, and only their hashes show the fork.
+    private static final int EPOCHS_KEPT = 512;
+
     private Retention() {}
 
     /// @param events oldest first; changed in place
@@ -54,15 +60,17 @@ final class Retention {
     /// Of each subject, the event that was in force at the oldest base stays.
     private static void expireMetadata(List<ArchiveEvent> events, long oldestBase) {
         Set<Object> superseded = new HashSet<>();
+        long latestEpoch = events.stream().mapToLong(ArchiveEvent::epoch).max().orElse(0);
         for (int i = events.size() - 1; i >= 0; i--) {
             ArchiveEvent event = events.get(i);
-            if (event.time() <= oldestBase && isObsolete(event, superseded)) {
+            if (event.time() <= oldestBase && isObsolete(event, superseded, latestEpoch)) {
                 events.remove(i);
             }
         }
     }
 
-    private static boolean isObsolete(ArchiveEvent event, Set<Object> superseded) {
+    private static boolean isObsolete(
+            ArchiveEvent event, Set<Object> superseded, long latestEpoch) {
         return switch (event) {
             case Definition definition -> !superseded.add(definition.table());
             case Ranges ranges -> !superseded.add(ranges.keyspace());
@@ -72,8 +80,9 @@ final class Retention {
                 yield true;
             }
             case ClusterPart part -> !superseded.add(part.key()) || part.isDrop();
+            case MetadataEpoch applied -> applied.epoch() <= latestEpoch - EPOCHS_KEPT;
             case Downtime _ -> true;
-            case FileSet _, TableGap _, TableDrop _, Cleanup _ -> false;
+            case FileSet _, TableGap _, TableDrop _, Cleanup _, Parent _ -> false;
         };
     }
 }

@@ -2,6 +2,7 @@ package io.helenus.engine.backup.archive;
 
 import io.helenus.engine.backup.archive.format.ArchiveEvent;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.FileSet;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.Parent;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.PendingFile;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.TableGap;
 import io.helenus.engine.backup.archive.format.Catalog;
@@ -91,6 +92,17 @@ final class Timeline {
 
     Progress progress() {
         return progress;
+    }
+
+    /// The first event of a successor. A timeline that has uploaded nothing passes its own parent on.
+    Parent asParent(long time, boolean isRollback) {
+        Parent own = catalog.parent().orElse(null);
+        if (own != null && !progress.hasUploaded()) {
+            return new Parent(
+                    time, own.timeline(), own.forkPoint(), isRollback || own.isRollback());
+        }
+        return new Parent(
+                time, id().id(), Math.max(progress.through(), catalog.startedAt()), isRollback);
     }
 
     /// The latest time that the timeline has seen.

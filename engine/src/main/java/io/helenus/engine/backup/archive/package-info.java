@@ -5,7 +5,9 @@
 /// table at a moment is its last *base* before it (a set of SSTables and a log position), the imports since, and the
 /// log from that position up to the moment ([io.helenus.engine.storage.write.ArrivalMarks]). A creation or truncation is a
 /// base too, usually without files. When the log cannot be continued, the node begins a new timeline; the time until
-/// its first bases is a gap.
+/// its first bases is a gap. The new timeline names its *parent* and the *fork point* up to which the data directory had it.
+/// All keys contain the timeline's random id, and SSTables are named by their content, so a node that was rolled back can
+/// reuse log positions and SSTable generations without replacing an object.
 ///
 /// | class | job | thread |
 /// |---|---|---|
@@ -13,6 +15,7 @@
 /// | `Recorder`, `MetadataEvents` | turn truncations, imports, cleanups and cluster states into events | the one that makes the change |
 /// | `Timeline`, `ArchiveDirectory` | keep events and progress durable | any |
 /// | `LogUploader` | uploads catalog, log chunks and head | `archive_log` |
+/// | `ContinuityCheck` | begins a new timeline if the store is ahead of the data directory, or has lost the timeline | `archive_log` |
 /// | `FileUploader` | uploads SSTables | `archive_imports`, `archive_bases` |
 /// | `BaseScheduler`, `Cleaner`, `Retention` | take bases; expire events and delete their objects | `archive_bases` |
 /// | `Backlog` | gives uploads up when they hold too much disk space | `archive_backlog` |

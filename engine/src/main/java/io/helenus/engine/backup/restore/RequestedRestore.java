@@ -56,7 +56,7 @@ record RequestedRestore(RestoreEnvironment environment, RestoreRequest request, 
         Schema schema = environment.schemas().current();
         TableSchema target = schema.table(request.keyspace(), request.table());
         RestoreAction action =
-                new RestoreAdmission(environment, source, request.merge()).decide(schema, target);
+                new RestoreAdmission(environment, source, request).decide(schema, target);
         if (action != RestoreAction.NONE) {
             requireReplicas(source);
         }

@@ -21,7 +21,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Decides what a [RestoreRequest] does to a table that may exist, and refuses what cannot give a right result. Blocks.
-record RestoreAdmission(RestoreEnvironment environment, RestoreSource source, boolean mayMerge) {
+record RestoreAdmission(
+        RestoreEnvironment environment, RestoreSource source, RestoreRequest request) {
     /// A merge must not fail because a node is down, but it looks at as many replicas as it can.
     private static final List<ConsistencyLevel> LEVELS =
             List.of(ConsistencyLevel.ALL, ConsistencyLevel.QUORUM, ConsistencyLevel.ONE);
@@ -42,7 +43,7 @@ record RestoreAdmission(RestoreEnvironment environment, RestoreSource source, bo
             }
             return RestoreAction.RESUME;
         }
-        if (!mayMerge || target.isView()) {
+        if (!request.merge() || target.isView()) {
             throw CqlException.invalid(
                     "Table %s exists. Drop it first, or add the backup's rows to it with --merge"
                             .formatted(target));
@@ -54,11 +55,19 @@ record RestoreAdmission(RestoreEnvironment environment, RestoreSource source, bo
         // The later state has every row of the source that was not deleted or truncated in between.
         if (earlier != null
                 && isWhole(earlier)
-                && earlier.source().moment().isAfter(source.moment())) {
+                && earlier.source().moment().isAfter(source.moment())
+                && !isSourceAbandonedBy(earlier.source().moment())) {
             return RestoreAction.NONE;
         }
         requireMergeable(schema, target, earlier);
         return RestoreAction.MERGE;
+    }
+
+    private boolean isSourceAbandonedBy(Instant later) throws IOException {
+        try (RestoreLocation location =
+                environment.locations().open(request.origin().location(), request.keys())) {
+            return location.archive(source.cluster()).isAbandoned(source.moment(), later);
+        }
     }
 
     /// The target's latest restore, if that was from the source table and the target has not been truncated since.

@@ -363,19 +363,12 @@ class ArchiveTest {
         assertThatThrownBy(() -> resolve(now)).hasMessageContaining("is missing");
     }
 
-    /// Each line is a key and its object in Base64. The table got row 1, and a day later a base and row 2. The first
+    /// The table got row 1, and a day later a base and row 2. The first
     /// file has compressed envelopes and long log entries, the second uncompressed envelopes and short entries.
     @ParameterizedTest
     @ValueSource(strings = {"format-1.golden", "format-1-uncompressed.golden"})
     void readsFormatVersion1(String name) throws Exception {
-        Path golden = Path.of(Objects.requireNonNull(getClass().getResource(name)).toURI());
-        for (String line : Files.readAllLines(golden)) {
-            String[] object = line.split(" ");
-            Path file = store().resolve(object[0]);
-            Files.createDirectories(file.getParent());
-            Files.write(file, Base64.getDecoder().decode(object[1]));
-        }
-        start("data");
+        startWithArchive(name);
         assertThat(keysAt(now)).containsExactly(1);
         assertThat(keysAt(now.plus(Duration.ofDays(1)))).containsExactly(1, 2);
         ClusterPoint cluster = reader().resolveCluster(null, null, _ -> true);
@@ -384,6 +377,30 @@ class ArchiveTest {
                 .singleElement()
                 .asString()
                 .contains("lacks materialized views, roles");
+    }
+
+    /// Release 1.0 wrote row 1, a minute later truncated the table and wrote row 2, and another minute later returned to a
+    /// copy of its directory and wrote row 3.
+    @Test
+    void readsFormatVersion2WithARollback() throws Exception {
+        startWithArchive("format-2-rollback.golden");
+
+        assertThat(keysAt(now)).containsExactly(1);
+        assertThat(keysAt(now.plusSeconds(60))).containsExactly(2);
+        assertThat(keysAt(reader().resolveCluster(null, null, _ -> true).moment()))
+                .containsExactly(1, 3);
+    }
+
+    /// Each line of the file is a key and its object in Base64.
+    private void startWithArchive(String name) throws Exception {
+        Path golden = Path.of(Objects.requireNonNull(getClass().getResource(name)).toURI());
+        for (String line : Files.readAllLines(golden)) {
+            String[] object = line.split(" ");
+            Path file = store().resolve(object[0]);
+            Files.createDirectories(file.getParent());
+            Files.write(file, Base64.getDecoder().decode(object[1]));
+        }
+        start("data");
     }
 
     @Test

@@ -168,6 +168,11 @@ public final class SimulatedCluster {
         return latest;
     }
 
+    /// After all nodes have returned to older copies.
+    public void forgetState() {
+        latest = null;
+    }
+
     /// Whether no token range is moving.
     public boolean isStable() {
         ClusterState state = state();

@@ -16,15 +16,18 @@ public sealed interface ArchiveEvent {
     /// Milliseconds since 1970, by the node's clock.
     long time();
 
+    /// The node's metadata epoch at that time; 0 if the event does not record it.
+    default long epoch() {
+        return 0;
+    }
+
     /// An event that concerns one table.
     sealed interface OfTable extends ArchiveEvent {
         UUID table();
     }
 
     /// A change to the existence or definition of a table. The epoch orders those of different nodes.
-    sealed interface SchemaEvent extends OfTable {
-        long epoch();
-    }
+    sealed interface SchemaEvent extends OfTable {}
 
     /// A table was created or altered, or was there when the timeline began.
     ///
@@ -146,4 +149,18 @@ public sealed interface ArchiveEvent {
     ///
     /// @param since a time at which it was still running before
     record Downtime(long time, long since) implements ArchiveEvent {}
+
+    /// The timeline that the node's data directory belonged to when this one began.
+    ///
+    /// @param forkPoint the time up to which the directory had all of the parent
+    /// @param isRollback whether the node found that it had archived beyond that time
+    record Parent(long time, UUID timeline, long forkPoint, boolean isRollback)
+            implements ArchiveEvent {}
+
+    /// The node has applied the metadata log up to an epoch. Two hashes for one epoch show a fork.
+    ///
+    /// @param voters the metadata members
+    /// @param lost the nodes that a metadata recovery has declared lost
+    record MetadataEpoch(long time, long epoch, UUID hash, List<UUID> voters, List<UUID> lost)
+            implements ArchiveEvent {}
 }

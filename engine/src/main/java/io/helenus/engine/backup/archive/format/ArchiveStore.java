@@ -93,13 +93,16 @@ public final class ArchiveStore {
 
     public List<TimelineId> timelines(UUID cluster) throws IOException {
         List<TimelineId> found = new ArrayList<>();
-        String folder = TimelineId.ROOT + cluster + "/";
-        for (UUID host : idsBelow(folder)) {
-            for (UUID id : idsBelow(folder + host + "/")) {
-                found.add(new TimelineId(cluster, host, id));
-            }
+        for (UUID host : idsBelow(TimelineId.ROOT + cluster + "/")) {
+            found.addAll(timelines(cluster, host));
         }
         return found;
+    }
+
+    public List<TimelineId> timelines(UUID cluster, UUID host) throws IOException {
+        return idsBelow(TimelineId.ROOT + cluster + "/" + host + "/").stream()
+                .map(id -> new TimelineId(cluster, host, id))
+                .toList();
     }
 
     private List<UUID> idsBelow(String folder) throws IOException {

@@ -1,9 +1,11 @@
 package io.helenus.engine.backup.archive.format;
 
+import io.helenus.engine.backup.archive.format.ArchiveEvent.Parent;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +31,11 @@ public record Catalog(
 
     public <T extends ArchiveEvent> Stream<T> events(Class<T> type) {
         return events.stream().filter(type::isInstance).map(type::cast);
+    }
+
+    /// Empty for a node's first timeline, and below feature level 7.
+    public Optional<Parent> parent() {
+        return events(Parent.class).findFirst();
     }
 
     /// The events of each table, oldest first.

@@ -7,6 +7,8 @@ import io.helenus.engine.backup.archive.format.ArchiveEvent.Downtime;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.FileSet;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.KeyspaceDrop;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.Members;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.MetadataEpoch;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.Parent;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.PendingFile;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.Ranges;
 import io.helenus.engine.backup.archive.format.ArchiveEvent.TableDrop;
@@ -34,6 +36,8 @@ final class CatalogCodec {
     private static final int INCARNATION_FILE_SET = 9;
     private static final int CLEANUP = 10;
     private static final int CLUSTER_PART = 11;
+    private static final int PARENT = 12;
+    private static final int METADATA_EPOCH = 13;
     private static final int TEXT_BYTES_MAX = 0xffff;
 
     private final ClusterInput in;
@@ -104,6 +108,14 @@ final class CatalogCodec {
                             .text(e.key().name())
                             .bytes(e.content());
             case Downtime e -> out.u8(DOWNTIME).i64(e.since());
+            case Parent e ->
+                    out.u8(PARENT).uuid(e.timeline()).i64(e.forkPoint()).u8(e.isRollback() ? 1 : 0);
+            case MetadataEpoch e ->
+                    out.u8(METADATA_EPOCH)
+                            .i64(e.epoch())
+                            .uuid(e.hash())
+                            .list(e.voters(), ClusterOutput::uuid)
+                            .list(e.lost(), ClusterOutput::uuid);
         }
     }
 
@@ -114,12 +126,14 @@ final class CatalogCodec {
     /// The lowest version of the envelope whose readers know all events of a catalog.
     static int formatVersion(Catalog catalog) {
         return catalog.events().stream()
-                        .anyMatch(event ->
-                                event instanceof Cleanup
-                                        || event instanceof ClusterPart
-                                        || (event instanceof FileSet set && set.incarnation() != 0))
-                ? Envelope.VERSION
-                : Envelope.FIRST_VERSION;
+                .mapToInt(event ->
+                        switch (event) {
+                            case Parent _, MetadataEpoch _ -> Envelope.VERSION;
+                            case Cleanup _, ClusterPart _ -> Envelope.SECOND_VERSION;
+                            case FileSet set when set.incarnation() != 0 -> Envelope.SECOND_VERSION;
+                            default -> Envelope.FIRST_VERSION;
+                        })
+                .reduce(Envelope.FIRST_VERSION, Math::max);
     }
 
     static Catalog decode(byte[] bytes) {
@@ -167,6 +181,9 @@ final class CatalogCodec {
             case KEYSPACE_DROP -> new KeyspaceDrop(time, text());
             case MEMBERS -> new Members(time, number(), list(this::id));
             case DOWNTIME -> new Downtime(time, number());
+            case PARENT -> new Parent(time, id(), number(), in.flag("a flag"));
+            case METADATA_EPOCH ->
+                    new MetadataEpoch(time, number(), id(), list(this::id), list(this::id));
             default -> throw in.wrong("has an event of the unknown type " + type);
         };
     }

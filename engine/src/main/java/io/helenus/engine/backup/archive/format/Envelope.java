@@ -12,7 +12,8 @@ import net.jpountz.lz4.LZ4Compressor;
 public final class Envelope {
     private static final int MAGIC = 0x48415243; // "HARC"
     static final int FIRST_VERSION = 1;
-    static final int VERSION = 2;
+    static final int SECOND_VERSION = 2;
+    static final int VERSION = 3;
     private static final int CRC_AT = 4;
     private static final int VERSION_AT = 8;
     private static final int LENGTH_AT = 12;

@@ -63,7 +63,7 @@ public final class LogChunkWriter {
         lastPosition = position;
     }
 
-    LogChunk.Name name() {
+    public LogChunk.Name name() {
         return new LogChunk.Name(from, firstArrival);
     }
 

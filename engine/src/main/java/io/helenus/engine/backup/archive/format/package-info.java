@@ -23,7 +23,7 @@
 /// |---:|---:|---|
 /// | 0 | 4 | `HARC` |
 /// | 4 | 4 | CRC32C of all that follows |
-/// | 8 | 4 | version: 2 for a catalog with an event of type 9 to 11, otherwise 1 |
+/// | 8 | 4 | version: 3 for a catalog with an event of type 12 or 13, 2 with one of type 9 to 11, otherwise 1 |
 /// | 12 | 4 | length of the content; -1 if that is not compressed |
 /// | 16 | … | the content, as one LZ4 block or as it is |
 ///
@@ -45,9 +45,11 @@
 /// | 9 | file set of an incarnation above 0 | i64 incarnation · the fields of 3 |
 /// | 10 | cleanup | uuid table · i64 position · list of removed ranges (i64 left · i64 right) |
 /// | 11 | cluster part | i64 epoch · u8 kind (0 keyspace, 1 table, 2 role, 3 access) · text name · bytes content, empty after a drop |
+/// | 12 | parent | uuid timeline · i64 fork point · u8 rollback |
+/// | 13 | metadata epoch | i64 epoch · uuid hash of the log · list of uuid metadata members · list of uuid lost nodes |
 ///
-/// Types 9 to 11 are written from feature level 6 on. The content of a cluster part is a schema with one keyspace, or a
-/// role catalog (`ClusterDefinitions`).
+/// Types 9 to 11 are written from feature level 6 on, and 12 and 13 from level 7 on. The content of a cluster part is
+/// a schema with one keyspace, or a role catalog (`ClusterDefinitions`).
 ///
 /// **Log chunk:** a sequence of entries, each u8 type · its fields:
 ///

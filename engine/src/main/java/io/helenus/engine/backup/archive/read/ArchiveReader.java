@@ -42,7 +42,7 @@ public final class ArchiveReader {
     /// Of the last read; a catalog is downloaded again only if its head names another version.
     private volatile Map<TimelineId, Catalog> catalogs = Map.of();
 
-    private record Candidate(TableHistory history, ArchivedTable table) {}
+    private record Candidate(TableLineage lineage, ArchivedTable table) {}
 
     /// @param ownCluster the id of the cluster whose table is meant if several clusters have one of that name
     public ArchiveReader(ArchiveParts parts, Supplier<UUID> ownCluster) {
@@ -53,8 +53,8 @@ public final class ArchiveReader {
 
     /// All tables of all clusters, also dropped ones.
     public List<ArchivedTable> tables() throws IOException {
-        return histories(new ArrayList<>(), new HashSet<>()).stream()
-                .map(TableHistory::describe)
+        return lineages(new ArrayList<>(), new HashSet<>()).stream()
+                .map(TableLineage::describe)
                 .toList();
     }
 
@@ -106,35 +106,43 @@ public final class ArchiveReader {
         List<String> warnings = new ArrayList<>();
         Set<UUID> awaited = new HashSet<>();
         List<Candidate> named =
-                histories(warnings, awaited).stream()
-                        .filter(history -> history.isNamed(keyspace, table))
-                        .map(history -> new Candidate(history, history.describe()))
+                lineages(warnings, awaited).stream()
+                        .filter(lineage -> lineage.isNamed(keyspace, table))
+                        .map(lineage -> new Candidate(lineage, lineage.describe()))
                         .toList();
         Candidate chosen =
                 choose(named, keyspace + "." + table, moment, warnings, !awaited.isEmpty());
-        Definition atMoment = chosen.history().definitionAt(millis).orElseThrow();
+        TableHistory current = chosen.lineage().at(millis).orElseThrow();
+        Definition atMoment = current.definitionAt(millis).orElseThrow();
         KeyspaceSchema schema = atMoment.decode();
         TableSchema definition = Objects.requireNonNull(schema.table(table));
         SourceSelection selection =
-                SourceSelection.of(chosen.history(), millis, definition.options().gcGraceSeconds());
+                SourceSelection.of(current, millis, definition.options().gcGraceSeconds());
         List<ArchivePart> all = new ArrayList<>();
         for (ReplicaState source : selection.sources()) {
             all.addAll(parts.of(source));
         }
         Duration lookAhead = Duration.ZERO;
-        if (chosen.history().mayHaveTransactions()) {
+        if (current.mayHaveTransactions()) {
             all.add(
                     new TransactionPart(
-                            store,
-                            chosen.history().timelines(),
-                            definition,
-                            selection.sources(),
-                            millis));
+                            store, current.timelines(), definition, selection.sources(), millis));
             lookAhead = Duration.ofMillis(TransactionPart.SKEW_MILLIS);
         }
         warnings.addAll(selection.warnings());
+        chosen.lineage().histories().warning(millis).ifPresent(warnings::add);
         return new RestorePoint(
-                chosen.history().describe(atMoment), schema, definition, all, lookAhead, warnings);
+                chosen.lineage().describe(millis), schema, definition, all, lookAhead, warnings);
+    }
+
+    /// Whether a fork has abandoned the own cluster's state of a moment by a later one, as far as the archive shows.
+    public boolean isAbandoned(Instant moment, Instant later) throws IOException {
+        return clusters(new ArrayList<>(), new HashSet<>()).stream()
+                .filter(cluster -> cluster.id().equals(ownCluster.get()))
+                .anyMatch(cluster ->
+                        cluster.histories()
+                                .forkBetween(moment.toEpochMilli(), later.toEpochMilli())
+                                .isPresent());
     }
 
     private Candidate choose(
@@ -148,7 +156,7 @@ public final class ArchiveReader {
         List<Candidate> own =
                 named.stream()
                         .filter(each -> each.table().cluster().equals(ownCluster.get()))
-                        .filter(each -> each.history().definitionAt(millis).isPresent())
+                        .filter(each -> each.lineage().definitionAt(millis).isPresent())
                         .toList();
         // A gap in the own table must not be filled with another cluster's.
         List<Candidate> eligible = own.isEmpty() ? named : own;
@@ -189,7 +197,7 @@ public final class ArchiveReader {
                         ? "it has no restorable window"
                         : "the moment is outside the restorable window " + windows;
         for (Candidate each : named) {
-            if (!each.history().definitionAt(millis).map(Definition::logged).orElse(true)) {
+            if (!each.lineage().definitionAt(millis).map(Definition::logged).orElse(true)) {
                 return text + "; keyspaces with durable_writes = false are not archived";
             }
             for (ArchivedTable.Gap gap : each.table().gaps()) {
@@ -201,7 +209,7 @@ public final class ArchiveReader {
         return text;
     }
 
-    private List<TableHistory> histories(List<String> unreadable, Set<UUID> awaited)
+    private List<TableLineage> lineages(List<String> unreadable, Set<UUID> awaited)
             throws IOException {
         return clusters(unreadable, awaited).stream()
                 .flatMap(cluster -> cluster.tables().stream())
@@ -242,8 +250,11 @@ public final class ArchiveReader {
             }
             List<StoredTimeline> timelines = new ArrayList<>();
             heads.forEach((id, head) -> timelines.add(timeline(id, head, read)));
-            if (!timelines.isEmpty() && countMembers(timelines, awaited) <= AWAITED_MEMBERS_MAX) {
-                found.add(new ClusterHistory(cluster, timelines));
+            ClusterHistory history = new ClusterHistory(cluster, timelines);
+            if (!timelines.isEmpty()
+                    && countMembers(history.histories().at(Long.MAX_VALUE).timelines(), awaited)
+                            <= AWAITED_MEMBERS_MAX) {
+                found.add(history);
             }
         }
         catalogs = stored;

@@ -29,6 +29,24 @@ public record ArchivedTable(
         return Objects.requireNonNull(lastDefinition.decode().table(name));
     }
 
+    ArchivedTable withWindows(List<Window> allWindows, List<Gap> allGaps) {
+        return new ArchivedTable(
+                cluster,
+                id,
+                keyspace,
+                name,
+                lastDefinition,
+                droppedAt,
+                keyspaceDropped,
+                allWindows,
+                allGaps);
+    }
+
+    ArchivedTable droppedWithKeyspace(Instant time) {
+        return new ArchivedTable(
+                cluster, id, keyspace, name, lastDefinition, time, true, windows, gaps);
+    }
+
     /// Restorable moments; both ends are included.
     public record Window(Instant from, Instant to) {
         boolean contains(long millis) {

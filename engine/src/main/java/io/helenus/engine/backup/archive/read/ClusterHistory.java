@@ -24,23 +24,32 @@ import java.util.stream.Stream;
 /// One cluster in all its timelines: its definitions at a moment, and the moments at which all its tables can be restored.
 final class ClusterHistory {
     /// Nodes that are lost together have uploaded for the last time within this period.
-    private static final long UPLOAD_SPREAD_MILLIS = TimeUnit.MINUTES.toMillis(1);
+    static final long UPLOAD_SPREAD_MILLIS = TimeUnit.MINUTES.toMillis(1);
+
+    /// A copy that was started by mistake shortly before a restore must not go unnoticed.
+    private static final long RECENT_FORK_MILLIS = TimeUnit.DAYS.toMillis(1);
 
     private final UUID id;
     private final List<StoredTimeline> timelines;
-    private final List<TableHistory> tables;
+    private final Histories histories;
+    private final List<TableLineage> tables;
 
     ClusterHistory(UUID id, List<StoredTimeline> timelines) {
         this.id = id;
         this.timelines = timelines;
-        tables = TableHistory.allOf(timelines);
+        histories = new Histories(timelines);
+        tables = TableLineage.allOf(histories);
     }
 
     UUID id() {
         return id;
     }
 
-    List<TableHistory> tables() {
+    Histories histories() {
+        return histories;
+    }
+
+    List<TableLineage> tables() {
         return tables;
     }
 
@@ -79,6 +88,7 @@ final class ClusterHistory {
                                                 .formatted(this, instant)));
         ClusterDefinitions definitions = definitions(witness, moment);
         List<String> warnings = new ArrayList<>();
+        histories.warning(moment).ifPresent(warnings::add);
         if (moment < witness.completeSince()) {
             warnings.add(
                     "The archive was written below feature level 6, so it lacks materialized views, roles, permissions, service levels"
@@ -94,7 +104,10 @@ final class ClusterHistory {
                 warnings.add(
                         "Table %s is restored without rows: keyspaces with durable_writes = false are not archived"
                                 .formatted(table));
-            } else if (history(table).filter(history -> history.isRestorable(moment)).isPresent()) {
+            } else if (lineage(table)
+                    .at(moment)
+                    .filter(history -> history.isRestorable(moment))
+                    .isPresent()) {
                 restorable.add(table);
             } else {
                 throw new NotRestorableException(
@@ -102,8 +115,9 @@ final class ClusterHistory {
                                 .formatted(
                                         table,
                                         instant,
-                                        history(table)
-                                                .map(history -> history.describe().windows())
+                                        lineage(table)
+                                                .at(moment)
+                                                .map(_ -> lineage(table).describe().windows())
                                                 .orElse(List.of())));
             }
         }
@@ -131,6 +145,13 @@ final class ClusterHistory {
                                     "The archive reaches %s, but that moment cannot be restored. %s"
                                             .formatted(Instant.ofEpochMilli(end()), obstacle));
                 }
+                histories.forks().stream()
+                        .filter(fork -> fork.since() > moment - RECENT_FORK_MILLIS)
+                        .forEach(fork ->
+                                point.warnings()
+                                        .add(
+                                                "The archive has another history, which an earlier --at restores: "
+                                                        + fork));
                 if (hasWholeTransactions(point)) {
                     return Optional.of(point);
                 }
@@ -144,30 +165,33 @@ final class ClusterHistory {
 
     private boolean hasWholeTransactions(ClusterPoint point) {
         return point.tables().stream()
-                .flatMap(table -> history(table).stream())
+                .flatMap(table -> lineage(table).at(point.moment().toEpochMilli()).stream())
                 .filter(TableHistory::mayHaveTransactions)
                 .allMatch(history -> history.meetsEveryQuorum(point.moment().toEpochMilli()));
     }
 
-    /// The latest first.
+    /// The latest first, without the moments of abandoned histories.
     private List<Long> windowEnds() {
         return Stream.concat(
-                        timelines.stream().map(StoredTimeline::end),
+                        histories.all().stream()
+                                .flatMap(history -> history.timelines().stream())
+                                .map(StoredTimeline::end),
                         tables.stream()
                                 .flatMap(table -> table.describe().windows().stream())
                                 .map(window -> window.to().toEpochMilli()))
                 .distinct()
+                .filter(moment -> histories.forkBetween(moment, Long.MAX_VALUE).isEmpty())
                 .sorted(Comparator.reverseOrder())
                 .toList();
     }
 
-    private Optional<TableHistory> history(TableSchema table) {
-        return tables.stream().filter(history -> history.is(table)).findFirst();
+    private TableLineage lineage(TableSchema table) {
+        return new TableLineage(TableHistory.Key.of(table), histories);
     }
 
     /// The timeline that knows the definitions of a moment best: its node was up, and had applied the most changes.
     private Optional<StoredTimeline> witness(long moment) {
-        return timelines.stream()
+        return histories.at(moment).timelines().stream()
                 .filter(timeline ->
                         timeline.catalog().startedAt() <= moment && moment <= timeline.end())
                 .max(

@@ -38,7 +38,12 @@ record LogWindow(
                 store.chunks(timeline.id()).stream()
                         .filter(chunk -> chunk.name().from() < logEnd)
                         .toList();
-        return of(store, timeline.id(), uploaded, from, moment + lookAheadMillis);
+        return of(
+                store,
+                timeline.id(),
+                uploaded,
+                from,
+                Math.min(moment + lookAheadMillis, timeline.abandonedAfter()));
     }
 
     private static LogWindow of(

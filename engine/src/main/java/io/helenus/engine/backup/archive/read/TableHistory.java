@@ -24,13 +24,17 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// One table in all timelines of its cluster: its definitions, and the moments at which the timelines cover every
+/// One table in the timelines of one history: its definitions, and the moments at which the timelines cover every
 /// token range.
 final class TableHistory {
     /// A dropped table's id can be used again, also under another name.
-    private record Key(String keyspace, String name, UUID id) {
+    record Key(String keyspace, String name, UUID id) {
         static final Comparator<Key> ORDER =
                 Comparator.comparing(Key::keyspace).thenComparing(Key::name).thenComparing(Key::id);
+
+        static Key of(TableSchema table) {
+            return new Key(table.keyspace(), table.name(), table.id());
+        }
 
         static Key of(Definition definition) {
             return new Key(definition.keyspace(), definition.name(), definition.table());
@@ -38,23 +42,27 @@ final class TableHistory {
     }
 
     private final Key key;
+    private final long since;
     private final List<StoredTimeline> cluster;
     private final List<TableTimeline> replicas = new ArrayList<>();
     private final List<SchemaEvent> schemaEvents = new ArrayList<>();
 
-    private TableHistory(Key key, List<StoredTimeline> cluster) {
+    private TableHistory(Key key, List<StoredTimeline> cluster, long since) {
         this.key = key;
+        this.since = since;
         this.cluster = cluster;
     }
 
-    /// The tables in the timelines of one cluster, by name.
-    static List<TableHistory> allOf(List<StoredTimeline> cluster) {
+    /// The tables in the timelines of one history, by name.
+    ///
+    /// @param since the first moment of that history
+    static List<TableHistory> allOf(List<StoredTimeline> cluster, long since) {
         TreeSet<Key> keys = new TreeSet<>(Key.ORDER);
         for (StoredTimeline timeline : cluster) {
             timeline.catalog().events(Definition.class).map(Key::of).forEach(keys::add);
         }
         List<TableHistory> tables =
-                keys.stream().map(key -> new TableHistory(key, cluster)).toList();
+                keys.stream().map(key -> new TableHistory(key, cluster, since)).toList();
         for (StoredTimeline timeline : cluster) {
             Map<UUID, List<ArchiveEvent.OfTable>> events = timeline.catalog().byTable();
             tables.forEach(
@@ -72,8 +80,8 @@ final class TableHistory {
         }
     }
 
-    boolean isNamed(String keyspace, String name) {
-        return key.keyspace().equals(keyspace) && key.name().equals(name);
+    Key key() {
+        return key;
     }
 
     /// The newest definition that any node had applied by then; empty if the table did not exist.
@@ -189,6 +197,7 @@ final class TableHistory {
                 LongStream.concat(
                                 replicas.stream().flatMapToLong(TableTimeline::boundaries),
                                 events(Members.class).mapToLong(Members::time))
+                        .map(time -> Math.max(time, since))
                         .distinct()
                         .sorted()
                         .toArray();
@@ -206,10 +215,6 @@ final class TableHistory {
             }
         }
         return windows;
-    }
-
-    boolean is(TableSchema table) {
-        return key.equals(new Key(table.keyspace(), table.name(), table.id()));
     }
 
     /// Whether, for every token range, the archives that reach a moment include a member of each quorum.
@@ -272,7 +277,7 @@ final class TableHistory {
                 .orElse(RangeSet.ALL);
     }
 
-    private Gap gap(Instant from, Instant to) {
+    Gap gap(Instant from, Instant to) {
         List<String> causes =
                 replicas.stream()
                         .flatMap(each -> each.gapCauses(from.toEpochMilli(), to.toEpochMilli()))

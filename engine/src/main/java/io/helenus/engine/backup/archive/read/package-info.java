@@ -3,7 +3,10 @@
 /// | class | job |
 /// |---|---|
 /// | `TableTimeline` | one node's replica of a table at a moment (`ReplicaState`): last base, imports, log |
-/// | `TableHistory` | a table over all nodes: its definitions, windows and gaps |
+/// | `TableHistory` | a table over all nodes in one history: its definitions, windows and gaps |
+/// | `TableLineage` | a table through all histories |
+/// | `Histories`, `Fork`, `Cuts` | which history was current at a moment, and which part of each timeline it has |
+/// | `Rollbacks`, `MetadataBranches` | find the forks |
 /// | `ClusterHistory`, `ClusterChoice` | a whole cluster at a moment (`ClusterPoint`), and its latest moment; which cluster is meant |
 /// | `SourceSelection` | which replicas are merged, and in which token ranges |
 /// | `ArchiveParts`, `SSTablePart`, `ObjectFile`, `TokenFilter` | download and filter their SSTables and log chunks |
@@ -23,6 +26,22 @@
 /// | its node had been removed, or a later timeline of that node has the table | all of it |
 /// | the table was truncated or dropped after its state | all of it |
 /// | another replica has SSTables, or has gained ranges, more than `gc_grace_seconds` after its state | the ranges of that replica |
+///
+/// # Histories
+///
+/// When a cluster goes back, it uses epochs and incarnations again, so the highest is not the current one. A *history*
+/// is a period in which they can be compared. It has the timelines of its parent, *cut* at the fork point. No node can
+/// tell whether the others were rolled back too, so nodes record only facts about themselves (`Parent`, `MetadataEpoch`),
+/// and the reader derives the forks. The rules apply in this order:
+///
+/// | evidence | cut from then on |
+/// |---|---|
+/// | a timeline begins from a copy: its node had archived beyond its fork point, or a higher epoch | the node's earlier timelines, at the time of the copy |
+/// | a majority of the metadata members return from copies, and no node with the later state is up | also those of all other nodes, at the time of the newest copy, until they return as members |
+/// | a metadata recovery declares nodes lost | their timelines, before the first epoch that the survivors lacked |
+/// | one epoch has two hashes | all branches but one, before that epoch. The one that has run since the fork stays; then the one that ran longest; then the one with more nodes |
+///
+/// Catalogs below feature level 7 have neither event, so they show only rollbacks to a lower epoch.
 ///
 /// # Transactions
 ///

@@ -215,7 +215,7 @@ class SourceSelectionTest {
     }
 
     private static TableHistory history(StoredTimeline... nodes) {
-        return TableHistory.allOf(List.of(nodes)).getFirst();
+        return TableHistory.allOf(List.of(nodes), Long.MIN_VALUE).getFirst();
     }
 
     private static StoredTimeline node(
