@@ -8,6 +8,7 @@ import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import net.jqwik.api.Arbitraries;
@@ -18,6 +19,7 @@ import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Functions that take too much are ended, whatever they try, and nothing is left of them.
 class FunctionBudgetTest {
@@ -241,5 +243,48 @@ class FunctionBudgetTest {
                 .ofMinSize(1)
                 .ofMaxSize(3)
                 .map(statements -> String.join(" ", statements));
+    }
+
+    /// Each is small enough to finish in seconds if it is not interrupted.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "x.matches(p)",
+                "x.split(p)",
+                "x.replaceAll(p, x)",
+                "x.matches(\"(?x) # [\\n\" + p)",
+                "java.util.regex.Pattern.matches(p, x)",
+                "java.util.regex.Pattern.compile(p).split(x)",
+                "java.util.regex.Pattern.compile(\"#[\\n\" + p, 4).matcher(x).reset().find()",
+                "\"a\".repeat(2000).split(\"(?<=\\\\z.{0,2000})\")",
+                "\"a\".repeat(20000).split(\"\\\\z|\".repeat(999) + \"\\\\z\")"
+            })
+    void endsARegularExpressionThatReadsNoCharacter(String call) {
+        String body = "String p = \"(a?|b?)\".repeat(22) + \"(?!)\"; %s; return x;".formatted(call);
+        assertThat(functions.text(body, "")).contains("ran longer than 20ms");
+    }
+
+    @Test
+    void meteringKeepsTheResultsOfRegularExpressions() {
+        for (String expression :
+                List.of("", ",", ",*", "^", "(?<=a)", "a(?i)b", "(?x) , # comma")) {
+            String body =
+                    """
+                    java.util.regex.Pattern p = java.util.regex.Pattern.compile("%s");
+                    String all = p.pattern() + p.matcher(x).replaceAll("<$0>");
+                    for (int n = -1; n < 4; n++) all += p.split(x, n).length + Arrays.toString(x.split(p.pattern(), n));
+                    return all;
+                    """
+                            .formatted(expression);
+            for (String text : List.of("", ",", ",aB,,Ab,,", "ab")) {
+                StringBuilder expected =
+                        new StringBuilder(expression + text.replaceAll(expression, "<$0>"));
+                for (int limit = -1; limit < 4; limit++) {
+                    String[] parts = text.split(expression, limit);
+                    expected.append(parts.length).append(Arrays.toString(parts));
+                }
+                assertThat(patient.text(body, text)).isEqualTo(expected.toString());
+            }
+        }
     }
 }

@@ -30,6 +30,8 @@ public final class Budget {
     /// No single call of a method may do more: some tenths of a second.
     private static final long WORK_MAX = 1L << 28;
 
+    final FunctionPatterns patterns = new FunctionPatterns();
+
     private LongSupplier nanoTime = () -> 0;
     private long begun;
     private long nanosMax;
@@ -65,6 +67,7 @@ public final class Budget {
 
     /// Ends it: what it had is there for others.
     public void end() {
+        patterns.endCall();
         if (bytesTaken > 0) {
             pool.giveBack(bytesTaken);
             bytesTaken = 0;

@@ -1,13 +1,14 @@
 package io.helenus.engine.udf.guard;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.StringTokenizer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// As [GuardedCalls], for strings. Regular expressions read their input through [SteppedText], which charges the
-/// budget.
+/// As [GuardedCalls], for strings. Regular expressions run through [FunctionPatterns], which charges the budget.
 @SuppressWarnings({"unused", "MethodName", "JdkObsolete"}) // as the methods that they stand for
 public final class GuardedTexts {
     /// A format asks for wider fields by mistake.
@@ -213,18 +214,16 @@ public final class GuardedTexts {
     // Regular expressions
 
     private static Matcher matcher(String text, String expression) {
-        return Pattern.compile(expression).matcher(new SteppedText(text));
+        return budget().patterns.matcher(expression, text);
     }
 
     public static Pattern Pattern_compile(String expression) {
-        budget().allocate(64L * expression.length());
-        return Pattern.compile(expression);
+        return Pattern_compile(expression, 0);
     }
 
     /// Without canonical equivalence, for which an expression is written out in all its forms.
     public static Pattern Pattern_compile(String expression, int flags) {
-        budget().allocate(64L * expression.length());
-        return Pattern.compile(expression, flags & ~Pattern.CANON_EQ);
+        return budget().patterns.compile(expression, flags & ~Pattern.CANON_EQ);
     }
 
     public static boolean Pattern_matches(String expression, CharSequence text) {
@@ -232,8 +231,8 @@ public final class GuardedTexts {
     }
 
     public static Matcher matcher(Pattern self, CharSequence text) {
-        budget().allocate(8L * Budget.BYTES_OF_OBJECT);
-        return self.matcher(new SteppedText(text.toString()));
+        budget().allocate(8L * (Budget.BYTES_OF_OBJECT + self.pattern().length()));
+        return budget().patterns.matcher(self, text.toString());
     }
 
     public static boolean matches(String self, String expression) {
@@ -315,7 +314,7 @@ public final class GuardedTexts {
     }
 
     public static String[] split(String self, String expression, int limit) {
-        return split(Pattern.compile(expression), self, limit);
+        return split(matcher(self, expression), self, limit);
     }
 
     public static String[] split(Pattern self, CharSequence text) {
@@ -323,9 +322,26 @@ public final class GuardedTexts {
     }
 
     public static String[] split(Pattern self, CharSequence text, int limit) {
-        budget().allocate(4L * Budget.BYTES_OF_OBJECT + 2L * text.length());
-        String[] parts = self.split(new SteppedText(text.toString()), limit);
-        budget().allocate(3L * Budget.BYTES_OF_OBJECT * parts.length);
-        return parts;
+        String whole = text.toString();
+        return split(budget().patterns.matcher(self, whole), whole, limit);
+    }
+
+    /// As [Pattern#split], which cannot be given a metered matcher.
+    private static String[] split(Matcher separator, String text, int limit) {
+        budget().allocate(7L * Budget.BYTES_OF_OBJECT + 4L * text.length());
+        List<String> parts = new ArrayList<>();
+        int start = 0;
+        while ((limit <= 0 || parts.size() < limit - 1) && separator.find()) {
+            if (separator.end() > 0) {
+                budget().allocate(4L * Budget.BYTES_OF_OBJECT);
+                parts.add(text.substring(start, separator.start()));
+                start = separator.end();
+            }
+        }
+        parts.add(text.substring(start));
+        while (limit == 0 && start > 0 && !parts.isEmpty() && parts.getLast().isEmpty()) {
+            parts.removeLast();
+        }
+        return parts.toArray(String[]::new);
     }
 }

@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
 /// A Java regular expression that reports its steps, so that the caller can end a costly match. Immutable.
 ///
 /// Counting character reads is not enough: `(a?|b?)(a?|b?)…c` backtracks exponentially at the end of the input without
-/// reading. So a *checkpoint* is inserted after every quantifier and at the end of every group. It is an empty
-/// lookahead, for which a matcher with transparent bounds calls the input's `length()`.
+/// reading. So a *checkpoint* is inserted after every quantifier, at the end of every group, and where the matcher tries
+/// many positions: at the start of the pattern and of a lookbehind. It is an empty lookahead, for which a matcher with
+/// transparent bounds calls the input's `length()`.
 public final class MeteredPattern {
     private static final String CHECKPOINT = "(?=)";
 
@@ -25,6 +26,7 @@ public final class MeteredPattern {
                     """
                     (?sx) \\\\ (?: [pPxN] \\{ [^}]* } | c. | . )
                     | (?<open> \\[ \\^? ]? )
+                    | (?<behind> \\( \\? < [=!] )
                     | \\( \\? (?<flags> [a-zA-Z]* ) [a-zA-Z-]* \\)?
                     | (?<quantifier> [*+?] | \\{ (?<minimum> \\d+ ) ,? \\d* } ) [?+]?
                     | .
@@ -35,11 +37,27 @@ public final class MeteredPattern {
 
     /// @throws IllegalArgumentException if the expression is invalid, or its steps cannot be counted
     public MeteredPattern(String expression) {
-        Pattern _ = Pattern.compile(expression);
-        StringBuilder metered = new StringBuilder();
+        this(unquoted(Pattern.compile(expression).pattern()), 0, expression.length());
+    }
+
+    /// Like the constructor, but supports comments and the flags of [Pattern].
+    ///
+    /// @param expression must be valid
+    public static MeteredPattern of(String expression, int flags) {
+        String plain =
+                (flags & Pattern.LITERAL) != 0
+                        ? escaped(expression)
+                        : PatternComments.strip(
+                                unquoted(expression), (flags & Pattern.COMMENTS) != 0);
+        return new MeteredPattern(
+                plain, flags & ~(Pattern.LITERAL | Pattern.COMMENTS), expression.length());
+    }
+
+    private MeteredPattern(String unquoted, int flags, int length) {
+        StringBuilder metered = new StringBuilder(CHECKPOINT);
         int classDepth = 0;
         int repetitions = 0;
-        for (Matcher token = TOKEN.matcher(unquoted(expression)); token.find(); ) {
+        for (Matcher token = TOKEN.matcher(unquoted); token.find(); ) {
             String text = token.group();
             if (token.group("open") != null) {
                 classDepth++;
@@ -47,6 +65,8 @@ public final class MeteredPattern {
                 classDepth -= text.equals("]") ? 1 : 0;
             } else if (text.equals(")")) {
                 text = CHECKPOINT + text;
+            } else if (token.group("behind") != null) {
+                text += CHECKPOINT;
             } else if (token.group("quantifier") != null) {
                 repetitions = Math.max(repetitions, minimum(token));
                 text += CHECKPOINT;
@@ -55,8 +75,8 @@ public final class MeteredPattern {
             }
             metered.append(text);
         }
-        pattern = Pattern.compile(metered.toString());
-        checkpointSteps = 1 + (expression.length() + repetitions) / NODES_PER_STEP;
+        pattern = Pattern.compile(metered.toString(), flags);
+        checkpointSteps = 1 + (length + repetitions) / NODES_PER_STEP;
     }
 
     private static int minimum(Matcher quantifier) {
@@ -87,12 +107,17 @@ public final class MeteredPattern {
     ///
     /// @param meter receives the number of steps since its last call, and may throw
     public boolean matches(String text, IntConsumer meter) {
-        return pattern.matcher(new Input(text, meter, checkpointSteps))
-                .useTransparentBounds(true)
-                .matches();
+        return matcher(text, meter, _ -> {}).matches();
     }
 
-    private record Input(String text, IntConsumer meter, int checkpointSteps)
+    /// @param meter as for [#matches]
+    /// @param copies receives the length of each part of the text that the matcher is about to copy
+    public Matcher matcher(String text, IntConsumer meter, IntConsumer copies) {
+        return pattern.matcher(new Input(text, meter, copies, checkpointSteps))
+                .useTransparentBounds(true);
+    }
+
+    private record Input(String text, IntConsumer meter, IntConsumer copies, int checkpointSteps)
             implements CharSequence {
         @Override
         public char charAt(int index) {
@@ -108,11 +133,15 @@ public final class MeteredPattern {
 
         @Override
         public CharSequence subSequence(int start, int end) {
+            copies.accept(end - start);
             return text.substring(start, end);
         }
 
+        /// With the flag `c`, the matcher calls this before each normalization, which can take quadratic time.
         @Override
         public String toString() {
+            meter.accept(
+                    Math.clamp((long) text.length() * text.length() / 8, 1, Integer.MAX_VALUE));
             return text;
         }
     }

@@ -3,6 +3,7 @@ package io.helenus.engine.util.budget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CancellationException;
@@ -63,5 +64,32 @@ class MeteredPatternTest {
                 };
         assertThatThrownBy(() -> pattern.matches("", meter))
                 .isInstanceOf(CancellationException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, Pattern.COMMENTS, Pattern.LITERAL | Pattern.CASE_INSENSITIVE})
+    void searchesWithFlagsAndCommentsFindWhatJavaFinds(int flags) {
+        List<String> pieces = new ArrayList<>(List.of(PIECES));
+        pieces.addAll(List.of(" ", " ", "\\ ", "#", "\n", "(?x)", "(?x:", "(?-x)"));
+        String text = "aab A#\n(a b)]^";
+        Random random = new Random(1);
+        for (int i = 0; i < 5_000; i++) {
+            String expression =
+                    random.ints(1 + random.nextInt(6), 0, pieces.size())
+                            .mapToObj(pieces::get)
+                            .collect(Collectors.joining());
+            String expected;
+            try {
+                expected = Pattern.compile(expression, flags).matcher(text).replaceAll("<$0>");
+            } catch (PatternSyntaxException _) {
+                continue;
+            }
+            assertThat(
+                            MeteredPattern.of(expression, flags)
+                                    .matcher(text, _ -> {}, _ -> {})
+                                    .replaceAll("<$0>"))
+                    .as(expression)
+                    .isEqualTo(expected);
+        }
     }
 }
