@@ -3,7 +3,6 @@ package io.helenus.engine.query.access;
 import static io.helenus.engine.cluster.auth.Permission.EXECUTE;
 import static io.helenus.engine.cluster.auth.Permission.MODIFY;
 import static io.helenus.engine.cluster.auth.Permission.SELECT;
-import static io.helenus.engine.cluster.auth.Permission.SELECT_MASKED;
 import static io.helenus.engine.cluster.auth.Permission.UNMASK;
 
 import io.helenus.cql.ast.Identifier;
@@ -14,7 +13,6 @@ import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.query.modification.IfClause;
 import io.helenus.engine.query.modification.ModificationPlan;
 import io.helenus.engine.query.select.SelectPlan;
-import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
@@ -52,12 +50,12 @@ public final class DataPermissions {
         functions.forEach(function -> all.add(Requirement.of(EXECUTE, function)));
         if (hasMasks(table)) {
             Set<String> restricted = restrictedColumns(select, table);
-            requireUnmasked(
-                    table,
-                    table.columns().stream()
-                            .filter(column -> restricted.contains(column.name()))
-                            .toList(),
-                    all);
+            all.add(
+                    MaskPermissions.outcomeDependsOn(
+                            table,
+                            table.columns().stream()
+                                    .filter(column -> restricted.contains(column.name()))
+                                    .toList()));
         }
         return Requirement.all(all);
     }
@@ -76,16 +74,9 @@ public final class DataPermissions {
         }
         views.forEach(view -> all.add(Requirement.of(MODIFY, resource(view))));
         functions.forEach(function -> all.add(Requirement.of(EXECUTE, function)));
-        if (condition != null) {
-            requireUnmasked(table, condition.columns(), all);
+        if (hasMasks(table)) {
+            all.add(MaskPermissions.write(plan));
         }
-        return Requirement.all(all);
-    }
-
-    /// What a condition on these columns needs beside SELECT.
-    public static Requirement comparison(TableSchema table, List<ColumnSchema> compared) {
-        List<Requirement> all = new ArrayList<>();
-        requireUnmasked(table, compared, all);
         return Requirement.all(all);
     }
 
@@ -136,29 +127,6 @@ public final class DataPermissions {
     private static boolean holdsRowsOfOtherTables(TableSchema table) {
         return table.id().equals(SystemSchema.paxos().id())
                 || table.id().equals(SystemSchema.batches().id());
-    }
-
-    /// A client could find out a masked value by comparing it, so comparisons need a permission.
-    private static void requireUnmasked(
-            TableSchema table, List<ColumnSchema> compared, List<Requirement> all) {
-        List<String> masked =
-                compared.stream()
-                        .filter(column -> column.mask() != null)
-                        .map(ColumnSchema::name)
-                        .toList();
-        if (masked.isEmpty()) {
-            return;
-        }
-        Resource resource = resource(table);
-        all.add((authorizer, role) -> {
-            if (!authorizer.allows(role, UNMASK, resource)
-                    && !authorizer.allows(role, SELECT_MASKED, resource)) {
-                throw Authorizer.unauthorized(
-                        ("User %s has no UNMASK nor SELECT_MASKED permission on table %s, cannot"
-                                        + " query masked columns %s")
-                                .formatted(role, table, masked));
-            }
-        });
     }
 
     private static Set<String> restrictedColumns(Select select, TableSchema table) {

@@ -16,6 +16,7 @@ import io.helenus.engine.types.value.TimeUuid;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowWriter;
+import java.util.List;
 
 /// The operation of a statement on one column of a row. Immutable.
 abstract sealed class ColumnOperation {
@@ -27,6 +28,26 @@ abstract sealed class ColumnOperation {
 
     ColumnSchema column() {
         return column;
+    }
+
+    /// The columns whose stored values the operations read.
+    static List<ColumnSchema> readColumns(List<ColumnOperation> operations) {
+        return operations.stream()
+                .filter(each -> each instanceof ListOperation || each instanceof AddValue)
+                .map(ColumnOperation::column)
+                .toList();
+    }
+
+    /// Whether several operations are on one column.
+    ///
+    /// @param operations in the order of their columns
+    static boolean repeatsColumn(List<Complex> operations) {
+        for (int i = 1; i < operations.size(); i++) {
+            if (operations.get(i).column().equals(operations.get(i - 1).column())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Whether applying it twice adds twice, as with counter increments and list appends.

@@ -61,6 +61,7 @@ public final class ModificationPlan {
     private final @Nullable ValueTerm ttl;
     private final @Nullable ValueTerm context;
     private final boolean spellings;
+    private final List<ColumnSchema> readColumns;
     private final boolean readsFirst;
     private final boolean editsAgain;
     private final boolean counts;
@@ -99,10 +100,12 @@ public final class ModificationPlan {
         this.ttl = ttl;
         this.context = context;
         this.spellings = Spellings.mayBeNeeded(table.clustering());
-        this.readsFirst =
-                operations.stream()
-                        .anyMatch(one -> one instanceof ListOperation || one instanceof AddValue);
-        this.editsAgain = readsFirst && (isRepeated(staticComplex) || isRepeated(rowComplex));
+        this.readColumns = ColumnOperation.readColumns(operations);
+        this.readsFirst = !readColumns.isEmpty();
+        this.editsAgain =
+                readsFirst
+                        && (ColumnOperation.repeatsColumn(staticComplex)
+                                || ColumnOperation.repeatsColumn(rowComplex));
         this.counts = operations.stream().anyMatch(AddToCounter.class::isInstance);
         this.condition = condition;
         rowWork = OPERATION_WORK * operations.size();
@@ -128,18 +131,6 @@ public final class ModificationPlan {
                         .map(ColumnOperation::column)
                         .collect(Collectors.toSet());
         return operations.stream().filter(each -> columns.contains(each.column())).toList();
-    }
-
-    /// Whether several of them are about one column.
-    ///
-    /// @param operations in the order of their columns
-    private static boolean isRepeated(List<ColumnOperation.Complex> operations) {
-        for (int i = 1; i < operations.size(); i++) {
-            if (operations.get(i).column().equals(operations.get(i - 1).column())) {
-                return true;
-            }
-        }
-        return false;
     }
 
     public TableSchema table() {
@@ -269,6 +260,11 @@ public final class ModificationPlan {
     /// partitions a lock.
     public boolean readsFirst() {
         return readsFirst;
+    }
+
+    /// The columns whose stored values it reads, apart from those of its conditions.
+    public List<ColumnSchema> readColumns() {
+        return readColumns;
     }
 
     /// Tokens of the partitions that it writes to.

@@ -11,6 +11,7 @@ import io.helenus.engine.cluster.auth.Permission;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.access.DataPermissions;
+import io.helenus.engine.query.access.MaskPermissions;
 import io.helenus.engine.query.access.Requirement;
 import io.helenus.engine.query.modification.ModificationAnalyzer;
 import io.helenus.engine.query.modification.ModificationPlan;
@@ -186,12 +187,8 @@ public final class TransactionAnalyzer {
                                 row.selectors.stream()
                                         .map(term -> new Select.Selector(term, null))
                                         .toList()));
-        requirements.add(
-                DataPermissions.comparison(row.table, List.copyOf(row.maskedInConditions)));
-        if (!row.maskedInWrites.isEmpty()) { // the client could read the copy
-            requirements.add(
-                    Requirement.of(Permission.UNMASK, DataPermissions.resource(row.table)));
-        }
+        requirements.add(MaskPermissions.outcomeDependsOn(row.table, row.maskedInConditions));
+        requirements.add(MaskPermissions.copies(row.table, row.maskedInWrites));
         SelectPlan plan = plan(select, row.table, row.binder, Masks.NONE);
         return new TransactionPlan.Let(
                 row.name,

@@ -7,6 +7,8 @@ import io.helenus.engine.Helenus;
 import io.helenus.engine.query.PeerConnection;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,5 +85,44 @@ final class HiddenValuesTest {
         assertThat(response("SELECT * FROM system.batches")).contains("no UNMASK permission");
         administer(node, "GRANT UNMASK ON ALL KEYSPACES TO app");
         assertThat(response("SELECT * FROM system.paxos")).startsWith("row_key");
+    }
+
+    @Test
+    void aWriteWhoseOutcomeDependsOnAMaskedValueNeedsThePermission() throws IOException {
+        administer(
+                node,
+                """
+                CREATE TABLE ks.a (k int PRIMARY KEY, checked int MASKED WITH DEFAULT CHECK checked >= 0,
+                  free int MASKED WITH DEFAULT, d decimal MASKED WITH DEFAULT, s text MASKED WITH mask_outer(0, 4),
+                  l list<int> MASKED WITH DEFAULT) WITH transactional_mode = 'full'\
+                """,
+                "INSERT INTO ks.a (k, checked, free, d, s, l) VALUES (1, 9, 9, 9, 'secret', [1, 2, 3, 4, 5, 6])",
+                "GRANT SELECT, MODIFY ON ks.a TO app");
+        List<String> dependent = new ArrayList<>();
+        for (String form :
+                List.of(
+                        "%s IF EXISTS",
+                        "BEGIN BATCH %s IF EXISTS APPLY BATCH",
+                        "BEGIN TRANSACTION %s; COMMIT TRANSACTION")) {
+            String update = form.formatted("UPDATE ks.a SET %s WHERE k = 1");
+            for (String change :
+                    List.of("checked -= 1", "d += 1", "s += 'xxxx'", "l[0] = 1", "l -= [6]")) {
+                dependent.add(update.formatted(change));
+            }
+            dependent.add(form.formatted("DELETE l[0] FROM ks.a WHERE k = 1"));
+            assertThat(response(update.formatted("checked = 9, free += 1, l += [7]")))
+                    .doesNotStartWith("!");
+        }
+        dependent.add("UPDATE ks.a SET l[0] = 1 WHERE k = 1");
+
+        for (String statement : dependent) {
+            assertThat(response(statement))
+                    .as(statement)
+                    .startsWith("! 2100 User app has no UNMASK nor SELECT_MASKED");
+        }
+        administer(node, "GRANT SELECT_MASKED ON ks.a TO app");
+        for (String statement : dependent) {
+            assertThat(response(statement)).as(statement).doesNotStartWith("!");
+        }
     }
 }
