@@ -3,7 +3,7 @@
 /// checks of their own, and computed values are checked like bound ones.
 /// [io.helenus.engine.query.constraint.SSTableConstraints] does the same for the rows of a file that is loaded.
 ///
-/// Replicas check nothing: hints, repair, streaming and restores copy rows that may be older than a constraint.
+/// Replicas check nothing else: hints, repair, streaming and restores copy rows that may be older than a constraint.
 /// A table without constraints has no checker. Any thread.
 @NullMarked
 package io.helenus.engine.query.constraint;

@@ -28,6 +28,11 @@ record StreamClient(StreamSecurity security, Login login, InetSocketAddress addr
         }
     }
 
+    boolean mayAlter(String keyspace, String table) {
+        return security.authorizer()
+                .allows(login.role(), Permission.ALTER, Resource.table(keyspace, table));
+    }
+
     private void require(Permission permission, String keyspace, String table) {
         security.authorizer().require(login.role(), permission, Resource.table(keyspace, table));
     }

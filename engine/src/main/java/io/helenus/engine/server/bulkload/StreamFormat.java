@@ -27,6 +27,9 @@ final class StreamFormat {
     /// The messaging version that added TLS and the login, messages 13 to 16.
     static final int LOGIN_VERSION = MessagingVersion.V4;
 
+    /// The messaging version that added the restore flag to `open`.
+    static final int RESTORE_VERSION = MessagingVersion.V8;
+
     static final int HEARTBEAT_SECONDS = 5;
 
     /// Length, type; then the payload and a checksum.

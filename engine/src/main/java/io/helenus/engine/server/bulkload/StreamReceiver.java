@@ -3,6 +3,7 @@ package io.helenus.engine.server.bulkload;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.query.constraint.SSTableConstraints;
 import io.helenus.engine.schema.InvalidSchemaBytesException;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -11,6 +12,7 @@ import io.helenus.engine.schema.sstable.SchemaHeader;
 import io.helenus.engine.storage.IncomingFile;
 import io.helenus.engine.storage.TableImport;
 import io.helenus.engine.util.budget.Charge;
+import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,6 +39,7 @@ final class StreamReceiver implements AutoCloseable {
     private @Nullable IncomingFile file;
     private StreamReceptions.@Nullable Key key;
     private String fileName = "";
+    private boolean isRestore;
 
     /// @param answers takes frames, which are good until the call ends
     /// @param isClusterAware whether the sender knows [StreamFormat#CLUSTER_AWARE_VERSION]
@@ -101,6 +104,7 @@ final class StreamReceiver implements AutoCloseable {
         if (isClusterAware) {
             requireEpoch(in.getLong());
         }
+        isRestore = in.hasRemaining() && in.get() != 0;
         StreamTables.Stored found = tables.find(keyspace, name);
         if (found == null) {
             throw new StreamException("there is no table %s.%s".formatted(keyspace, name));
@@ -316,7 +320,18 @@ final class StreamReceiver implements AutoCloseable {
                         SchemaHeader.requireFits(SchemaHeader.decode(header), into.schema()))
                 .checkingContent(new FormatCheck(state.featureLevel()))
                 .checkingContent(
-                        new OwnershipCheck(state, keyspace(state), tables.hostId(), advice));
+                        new OwnershipCheck(state, keyspace(state), tables.hostId(), advice))
+                .checkingContent(reader -> checkConstraints(into.schema(), state, reader));
+    }
+
+    /// By the current schema, because a constraint may have been added since the table was opened. A restore is exempt
+    /// only for a role that could drop the constraints.
+    private void checkConstraints(TableSchema opened, ClusterState state, SSTableReader reader) {
+        if (!isRestore || !sender.mayAlter(opened.keyspace(), opened.name())) {
+            TableSchema current =
+                    Objects.requireNonNullElse(state.schema().table(opened.id()), opened);
+            new SSTableConstraints(current).accept(reader);
+        }
     }
 
     private void giveUp() throws IOException {

@@ -182,13 +182,18 @@ public final class StreamSender implements AutoCloseable {
     /// Selects the table for the requests that follow.
     ///
     /// @param epoch of the cluster state that the node must have applied; 0 for any
+    /// @param isRestore whether the files are from a backup, and so may be older than the table's constraints
     /// @throws StreamException if there is no such table
-    public Table open(String keyspace, String table, long epoch) throws IOException {
+    public Table open(String keyspace, String table, long epoch, boolean isRestore)
+            throws IOException {
         Frames.begin(frame, StreamFormat.OPEN);
         Frames.writeString(frame, keyspace);
         Frames.writeString(frame, table);
         if (isClusterAware()) {
             frame.writeLong(epoch);
+        }
+        if (version >= StreamFormat.RESTORE_VERSION) {
+            frame.writeByte(isRestore ? 1 : 0);
         }
         writeFrame();
         return Frames.parse(receive(StreamFormat.OPENED), this::table);

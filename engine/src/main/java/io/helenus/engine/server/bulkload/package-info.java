@@ -26,11 +26,12 @@
 /// # Messages
 ///
 /// A string is a u16 length and UTF-8; a text has a u32 length. S is the sender, R the receiver. Fields and messages
-/// marked v2 exist only in messaging version 2; v3 and v4 mean that version and later ones.
+/// marked v2 exist only in messaging version 2; v3, v4 and v8 mean that version and later ones.
 ///
 /// | type | name         | from | payload                                                            |
 /// |-----:|--------------|------|--------------------------------------------------------------------|
-/// |    1 | open         | S    | string keyspace, string table; v3: i64 epoch that R must have      |
+/// |    1 | open         | S    | string keyspace, string table; v3: i64 epoch that R must have;     |
+/// |      |              |      | v8: u8 1 for a restore                                             |
 /// |    2 | opened       | R    | 16 bytes table id, u32 n and n bytes schema header of its files,   |
 /// |      |              |      | text of CQL that creates it; v3: 16 bytes host id; v2: u16 1 and   |
 /// |      |              |      | twice the minimum i64, which is one range: the whole ring          |
@@ -67,6 +68,8 @@
 /// The receiver verifies a whole file, and refuses it if it has a partition for which the node is neither a
 /// natural nor a pending replica ([io.helenus.engine.server.bulkload.OwnershipCheck]). It then builds the file's indexes and
 /// adds it to the table, atomically and durably. Until then the file is temporary, and a restart deletes it.
+///
+/// It also refuses a file with a row that violates a constraint, except in a restore by a role with ALTER on the table.
 ///
 /// If the table has materialized views, the verified rows go through the write path instead, which computes the view
 /// updates. They become visible gradually, and are durable when the receiver sends `stored`.

@@ -28,12 +28,18 @@ final class NodeConnection implements AutoCloseable {
     private final InetSocketAddress address;
     private final UUID tableId;
     private final ReplicaMap.Node node;
+    private final boolean isRestore;
     private long epoch;
     private boolean wasReached;
     private @Nullable StreamSender sender;
 
     NodeConnection(
-            LoadSettings settings, InetSocketAddress address, UUID tableId, ReplicaMap.Node node) {
+            LoadSettings settings,
+            InetSocketAddress address,
+            UUID tableId,
+            ReplicaMap.Node node,
+            boolean isRestore) {
+        this.isRestore = isRestore;
         this.settings = settings;
         this.address = address;
         this.tableId = tableId;
@@ -80,7 +86,8 @@ final class NodeConnection implements AutoCloseable {
                                 node.up() || wasReached ? CONNECT_MILLIS : CONNECT_TO_DOWN_MILLIS);
         sender = open;
         wasReached = true;
-        StreamSender.Table table = open.open(settings.keyspace(), settings.table(), epoch);
+        StreamSender.Table table =
+                open.open(settings.keyspace(), settings.table(), epoch, isRestore);
         if (table.hostId() != null && !table.hostId().equals(node.hostId())) {
             throw new StreamException(
                     "the node at this address has host id %s, the replica has %s"

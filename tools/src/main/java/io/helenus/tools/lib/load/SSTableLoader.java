@@ -34,6 +34,7 @@ public final class SSTableLoader {
     private final Map<UUID, ReplicaLoad> replicas = new LinkedHashMap<>();
     private final List<SourceFile> files = new ArrayList<>();
     private ReplicaMap map;
+    private boolean isRestore;
 
     private SSTableLoader(LoadSettings settings, StreamSender.Table table, ReplicaMap map) {
         this.settings = settings;
@@ -53,7 +54,8 @@ public final class SSTableLoader {
                                 + " table. Give an upgraded node as --host or, for a single node, use"
                                 + " the bulk tool of that node's release");
             }
-            StreamSender.Table table = contact.open(settings.keyspace(), settings.table(), 0);
+            StreamSender.Table table =
+                    contact.open(settings.keyspace(), settings.table(), 0, false);
             loader = new SSTableLoader(settings, table, contact.replicas());
         } catch (IOException e) {
             throw new LoadException(NodeConnection.describe(settings.contact(), e), e);
@@ -119,16 +121,16 @@ public final class SSTableLoader {
     ///
     /// @throws LoadException otherwise; it names each replica that failed
     public LoadResult load(List<Path> paths) throws IOException, InterruptedException {
-        return send(paths, true);
+        return send(paths);
     }
 
     /// Like [#load], for the files of a backup, whose rows may be older than the table's constraints.
     public LoadResult restore(List<Path> paths) throws IOException, InterruptedException {
-        return send(paths, false);
+        isRestore = true;
+        return send(paths);
     }
 
-    private LoadResult send(List<Path> paths, boolean checksConstraints)
-            throws IOException, InterruptedException {
+    private LoadResult send(List<Path> paths) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         BulkSchema schema = BulkSchema.of(table.definition(), () -> 0);
         for (Path path : paths) {
@@ -142,7 +144,7 @@ public final class SSTableLoader {
         TableSchema numbered =
                 schema.numberedAs(settings.keyspace(), settings.table(), table.header())
                         .table(settings.keyspace(), settings.table());
-        if (checksConstraints && numbered.hasConstraints()) {
+        if (!isRestore && numbered.hasConstraints()) {
             for (SourceFile file : files) {
                 file.requireConstraints(settings.files(), numbered);
             }
@@ -208,7 +210,7 @@ public final class SSTableLoader {
             InetSocketAddress address =
                     isContact(node.hostId()) ? settings.contact() : node.endpoint().socketAddress();
             NodeConnection connection =
-                    new NodeConnection(settings, address, table.header().id(), node);
+                    new NodeConnection(settings, address, table.header().id(), node, isRestore);
             ReplicaLoad replica = before.remove(node.hostId());
             if (replica == null) {
                 replica = new ReplicaLoad(connection);
@@ -258,7 +260,11 @@ public final class SSTableLoader {
                 if (isContact(node.hostId())) {
                     witnesses.add(
                             new NodeConnection(
-                                    settings, settings.contact(), table.header().id(), node));
+                                    settings,
+                                    settings.contact(),
+                                    table.header().id(),
+                                    node,
+                                    isRestore));
                 }
             } else if (replica.failure() instanceof StreamException
                     || replica.failure() == null
