@@ -26,7 +26,7 @@ public record IndexTarget(String column, Part part) {
     /// Under which the target stands among the options of an index.
     public static final String OPTION = "target";
 
-    private static final Pattern CALL = Pattern.compile("(keys|values|entries|full)\\((.+)\\)");
+    private static final Pattern CALL = Pattern.compile("(?s)(keys|values|entries|full)\\((.+)\\)");
 
     /// @param text as `system_schema.indexes` has it
     public static IndexTarget parse(String text) {

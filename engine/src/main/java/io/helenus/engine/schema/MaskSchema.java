@@ -3,6 +3,7 @@ package io.helenus.engine.schema;
 import static io.helenus.engine.types.Names.maybeQuote;
 
 import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.Names;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.util.binary.Binary;
 import java.nio.ByteBuffer;
@@ -74,7 +75,7 @@ public record MaskSchema(String keyspace, String function, List<Argument> argume
                 .collect(
                         Collectors.joining(
                                 ", ",
-                                maybeQuote(keyspace) + "." + maybeQuote(function) + "(",
+                                maybeQuote(keyspace) + "." + Names.functionName(function) + "(",
                                 ")"));
     }
 }

@@ -29,7 +29,7 @@ public final class CustomType implements CqlType {
 
     @Override
     public String cqlName() {
-        return "'" + className + "'";
+        return "'" + className.replace("'", "''") + "'";
     }
 
     @Override

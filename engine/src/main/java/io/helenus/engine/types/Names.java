@@ -1,6 +1,7 @@
 package io.helenus.engine.types;
 
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Identifiers in CQL.
 public final class Names {
@@ -17,11 +18,52 @@ public final class Names {
                             .strip()
                             .split("\\s+"));
 
+    /// Not in Cassandra's list of reserved words, but parsed as constants.
+    private static final Set<String> BOOLEANS = Set.of("true", "false");
+
+    /// Words that can name a column, but not a type or a function.
+    private static final Set<String> SELECTOR_WORDS =
+            Set.of("cast", "count", "distinct", "json", "maxwritetime", "ttl", "writetime");
+
+    private static final Pattern TYPE_TOKEN = Pattern.compile("\"[^\"]*\"|'[^']*'|\\w+");
+
     private Names() {}
 
     /// The identifier, in double quotes if it would not come back without them.
     public static String maybeQuote(String name) {
-        return isPlain(name) ? name : '"' + name.replace("\"", "\"\"") + '"';
+        return isPlain(name) && !BOOLEANS.contains(name) ? name : quoted(name);
+    }
+
+    private static String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    /// Like [#maybeQuote], for the name of a user-defined type.
+    public static String typeName(String name) {
+        return typeInStatement(storedTypeName(name));
+    }
+
+    /// Like [#maybeQuote], for the name of a function or an aggregate.
+    public static String functionName(String name) {
+        return SELECTOR_WORDS.contains(name) || name.equals("key")
+                ? quoted(name)
+                : maybeQuote(name);
+    }
+
+    /// As in [CqlType#cqlName]. SSTable headers and grants store and compare that text, so a name that is parsed back
+    /// correctly must not gain quotes.
+    static String storedTypeName(String name) {
+        return isPlain(name) && NativeType.byName(name) == null ? name : quoted(name);
+    }
+
+    /// Adds the quotes that a statement needs to a [CqlType#cqlName].
+    public static String typeInStatement(String cqlName) {
+        return TYPE_TOKEN
+                .matcher(cqlName)
+                .replaceAll(token ->
+                        SELECTOR_WORDS.contains(token.group()) || BOOLEANS.contains(token.group())
+                                ? "\"$0\""
+                                : "$0");
     }
 
     private static boolean isPlain(String name) {

@@ -59,7 +59,7 @@ public final class UserType implements CqlType {
 
     @Override
     public String cqlName() {
-        String plain = Names.maybeQuote(name);
+        String plain = Names.storedTypeName(name);
         return frozen ? "frozen<" + plain + ">" : plain;
     }
 

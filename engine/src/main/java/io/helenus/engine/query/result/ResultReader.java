@@ -1,5 +1,6 @@
 package io.helenus.engine.query.result;
 
+import io.helenus.cql.CqlWords;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
@@ -150,6 +151,6 @@ public final class ResultReader {
 
     /// A vector, or a type without an id of its own in the protocol.
     private static CqlType custom(String className) {
-        return TypeParser.parse("'" + className + "'");
+        return TypeParser.parse(CqlWords.string(className));
     }
 }

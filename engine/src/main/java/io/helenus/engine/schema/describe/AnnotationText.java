@@ -29,7 +29,7 @@ final class AnnotationText {
 
     static List<String> of(UserType type, KeyspaceSchema keyspace) {
         List<String> statements = new ArrayList<>();
-        String name = CreateText.name(type.keyspace(), type.name());
+        String name = CreateText.name(type);
         for (boolean isLabel : List.of(false, true)) {
             add(
                     statements,

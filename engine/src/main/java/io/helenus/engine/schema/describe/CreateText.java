@@ -2,6 +2,7 @@ package io.helenus.engine.schema.describe;
 
 import static io.helenus.engine.types.Names.maybeQuote;
 
+import io.helenus.cql.CqlWords;
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.DroppedColumn;
@@ -9,6 +10,7 @@ import io.helenus.engine.schema.IndexSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.types.Names;
 import io.helenus.engine.types.UserType;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +29,7 @@ final class CreateText {
 
     private static String literal(Object value) {
         return switch (value) {
-            case String text -> "'" + text.replace("'", "''") + "'";
+            case String text -> CqlWords.string(text);
             case Map<?, ?> map ->
                     map.entrySet().stream()
                             .map(entry ->
@@ -41,6 +43,16 @@ final class CreateText {
         return maybeQuote(keyspace) + "." + maybeQuote(name);
     }
 
+    static String name(UserType type) {
+        return maybeQuote(type.keyspace()) + "." + Names.typeName(type.name());
+    }
+
+    /// Keeps a text from ending the comment around it. Adds a backslash also where there are some, so that a reader can
+    /// undo it.
+    private static String commented(String text) {
+        return text.replaceAll("\\*(?=\\\\*/)", "*\\\\");
+    }
+
     private static String notRecreatable(String kind, String name, String structure) {
         return """
         /*
@@ -49,7 +61,7 @@ final class CreateText {
         %s
         */\
         """
-                .formatted(kind, name, kind.toLowerCase(Locale.ROOT), structure);
+                .formatted(kind, name, kind.toLowerCase(Locale.ROOT), commented(structure));
     }
 
     static String keyspace(KeyspaceSchema keyspace) {
@@ -79,10 +91,9 @@ final class CreateText {
                     INDENT
                             + maybeQuote(type.fieldNames().get(i))
                             + " "
-                            + type.fieldTypes().get(i).cqlName());
+                            + Names.typeInStatement(type.fieldTypes().get(i).cqlName()));
         }
-        return "CREATE TYPE %s (\n%s\n);"
-                .formatted(name(type.keyspace(), type.name()), String.join(",\n", fields));
+        return "CREATE TYPE %s (\n%s\n);".formatted(name(type), String.join(",\n", fields));
     }
 
     /// @param internals whether the table's id is said, and its dropped columns brought back
@@ -106,7 +117,7 @@ final class CreateText {
             CREATE TABLE %s
             */\
             """
-                    .formatted(name, name + body);
+                    .formatted(name, commented(name + body));
         }
         StringBuilder text = new StringBuilder("CREATE TABLE ").append(name).append(body);
         if (internals) {
@@ -154,7 +165,7 @@ final class CreateText {
                         INDENT
                                 + maybeQuote(column.name())
                                 + " "
-                                + column.type().cqlName()
+                                + Names.typeInStatement(column.type().cqlName())
                                 + (isStatic ? " static" : ""));
             }
         }
@@ -167,7 +178,7 @@ final class CreateText {
     static String definition(TableSchema table, ColumnSchema column) {
         return maybeQuote(column.name())
                 + " "
-                + column.type().cqlName()
+                + Names.typeInStatement(column.type().cqlName())
                 + (column.isStatic() && !table.isCompact() ? " static" : "")
                 + (column.mask() == null ? "" : " MASKED WITH " + column.mask())
                 + check(column);

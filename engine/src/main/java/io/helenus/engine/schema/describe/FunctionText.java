@@ -7,6 +7,7 @@ import io.helenus.engine.schema.FunctionSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.Names;
 import io.helenus.engine.types.TupleType;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -52,6 +53,10 @@ final class FunctionText {
                 .toList();
     }
 
+    private static String name(String keyspace, String function) {
+        return maybeQuote(keyspace) + "." + Names.functionName(function);
+    }
+
     /// `name(type, type)`
     private static String signature(String name, List<CqlType> argumentTypes) {
         return maybeQuote(name) + types(argumentTypes);
@@ -67,7 +72,7 @@ final class FunctionText {
         }
         return "CREATE FUNCTION %s(%s)\n    %s ON NULL INPUT\n    RETURNS %s\n    LANGUAGE %s\n    AS %s;"
                 .formatted(
-                        CreateText.name(function.keyspace(), function.name()),
+                        name(function.keyspace(), function.name()),
                         String.join(", ", arguments),
                         function.calledOnNullInput() ? "CALLED" : "RETURNS NULL",
                         type(function.returnType()),
@@ -85,17 +90,17 @@ final class FunctionText {
     static String create(AggregateSchema aggregate) {
         StringBuilder text =
                 new StringBuilder("CREATE AGGREGATE ")
-                        .append(CreateText.name(aggregate.keyspace(), aggregate.name()))
+                        .append(name(aggregate.keyspace(), aggregate.name()))
                         .append(types(aggregate.argumentTypes()))
                         .append(NEXT)
                         .append("SFUNC ")
-                        .append(maybeQuote(aggregate.stateFunction()))
+                        .append(Names.functionName(aggregate.stateFunction()))
                         .append(NEXT)
                         .append("STYPE ")
                         .append(type(aggregate.stateType()));
         String last = aggregate.finalFunction();
         if (last != null) {
-            text.append(NEXT).append("FINALFUNC ").append(maybeQuote(last));
+            text.append(NEXT).append("FINALFUNC ").append(Names.functionName(last));
         }
         byte[] initial = aggregate.initialBytes();
         if (initial != null) {
@@ -110,7 +115,7 @@ final class FunctionText {
 
     /// Without `frozen<…>`, which a statement must not have here.
     private static String type(CqlType type) {
-        String name = type.cqlName();
+        String name = Names.typeInStatement(type.cqlName());
         return type instanceof TupleType
                 ? name.substring("frozen<".length(), name.length() - 1)
                 : name;

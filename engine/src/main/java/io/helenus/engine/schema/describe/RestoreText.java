@@ -7,6 +7,7 @@ import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.DroppedColumn;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.Names;
 import io.helenus.engine.types.NativeType;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -111,7 +112,12 @@ final class RestoreText {
             // A user type may have changed so much since that it could not follow the one that was
             // dropped.
             CqlType type = column == null ? dropped.type() : column.type();
-            make(dropped.name(), name + " " + type.cqlName() + (isStatic ? " static" : ""));
+            make(
+                    dropped.name(),
+                    name
+                            + " "
+                            + Names.typeInStatement(type.cqlName())
+                            + (isStatic ? " static" : ""));
             String drop =
                     "%s DROP %s USING TIMESTAMP %d;"
                             .formatted(alter, name, dropped.droppedMicros());

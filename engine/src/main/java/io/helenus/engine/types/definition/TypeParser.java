@@ -68,10 +68,13 @@ public final class TypeParser {
 
     private CqlType custom() {
         int end = text.indexOf('\'', at + 1);
+        while (text.startsWith("''", end)) {
+            end = text.indexOf('\'', end + 2);
+        }
         if (end < 0) {
             throw error("a closing quote");
         }
-        String className = text.substring(at + 1, end);
+        String className = text.substring(at + 1, end).replace("''", "'");
         at = end + 1;
         try {
             return MarshalClassParser.parse(className);

@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.tools.command.migrate.SchemaObject.Kind;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Cql;
+import io.helenus.tools.lib.client.SchemaScript;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,10 @@ record ClusterSchema(
                     && !maskedTables.containsKey(name)) {
                 maskedTables.put(
                         name,
-                        cluster.execute("DESCRIBE " + name).getFirst().text("create_statement"));
+                        SchemaScript.withCompactTables(
+                                cluster.execute("DESCRIBE " + name)
+                                        .getFirst()
+                                        .text("create_statement")));
             }
         }
         DescribedSchema described = new DescribedSchema();

@@ -165,7 +165,7 @@ record RoleReader(Endpoint cluster, ClusterSchema schema, Selection selection) {
                 Stream.of(parts[1].substring(bracket + 1, parts[1].length() - 1).split("\\^"))
                         .filter(className -> !className.isEmpty())
                         .map(className ->
-                                TypeParser.parse("'" + className + "'").freeze().cqlName())
+                                TypeParser.parse(CqlWords.string(className)).freeze().cqlName())
                         .toList();
         String signature = Cql.signature(parts[0], parts[1].substring(0, bracket), types);
         return schema.has(Kind.FUNCTION, signature) || schema.has(Kind.AGGREGATE, signature)

@@ -10,6 +10,7 @@ import io.helenus.cql.ast.SchemaStatement.CreateIndex;
 import io.helenus.cql.ast.SchemaStatement.CreateTable;
 import io.helenus.cql.ast.SchemaStatement.CreateView;
 import io.helenus.cql.ast.SchemaStatement.DropColumns;
+import io.helenus.tools.lib.client.SchemaScript;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,11 +36,6 @@ public record SchemaFile(Path path, List<Statement> statements, @Nullable Create
     /// Statements without which the data would be misread. Others may use syntax that only ScyllaDB has.
     private static final Pattern ESSENTIAL =
             Pattern.compile("(?i)(?:CREATE|ALTER)\\s+(?:TABLE|TYPE)\\b");
-
-    /// Cassandra puts the definition of a compact table into a comment. It is approximate only for tables that were created
-    /// with Thrift, and [ColumnMapping] refuses those if it does not match their files.
-    private static final Pattern COMPACT_TABLE =
-            Pattern.compile("(?s)/\\*\\s*Warning: Table .*?reproduce this schema\\)(.*?)\\n\\*/");
 
     /// Cassandra 6.0-alpha2 prints the id of a compact table in a form that is not CQL.
     private static final Pattern SHORT_ID = Pattern.compile("(?m)^ +AND ID = tid:[-\\w]+$");
@@ -72,17 +68,22 @@ public record SchemaFile(Path path, List<Statement> statements, @Nullable Create
                     path,
                     "the file is larger than the limit of %d bytes".formatted(FILE_BYTES_MAX));
         }
+        // The definition of a compact table is approximate only if it was created with Thrift.
+        // ColumnMapping refuses such a table if it does not match its files.
         String script =
-                COMPACT_TABLE
-                        .matcher(new String(Files.readAllBytes(path), StandardCharsets.UTF_8))
-                        .replaceAll("$1");
+                SchemaScript.withCompactTables(
+                        new String(Files.readAllBytes(path), StandardCharsets.UTF_8));
         List<Statement> statements = new ArrayList<>();
         List<CreateTable> tables = new ArrayList<>();
         for (StatementSplitter.Statement each :
-                StatementSplitter.split(SHORT_ID.matcher(script).replaceAll("") + "\n;")
+                StatementSplitter.split(SchemaScript.replace(SHORT_ID, script, _ -> "") + "\n;")
                         .statements()) {
-            Matcher index = SCYLLA_INDEX.matcher(each.text());
-            String text = index.matches() ? index.group(1) + index.group(2) : each.text();
+            Matcher index = SCYLLA_INDEX.matcher(SchemaScript.withoutText(each.text()));
+            String text =
+                    index.matches()
+                            ? SchemaScript.group(each.text(), index, 1)
+                                    + SchemaScript.group(each.text(), index, 2)
+                            : each.text();
             CqlStatement parsed = parse(path, text);
             statements.add(new Statement(text, parsed));
             if (parsed instanceof CreateTable table) {

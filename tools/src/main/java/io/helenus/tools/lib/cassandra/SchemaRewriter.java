@@ -10,6 +10,8 @@ import io.helenus.cql.ast.SchemaStatement.CreateType;
 import io.helenus.cql.ast.SchemaStatement.CreateView;
 import io.helenus.engine.bulk.BulkSchema;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.types.Names;
+import io.helenus.tools.lib.client.SchemaScript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -27,7 +29,7 @@ final class SchemaRewriter {
             Pattern.compile("(?i)^\\w+\\s+(?:MATERIALIZED\\s+)?\\w+\\s+" + IF + QUALIFIED);
     private static final Pattern INDEXED = Pattern.compile("(?i)\\sON\\s+" + QUALIFIED);
     private static final Pattern BASE = Pattern.compile("(?i)\\sFROM\\s+" + QUALIFIED);
-    private static final Pattern TOKEN = Pattern.compile("'[^']*+'|\"[^\"]*+\"|\\w++|[(){}]");
+    private static final Pattern TOKEN = Pattern.compile("\\w++|[(){}]");
     private static final Pattern ID = Pattern.compile("(?i)ID\\s*=");
     private static final Pattern ORDER = Pattern.compile("(?i)CLUSTERING\\s");
     private static final Pattern STRUCTURAL = Pattern.compile("(?i)(?:CLUSTERING|COMPACT)\\s");
@@ -77,13 +79,11 @@ final class SchemaRewriter {
     }
 
     private String inKeyspace(QualifiedName name) {
-        return CqlWords.identifier(target.keyspace())
-                + "."
-                + CqlWords.identifier(name.name().text());
+        return CqlWords.identifier(target.keyspace()) + "." + Names.typeName(name.name().text());
     }
 
     private static String replace(Pattern pattern, String text, String replacement) {
-        return pattern.matcher(text).replaceFirst(Matcher.quoteReplacement(replacement));
+        return SchemaScript.replace(pattern, text, _ -> replacement);
     }
 
     /// @param hasClustering if not, an order is that of a compact table's hidden column
@@ -100,7 +100,7 @@ final class SchemaRewriter {
         List<String> parts = new ArrayList<>();
         int start = 0;
         int depth = 0;
-        for (Matcher token = TOKEN.matcher(text); token.find(); ) {
+        for (Matcher token = TOKEN.matcher(SchemaScript.withoutText(text)); token.find(); ) {
             switch (token.group()) {
                 case "(", "{" -> depth++;
                 case ")", "}" -> depth--;

@@ -1,6 +1,7 @@
 package io.helenus.tools.lib.client;
 
 import io.helenus.cql.CqlWords;
+import io.helenus.engine.types.Names;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,14 @@ public final class Cql {
 
     public static String name(String keyspace, String name) {
         return CqlWords.identifier(keyspace) + "." + CqlWords.identifier(name);
+    }
+
+    public static String typeName(String keyspace, String name) {
+        return CqlWords.identifier(keyspace) + "." + Names.typeName(name);
+    }
+
+    public static String functionName(String keyspace, String name) {
+        return CqlWords.identifier(keyspace) + "." + Names.functionName(name);
     }
 
     public static <T> String join(
@@ -42,12 +51,16 @@ public final class Cql {
 
     /// A type in a function's signature, where the schema tables show `frozen<…>` and statements must omit it.
     public static String unfrozen(String type) {
-        return type.startsWith("frozen<")
-                ? type.substring("frozen<".length(), type.length() - 1)
-                : type;
+        return Names.typeInStatement(
+                type.startsWith("frozen<")
+                        ? type.substring("frozen<".length(), type.length() - 1)
+                        : type);
     }
 
     public static String signature(String keyspace, String function, List<String> argumentTypes) {
-        return name(keyspace, function) + "(" + join(argumentTypes, ", ", Cql::unfrozen) + ")";
+        return functionName(keyspace, function)
+                + "("
+                + join(argumentTypes, ", ", Cql::unfrozen)
+                + ")";
     }
 }
