@@ -65,3 +65,25 @@ ALTER TABLE t ALTER n CHECK n > 1;
 UPDATE t SET n = ? WHERE p = 'p' AND q = 1 AND a = 'a' AND b = 1;
 ? 1
 @ ! 2200 Column value does not satisfy value constraint for column 'n'. It should be n > 1
+CREATE TABLE reals (k int PRIMARY KEY, d double CHECK d > 0, f float CHECK f >= 0, n double CHECK n != NaN, z float CHECK z != 0);
+@ CREATED TABLE
+INSERT INTO reals (k, d) VALUES (1, NaN);
+@ ! 2200 Column value does not satisfy value constraint for column 'd'. It should be d > 0
+INSERT INTO reals (k, f) VALUES (1, NaN);
+@ ! 2200 Column value does not satisfy value constraint for column 'f'. It should be f >= 0
+INSERT INTO reals (k, n) VALUES (1, NaN);
+@ ! 2200 Column value does not satisfy value constraint for column 'n'. It should be n != NaN
+INSERT INTO reals (k, z) VALUES (1, -0.0);
+@ ! 2200 Column value does not satisfy value constraint for column 'z'. It should be z != 0
+INSERT INTO reals (k, d, f, n, z) VALUES (1, Infinity, -0.0, 1, NaN);
+@ done
+CREATE TABLE required (k int PRIMARY KEY, a int NOT NULL, b int);
+@ CREATED TABLE
+INSERT INTO required (k, b) VALUES (1, 1) USING TIMESTAMP 5 AND CONTEXT 0x0000000000000001;
+@ ! 2200 Column 'a' has to be specified as part of this query.
+UPDATE required USING TIMESTAMP 5 AND CONTEXT 0x0000000000000001 SET b = 1 WHERE k = 1;
+@ ! 2200 Column 'a' has to be specified as part of this query.
+INSERT INTO required JSON '{"k": 1}' DEFAULT UNSET USING TIMESTAMP 5 AND CONTEXT 0x0000000000000001;
+@ ! 2200 Column 'a' has to be specified as part of this query.
+INSERT INTO required (k, a) VALUES (1, 1) USING TIMESTAMP 5 AND CONTEXT 0x0000000000000001;
+@ done

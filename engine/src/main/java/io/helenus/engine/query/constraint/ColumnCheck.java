@@ -58,7 +58,10 @@ final class ColumnCheck {
         return switch (constraint.kind()) {
             case NOT_NULL -> (_, _, _, _) -> {};
             case JSON -> (array, offset, length, _) -> requireJson(text(array, offset, length));
-            case SCALAR -> comparison(constraint);
+            case SCALAR ->
+                    column.type() == NativeType.FLOAT || column.type() == NativeType.DOUBLE
+                            ? floatingPointComparison(constraint)
+                            : comparison(constraint);
             case LENGTH -> length(constraint, column.type() == NativeType.TEXT);
             case OCTET_LENGTH -> length(constraint, false);
             case REGEXP -> regexp(constraint);
@@ -80,6 +83,27 @@ final class ColumnCheck {
                 throw violation(". It should be " + constraint.text(column.name()));
             }
         };
+    }
+
+    /// Does not use the order of keys, in which NaN is the largest value and -0.0 is below 0.0. NaN equals itself, so
+    /// that `!= NaN` excludes it.
+    private Rule floatingPointComparison(ColumnConstraint constraint) {
+        double operand = floatingPoint(constraint.bytes(), 0);
+        ComparisonOperator operator = constraint.operator();
+        boolean isBound = operator != ComparisonOperator.EQ && operator != ComparisonOperator.NE;
+        return (array, offset, _, _) -> {
+            double value = floatingPoint(array, offset);
+            int order = value == operand ? 0 : Double.compare(value, operand);
+            if ((isBound && Double.isNaN(value)) || !operator.holds(order)) {
+                throw violation(". It should be " + constraint.text(column.name()));
+            }
+        };
+    }
+
+    private double floatingPoint(byte[] array, int offset) {
+        return column.type() == NativeType.FLOAT
+                ? Float.intBitsToFloat(ByteWriter.getInt(array, offset))
+                : Double.longBitsToDouble(ByteWriter.getLong(array, offset));
     }
 
     private Rule length(ColumnConstraint constraint, boolean countsCharacters) {

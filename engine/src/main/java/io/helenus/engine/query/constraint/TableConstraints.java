@@ -20,8 +20,6 @@ public final class TableConstraints {
     public enum Source {
         /// Must set every `NOT NULL` column, and may set no constrained column to null.
         STATEMENT,
-        /// A statement that copies some cells of a stored row, and so may omit any column.
-        PARTIAL_COPY,
         /// An SSTable. A tombstone is a deleted or expired value, and only an inserted row must be complete.
         FILE
     }

@@ -28,8 +28,9 @@ final class ConstraintRules {
                 checkNotNull(plan, column, written.contains(column));
             }
         }
-        Source source = plan.isIdempotentWrite() ? Source.PARTIAL_COPY : Source.STATEMENT;
-        return plan.isDeletion() ? null : TableConstraints.of(table, source, ColumnSchema::id);
+        return plan.isDeletion()
+                ? null
+                : TableConstraints.of(table, Source.STATEMENT, ColumnSchema::id);
     }
 
     private static void checkNotNull(
@@ -39,9 +40,7 @@ final class ConstraintRules {
                 throw CqlException.invalid(
                         "Column '%s' can not be set to null.".formatted(column.name()));
             }
-        } else if (!isWritten
-                && !plan.isIdempotentWrite()
-                && (column.isStatic() || plan.writesRows())) {
+        } else if (!isWritten && (column.isStatic() || plan.writesRows())) {
             throw TableConstraints.missing(column);
         }
     }

@@ -6,18 +6,21 @@ import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.DriverFailures;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Both ends of the copy of one table. Any thread.
 ///
 /// @param table the source's definition
 /// @param hasWriteIds whether the statements use [WriteIds]
+/// @param notNull the target's `NOT NULL` columns
 record CopyContext(
         TableDefinition table,
         TableReader sourceReader,
         Endpoint target,
         TableReader targetReader,
         boolean hasWriteIds,
+        Set<String> notNull,
         RowOptions options) {
     /// Tests whether a write has arrived, without retries.
     @FunctionalInterface

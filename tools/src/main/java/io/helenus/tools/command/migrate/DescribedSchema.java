@@ -6,20 +6,27 @@ import io.helenus.cql.CqlParser;
 import io.helenus.cql.CqlSyntaxException;
 import io.helenus.cql.CqlWords;
 import io.helenus.cql.StatementSplitter;
+import io.helenus.cql.ast.Constraint;
 import io.helenus.cql.ast.CqlStatement;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.schema.options.AutoRepairOption;
 import io.helenus.engine.schema.options.Properties;
 import io.helenus.tools.lib.client.Cql;
+import io.helenus.tools.lib.client.SchemaScript;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The parts of a schema that only DESCRIBE shows: constraints, comments, security labels and some table options.
 final class DescribedSchema {
     /// The CREATE statements of the tables with constraints, by table name.
     final Map<String, String> constrained = new HashMap<>();
+
+    /// The `NOT NULL` columns, by table name.
+    final Map<String, Set<String>> notNull = new HashMap<>();
 
     /// By table name.
     final Map<String, Map<String, Object>> options = new HashMap<>();
@@ -36,7 +43,9 @@ final class DescribedSchema {
         }
         for (SystemRow row : rows) {
             for (var statement :
-                    StatementSplitter.split(row.text("create_statement")).statements()) {
+                    StatementSplitter.split(
+                                    SchemaScript.withCompactTables(row.text("create_statement")))
+                            .statements()) {
                 add(keyspace, statement.text(), selection);
             }
         }
@@ -87,6 +96,13 @@ final class DescribedSchema {
     private void addTable(String name, SchemaStatement.CreateTable table, String text) {
         if (table.columns().stream().anyMatch(column -> !column.constraints().isEmpty())) {
             constrained.put(name, text);
+            notNull.put(
+                    name,
+                    table.columns().stream()
+                            .filter(column ->
+                                    column.constraints().contains(new Constraint.NotNull()))
+                            .map(column -> CqlWords.identifier(column.name().text()))
+                            .collect(Collectors.toSet()));
         }
         Properties properties = Properties.of(table.properties());
         Map<String, Object> found = new HashMap<>();

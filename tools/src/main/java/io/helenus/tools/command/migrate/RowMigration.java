@@ -111,7 +111,7 @@ record RowMigration(
                 "a missing write time is that of --assumed-writetime, and a missing TTL the row's");
         Endpoint writes = target.at(writeLevel(other, !table.isIdempotent()));
         boolean hasWriteIds =
-                (!table.isIdempotent() || other.isTransactional() || other.hasConstraints())
+                (!table.isIdempotent() || other.isTransactional())
                         && WriteIds.areSupported(target, other);
         if (!hasWriteIds && (other.keepsSiblings() || other.isTransactional())) {
             throw new CommandFailure(
@@ -125,6 +125,7 @@ record RowMigration(
                         writes,
                         new TableReader(writes, table),
                         hasWriteIds,
+                        other.notNull(),
                         options);
         Parallel.Task<TablePass.Range> copier;
         if (table.keepsSiblings()) {

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// tombstone. Any thread.
 final class RowStatements {
 
+    private final CopyContext context;
+    private final List<Column> notNull;
     private final TableDefinition table;
     private final long assumedWriteTime;
     private final boolean hasWriteIds;
@@ -47,6 +49,8 @@ final class RowStatements {
 
     RowStatements(CopyContext context, boolean isStatic) throws InterruptedException {
         Endpoint target = context.target();
+        this.context = context;
+        notNull = NotNullCells.columns(context, isStatic);
         table = context.table();
         assumedWriteTime = context.options().assumedWriteTime;
         hasWriteIds = context.hasWriteIds();
@@ -57,7 +61,8 @@ final class RowStatements {
         List<String> assignments = new ArrayList<>();
         List<String> inserted =
                 new ArrayList<>(table.primaryKey().stream().map(Column::name).toList());
-        for (Column column : columns) {
+        for (Column column :
+                Stream.concat(columns.stream(), notNull.stream()).distinct().toList()) {
             updateSlots.put(column.name(), assignments.size());
             assignments.addAll(assignments(column));
             if (!column.type().isMultiCell()) {
@@ -68,12 +73,17 @@ final class RowStatements {
                 listRemovals.put(
                         column.name(),
                         target.prepare(
-                                "UPDATE %s USING TIMESTAMP ?%s SET %s = %s - ?%s"
+                                "UPDATE %s USING TIMESTAMP ?%s%s SET %s = %s - ?%s%s"
                                         .formatted(
                                                 table.name(),
+                                                notNull.isEmpty() ? "" : " AND TTL 0",
                                                 writeId,
                                                 column.name(),
                                                 column.name(),
+                                                Cql.join(
+                                                        notNull,
+                                                        "",
+                                                        each -> ", " + each.name() + " = ?"),
                                                 where)));
             }
         }
@@ -116,7 +126,9 @@ final class RowStatements {
     /// @param existing the target's row, which the caller has read if the source's has lists
     /// @param keptColumns the list columns that stay as they are on the target
     List<BoundStatement> build(
-            RowImage row, @Nullable RowImage existing, Predicate<Column> keptColumns) {
+            RowImage row, @Nullable RowImage existing, Predicate<Column> keptColumns)
+            throws InterruptedException {
+        NotNullCells required = new NotNullCells(context, row, existing);
         List<Cell> cells =
                 row.cells().stream()
                         .filter(cell ->
@@ -129,7 +141,7 @@ final class RowStatements {
                     .map(Cell::column)
                     .filter(column -> !column.isIdempotent())
                     .distinct()
-                    .forEach(list -> addListRemoval(list, existing, statements));
+                    .forEach(list -> addListRemoval(list, existing, required, statements));
         }
         long now = System.nanoTime();
         Times marker = markerTimes(row);
@@ -137,7 +149,7 @@ final class RowStatements {
         List<Group> groups = group(cells, marker, inserted);
         if (insert != null && isLive(row, marker, now)) {
             BoundStatementBuilder builder = withKey(insert.boundStatementBuilder(), 0, row);
-            for (Cell cell : inserted) {
+            for (Cell cell : completed(inserted, required, marker)) {
                 builder = builder.setBytesUnsafe(slot(insertSlots, cell), cell.value());
             }
             statements.add(
@@ -152,13 +164,28 @@ final class RowStatements {
         }
         for (Group group : groups) {
             if (isLive(row, group.times(), now)) {
+                List<Cell> written = completed(group.cells(), required, group.times());
                 statements.add(
-                        withTimes(update(row, group.cells()), 0, row, group.times(), now, writeId)
+                        withTimes(update(row, written), 0, row, group.times(), now, writeId)
                                 .build());
             }
             writeId += group.cells().size();
         }
         return statements;
+    }
+
+    /// The cells of one statement, followed by the `NOT NULL` columns that they lack.
+    private List<Cell> completed(List<Cell> cells, NotNullCells required, Times times) {
+        if (notNull.isEmpty()) {
+            return cells;
+        }
+        List<Cell> all = new ArrayList<>(cells);
+        for (Column column : notNull) {
+            if (cells.stream().noneMatch(cell -> cell.column().name().equals(column.name()))) {
+                all.add(required.toRepeat(column, times.writeTime(), times.ttl()));
+            }
+        }
+        return all;
     }
 
     /// The lower half of a write id counts list elements. The upper half differs for each pair of old and new lists, because
@@ -229,7 +256,11 @@ final class RowStatements {
     }
 
     /// Removes elements by value. Deleting the column instead would also shadow the source's older elements.
-    private void addListRemoval(Column list, RowImage existing, List<BoundStatement> statements) {
+    private void addListRemoval(
+            Column list,
+            RowImage existing,
+            NotNullCells required,
+            List<BoundStatement> statements) {
         List<Cell> elements = existing.cellsOf(list);
         if (!elements.isEmpty()) {
             long newest = elements.stream().mapToLong(Cell::writeTime).max().orElseThrow();
@@ -239,13 +270,19 @@ final class RowStatements {
                             : newest;
             BoundStatementBuilder builder =
                     Objects.requireNonNull(listRemovals.get(list.name())).boundStatementBuilder();
+            int slot = usingMarkers;
+            for (Column column : notNull) {
+                builder =
+                        builder.setBytesUnsafe(
+                                slot++, required.toRepeat(column, writeTime, 0).value());
+            }
             statements.add(
                     withKey(
                                     withWriteId(builder, 1, 0)
                                             .setLong(0, writeTime)
                                             .setBytesUnsafe(
                                                     usingMarkers - 1, Values.collection(elements)),
-                                    usingMarkers,
+                                    slot,
                                     existing)
                             .build());
         }

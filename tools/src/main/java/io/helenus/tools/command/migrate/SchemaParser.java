@@ -3,6 +3,7 @@ package io.helenus.tools.command.migrate;
 import io.helenus.cql.CqlWords;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
+import io.helenus.engine.types.Names;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.definition.TypeParser;
@@ -10,6 +11,7 @@ import io.helenus.tools.command.migrate.SchemaObject.Kind;
 import io.helenus.tools.command.migrate.TableDefinition.Column;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Cql;
+import io.helenus.tools.lib.client.SchemaScript;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -78,7 +80,9 @@ final class SchemaParser {
         columnRows =
                 selected("columns").stream()
                         .collect(Collectors.groupingBy(row -> name(row, "table_name")));
-        selected("types").forEach(row -> typeRows.put(name(row, "type_name"), row));
+        selected("types")
+                .forEach(row ->
+                        typeRows.put(Cql.typeName(keyspace(row), row.text("type_name")), row));
     }
 
     ClusterSchema parse(DescribedSchema described) {
@@ -160,7 +164,7 @@ final class SchemaParser {
 
     /// Adds a type on first use, after the types of its fields.
     private @Nullable UserType userType(String keyspace, String typeName) {
-        String name = Cql.name(keyspace, typeName);
+        String name = Cql.typeName(keyspace, typeName);
         SystemRow row = typeRows.get(name);
         if (row != null && !types.containsKey(name)) {
             List<String> names = row.texts("field_names");
@@ -179,7 +183,10 @@ final class SchemaParser {
 
     private static String declarations(List<String> names, List<String> types) {
         return IntStream.range(0, names.size())
-                .mapToObj(i -> CqlWords.identifier(names.get(i)) + " " + types.get(i))
+                .mapToObj(i ->
+                        CqlWords.identifier(names.get(i))
+                                + " "
+                                + Names.typeInStatement(types.get(i)))
                 .collect(Collectors.joining(", "));
     }
 
@@ -189,7 +196,7 @@ final class SchemaParser {
         String body =
                 "CREATE FUNCTION IF NOT EXISTS %s(%s) %s ON NULL INPUT RETURNS %s LANGUAGE %s AS %s"
                         .formatted(
-                                name(row, "function_name"),
+                                Cql.functionName(keyspace(row), row.text("function_name")),
                                 declarations(row.texts("argument_names"), argumentTypes),
                                 row.isTrue("called_on_null_input") ? "CALLED" : "RETURNS NULL",
                                 Cql.unfrozen(row.text("return_type")),
@@ -212,11 +219,11 @@ final class SchemaParser {
                 "CREATE AGGREGATE IF NOT EXISTS %s SFUNC %s STYPE %s%s%s"
                         .formatted(
                                 name,
-                                CqlWords.identifier(row.text("state_func")),
+                                Names.functionName(row.text("state_func")),
                                 Cql.unfrozen(row.text("state_type")),
                                 finalFunction.isEmpty()
                                         ? ""
-                                        : " FINALFUNC " + CqlWords.identifier(finalFunction),
+                                        : " FINALFUNC " + Names.functionName(finalFunction),
                                 initialState.isEmpty() ? "" : " INITCOND " + initialState);
         add(new SchemaObject(Kind.AGGREGATE, name, body));
     }
@@ -259,7 +266,7 @@ final class SchemaParser {
                 regulars,
                 isCompact,
                 maskedTables.containsKey(name),
-                described.constrained.containsKey(name),
+                described.notNull.getOrDefault(name, Set.of()),
                 row.number("default_time_to_live"),
                 "siblings".equals(row.map("extensions").get(CONFLICT_RESOLUTION)),
                 row.map("extensions").containsKey(TRANSACTIONAL_MODE)
@@ -334,14 +341,23 @@ final class SchemaParser {
         String described =
                 schema.constrained.getOrDefault(table.name(), maskedTables.get(table.name()));
         if (described != null) {
-            return described.substring(
-                    described.indexOf("(\n") + 2, described.indexOf("\n) WITH "));
+            String syntax = SchemaScript.withoutText(described);
+            return described.substring(syntax.indexOf("(\n") + 2, syntax.indexOf("\n) WITH "));
         }
         List<String> lines = new ArrayList<>();
-        table.primaryKey().forEach(column -> lines.add(column.name() + " " + column.typeName()));
+        table.primaryKey()
+                .forEach(column ->
+                        lines.add(column.name() + " " + Names.typeInStatement(column.typeName())));
         table.statics()
-                .forEach(column -> lines.add(column.name() + " " + column.typeName() + " STATIC"));
-        table.regulars().forEach(column -> lines.add(column.name() + " " + column.typeName()));
+                .forEach(column ->
+                        lines.add(
+                                column.name()
+                                        + " "
+                                        + Names.typeInStatement(column.typeName())
+                                        + " STATIC"));
+        table.regulars()
+                .forEach(column ->
+                        lines.add(column.name() + " " + Names.typeInStatement(column.typeName())));
         lines.add(primaryKey(table));
         return Cql.join(lines, ",\n", line -> "    " + line);
     }

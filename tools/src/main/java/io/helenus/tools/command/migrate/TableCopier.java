@@ -101,8 +101,9 @@ final class TableCopier {
                             return true;
                         }
                         List<BoundStatement> statements = new ArrayList<>();
-                        rows.forEach(row ->
-                                statements.addAll(statementsOf(row).build(row, null, _ -> false)));
+                        for (RowImage row : rows) {
+                            statements.addAll(statementsOf(row).build(row, null, _ -> false));
+                        }
                         for (Statement<?> request :
                                 requests(statements, MAX_BATCH_STATEMENTS, MAX_BATCH_BYTES)) {
                             target.write(request, true);
@@ -179,7 +180,8 @@ final class TableCopier {
                                 && comparison.difference(column, row, existing) != null);
     }
 
-    private List<BoundStatement> reconcile(RowImage row, RowImage existing) {
+    private List<BoundStatement> reconcile(RowImage row, RowImage existing)
+            throws InterruptedException {
         Set<String> kept = new HashSet<>();
         for (Column column : table.columns(row.isStatic())) {
             if (!column.isIdempotent() && isCurrent(column, row, existing)) {

@@ -4,6 +4,7 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
 import io.helenus.tools.lib.client.Cql;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param name in CQL syntax, qualified
 /// @param id changes when the table is recreated
 /// @param isMasked whether any column has a mask
+/// @param notNull the names of the `NOT NULL` columns, in CQL syntax
 record TableDefinition(
         String name,
         String id,
@@ -22,7 +24,7 @@ record TableDefinition(
         List<Column> regulars,
         boolean isCompact,
         boolean isMasked,
-        boolean hasConstraints,
+        Set<String> notNull,
         int defaultTtl,
         boolean keepsSiblings,
         boolean isTransactional) {

@@ -436,4 +436,27 @@ class MigrateTest {
                 .isEqualTo(rows(source, "DESCRIBE checked").toString().replace("'old'", "'new'"));
         assertEqualResults("SELECT a, b, writetime(a), writetime(b) FROM checked.t");
     }
+
+    @Test
+    void setsNotNullColumnsInEveryWriteAndKeepsTheirTimes() throws Exception {
+        createKeyspace(
+                "required",
+                "CREATE TABLE required.t (k int, c int, s int STATIC NOT NULL, a int NOT NULL, b int, l list<int>, \"\n) WITH \" int, PRIMARY KEY (k, c))",
+                "INSERT INTO required.t (k, c, s, a, b, l) VALUES (1, 1, 1, 1, 1, [1]) USING TTL 9999",
+                "UPDATE required.t SET s = 2, a = 2, l += [2] WHERE k = 1 AND c = 1",
+                "UPDATE required.t SET s = 3, a = 3 WHERE k = 1 AND c = 2");
+        String select =
+                "SELECT s, a, b, l, writetime(s), writetime(a), writetime(b), ttl(s), ttl(a) FROM required.t";
+        migrate("--include required --only schema,rows").succeeds();
+        assertEqualResults(select);
+
+        var _ = rows(source, "UPDATE required.t SET s = 4, a = 4, l = [4] WHERE k = 1 AND c = 1");
+        migrate("--include required --only rows").succeeds();
+        assertEqualResults(select);
+
+        var _ = rows(source, "ALTER TABLE required.t ALTER a DROP CHECK");
+        var _ = rows(source, "UPDATE required.t SET s = 5, b = 5 WHERE k = 1 AND c = 2");
+        assertThat(migrate("--include required --only rows").fails().err())
+                .contains("was last written without column a, which is NOT NULL on the target");
+    }
 }
