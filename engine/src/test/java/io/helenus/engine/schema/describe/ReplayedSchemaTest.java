@@ -94,7 +94,7 @@ final class ReplayedSchemaTest {
     void snapshotsRecreateTablesWithAnyKeywordAsAName() {
         List<String> texts = new ArrayList<>(TEXTS);
         CqlWords.all().forEach(word -> texts.add(word.toLowerCase(Locale.ROOT)));
-        texts.remove("date"); // no type may have this name
+        texts.removeAll(List.of("smallint", "date")); // no names of types
         for (String text : texts) {
             KeyspaceSchema original =
                     keyspace(OBJECTS.formatted(CqlWords.quoted(text), CqlWords.string(text)));
