@@ -1,6 +1,7 @@
 package io.helenus.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.helenus.testing.Reserved;
 import java.io.IOException;
@@ -135,6 +136,7 @@ class ClusterCommandTest {
 
     @Test
     void aPortOfAnotherProgramIsNamed() throws IOException {
+        assumeTrue(Reserved.hasNetworks(), "default ports need a loopback address of their own");
         String network = Reserved.network();
         try (ServerSocket other = new ServerSocket()) {
             other.bind(new InetSocketAddress(InetAddress.ofLiteral(network + 2), 7000));
@@ -166,7 +168,7 @@ class ClusterCommandTest {
         Path file =
                 Files.writeString(
                         directory.resolve("cluster.json"),
-                        "{\"format\": 2}",
+                        "{\"format\": 3}",
                         StandardCharsets.UTF_8);
 
         assertThat(run("status", "--data", directory.toString())).isEqualTo(1);

@@ -40,7 +40,7 @@ public final class Reserved {
             FileLock lock = file().tryLock(port, 1, false);
             if (lock != null) {
                 HELD.add(lock);
-                if (isFree(port)) {
+                if (isFree(new InetSocketAddress(port))) {
                     return port;
                 }
             }
@@ -65,6 +65,11 @@ public final class Reserved {
         throw new IllegalStateException("All %d networks are reserved".formatted(NETWORKS));
     }
 
+    /// Whether a server can listen on the addresses of a [#network]. macOS has only 127.0.0.1.
+    public static boolean hasNetworks() {
+        return isFree(new InetSocketAddress("127.8.0.1", 0));
+    }
+
     private static synchronized FileChannel file() throws IOException {
         FileChannel open = file;
         if (open == null) {
@@ -79,9 +84,9 @@ public final class Reserved {
         return open;
     }
 
-    private static boolean isFree(int port) {
+    private static boolean isFree(InetSocketAddress address) {
         try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(port));
+            socket.bind(address);
             return true;
         } catch (IOException _) {
             return false;

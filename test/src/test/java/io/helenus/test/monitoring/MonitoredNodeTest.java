@@ -2,6 +2,7 @@ package io.helenus.test.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
@@ -229,6 +230,7 @@ final class MonitoredNodeTest {
     @Test
     @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
     void aPortInUseFailsTheStartOnlyIfItWasSet() throws IOException {
+        assumeTrue(Reserved.hasNetworks(), "default ports need a loopback address of their own");
         String address = Reserved.network() + 1;
         try (Helenus first = nodeAt(address, "a").start();
                 Helenus second = nodeAt(address, "b").start()) {

@@ -65,14 +65,14 @@ class AdminServerTest {
         node.close();
     }
 
-    private Helenus gossiping(String address, int port, String seeds) throws IOException {
+    private Helenus gossiping(int port, int seedPort) throws IOException {
         return Helenus.embedded()
-                .dataDirectory(directory.resolve(address))
+                .dataDirectory(directory.resolve("node" + port))
                 .set("start_admin", "true")
                 .set("admin_port", "0")
-                .set("listen_address", address)
+                .set("listen_address", "127.0.0.1")
                 .set("storage_port", Integer.toString(port))
-                .set("seeds", seeds)
+                .set("seeds", "127.0.0.1:" + seedPort)
                 .start();
     }
 
@@ -82,9 +82,9 @@ class AdminServerTest {
         assertThat(ask("GET", "/v1/gossip", "").status()).isEqualTo(409);
         node.close();
         int port = Reserved.port();
-        try (Helenus first = gossiping("127.0.0.1", port, "127.0.0.1")) {
+        try (Helenus first = gossiping(port, port)) {
             assertThat(first.adminAddress()).isPresent();
-            node = gossiping("127.0.0.2", port, "127.0.0.1"); // and that one has answered
+            node = gossiping(Reserved.port(), port); // and that one has answered
             Json.Members peer = ask("GET", "/v1/messages", "").body().objects("peers").getFirst();
             assertThat(peer.text("peer")).isEqualTo("127.0.0.1:" + port);
             Json.Members urgent = peer.objects("lanes").getFirst();

@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The content of `cluster.json`. Immutable; each change rewrites the whole file at once.
 ///
@@ -22,6 +23,9 @@ record ClusterFile(List<LocalNode> nodes, List<String> seeds, List<String> setti
     private static final String NAME = "cluster.json";
     private static final String LOCK_NAME = "cluster.lock";
     private static final long FORMAT = 1;
+
+    /// An address may end in a port. Written only for a cluster that needs it.
+    private static final long FORMAT_WITH_PORTS = 2;
 
     ClusterFile {
         nodes = List.copyOf(nodes);
@@ -43,8 +47,10 @@ record ClusterFile(List<LocalNode> nodes, List<String> seeds, List<String> setti
     }
 
     private static ClusterFile parse(Json json) {
-        if (!(json instanceof Json.Members members) || members.whole("format") != FORMAT) {
-            throw new IllegalArgumentException("it is not of format " + FORMAT);
+        if (!(json instanceof Json.Members members)
+                || !List.of(FORMAT, FORMAT_WITH_PORTS).contains(members.whole("format"))) {
+            throw new IllegalArgumentException(
+                    "it is not of format " + FORMAT + " or " + FORMAT_WITH_PORTS);
         }
         List<LocalNode> nodes = new ArrayList<>();
         for (Json.Members node : members.objects("nodes")) {
@@ -72,7 +78,7 @@ record ClusterFile(List<LocalNode> nodes, List<String> seeds, List<String> setti
         }
         Json.Members text =
                 Json.object()
-                        .put("format", FORMAT)
+                        .put("format", hasUsualPorts() ? FORMAT : FORMAT_WITH_PORTS)
                         .putTexts("seeds", seeds)
                         .putTexts("settings", settings)
                         .put("nodes", new Json.Items(items));
@@ -116,6 +122,20 @@ record ClusterFile(List<LocalNode> nodes, List<String> seeds, List<String> setti
 
     Optional<LocalNode> node(String address) {
         return nodes.stream().filter(node -> node.address().equals(address)).findFirst();
+    }
+
+    boolean hasUsualPorts() {
+        return nodes.stream().allMatch(LocalNode::hasUsualPorts);
+    }
+
+    /// The value of the setting `seeds`, in which a seed without a port has that of the node itself.
+    String seedsSetting() {
+        return hasUsualPorts()
+                ? String.join(",", seeds)
+                : seeds.stream()
+                        .flatMap(seed -> node(seed).stream())
+                        .map(seed -> seed.host() + ":" + seed.port(Ports.INTERNODE))
+                        .collect(Collectors.joining(","));
     }
 
     ClusterPlan plan() {

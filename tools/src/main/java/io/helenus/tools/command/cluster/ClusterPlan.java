@@ -109,6 +109,16 @@ public record ClusterPlan(List<LocalNode> nodes) {
         return List.copyOf(seeds);
     }
 
+    /// The same nodes on the first one's address, for a machine that lacks the others, as macOS does.
+    ClusterPlan onOneAddress() {
+        List<LocalNode> moved = new ArrayList<>();
+        for (LocalNode node : nodes) {
+            String address = LocalNode.address(nodes.getFirst().host(), moved.size());
+            moved.add(LocalNode.stopped(address, node.dataCenter(), node.rack()));
+        }
+        return new ClusterPlan(moved);
+    }
+
     /// As `--nodes` has it.
     String text() {
         Map<String, Integer> counts = new LinkedHashMap<>();
@@ -119,7 +129,7 @@ public record ClusterPlan(List<LocalNode> nodes) {
     }
 
     boolean samePlaces(List<LocalNode> others) {
-        return places(nodes).equals(places(others));
+        return places(nodes).equals(places(others)) || onOneAddress().nodes.equals(places(others));
     }
 
     private static List<LocalNode> places(List<LocalNode> nodes) {

@@ -56,7 +56,7 @@ final class ClusterSecurity {
             new SecureRandom().nextBytes(random);
             password = HexFormat.of().formatHex(random);
         }
-        List<Host> hosts = nodes.stream().map(node -> new Host(node.address())).toList();
+        List<Host> hosts = nodes.stream().map(LocalNode::host).distinct().map(Host::new).toList();
         try {
             var _ = files.create(hosts, List.of(), SecurityDirectory.DEFAULT_VALIDITY);
             files.storeSuperuser(password);
@@ -67,9 +67,7 @@ final class ClusterSecurity {
 
     /// Further arguments of a node's `helenus server`.
     List<String> arguments(LocalNode node) {
-        return isOn()
-                ? List.of("--config", files.settingsFile(node.address()).toString())
-                : List.of();
+        return isOn() ? List.of("--config", files.settingsFile(node.host()).toString()) : List.of();
     }
 
     /// Further environment variables of a node.
@@ -80,7 +78,7 @@ final class ClusterSecurity {
 
     /// How the commands log in to a node's admin port.
     ClientSecurity forClient(LocalNode node) {
-        return isOn() ? ClientSecurity.read(files.cqlshrc(), node.address()) : superuser();
+        return isOn() ? ClientSecurity.read(files.cqlshrc(), node.host()) : superuser();
     }
 
     /// Where [#forClient] takes the login from, for error messages.

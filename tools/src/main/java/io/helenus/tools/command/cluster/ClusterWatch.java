@@ -78,8 +78,8 @@ final class ClusterWatch {
                         address,
                         _ ->
                                 new AdminClient(
-                                        address,
-                                        adminPort,
+                                        node.host(),
+                                        node.port(adminPort),
                                         ANSWER_MILLIS,
                                         security.forClient(node)));
         Refusal earlier = refusals.remove(address);
@@ -89,7 +89,8 @@ final class ClusterWatch {
             if (e.isLoginRefused()) {
                 var _ = clients.remove(address); // the password may be written later
             }
-            if (e.isLoginRefused() || (security.isOn() && isListening(address, adminPort))) {
+            if (e.isLoginRefused()
+                    || (security.isOn() && isListening(node.host(), node.port(adminPort)))) {
                 String text =
                         "Cannot query %s with the login in %s: %s"
                                 .formatted(address, security.loginSource(), e.getMessage());
@@ -103,7 +104,7 @@ final class ClusterWatch {
     /// Whether a node serves clients. A secure node is not queried before it listens for them, because until then it
     /// may have no superuser, and would log and audit a failed login.
     boolean isReady(LocalNode node) {
-        return (!security.isOn() || isListening(node.address(), Ports.NATIVE))
+        return (!security.isOn() || isListening(node.host(), node.port(Ports.NATIVE)))
                 && view(node).filter(view -> view.isReady(node.address())).isPresent();
     }
 
@@ -138,7 +139,8 @@ final class ClusterWatch {
         for (Json.Members dataCenter : answer.objects("datacenters")) {
             for (Json.Members node : dataCenter.objects("nodes")) {
                 nodes.put(
-                        node.text("address"),
+                        LocalNode.address(
+                                node.text("address"), (int) node.whole("port") - Ports.INTERNODE),
                         new Seen(
                                 node.text("status").equals("UP"),
                                 node.text("state"),

@@ -88,10 +88,10 @@ public final class LocalCluster {
             }
             int up = starter.startAll(file);
             out.println(
-                    "The cluster is up: %d nodes, CQL on port %d of each, data in %s, took %.1f s"
+                    "The cluster is up: %d nodes, CQL on %s, data in %s, took %.1f s"
                             .formatted(
                                     up,
-                                    Ports.NATIVE,
+                                    cqlPorts(file),
                                     directory,
                                     (System.nanoTime() - begun)
                                             / (double) TimeUnit.SECONDS.toNanos(1)));
@@ -106,6 +106,14 @@ public final class LocalCluster {
         }
     }
 
+    private static String cqlPorts(ClusterFile file) {
+        LocalNode last = file.nodes().getLast();
+        return file.hasUsualPorts()
+                ? "port %s of each".formatted(Ports.NATIVE)
+                : "ports %s to %s of %s"
+                        .formatted(Ports.NATIVE, last.port(Ports.NATIVE), last.host());
+    }
+
     private ClusterFile fileToStart(@Nullable ClusterPlan plan) throws ClusterFailure {
         ClusterFile found = ClusterFile.read(directory).orElse(null);
         if (found == null) {
@@ -114,7 +122,9 @@ public final class LocalCluster {
                         "There is no cluster in %s to start again: --nodes is needed"
                                 .formatted(directory));
             }
-            return new ClusterFile(plan.nodes(), plan.seeds(), List.of());
+            ClusterPlan placed =
+                    plan.nodes().stream().allMatch(Ports::hasAddress) ? plan : plan.onOneAddress();
+            return new ClusterFile(placed.nodes(), placed.seeds(), List.of());
         }
         List<String> running =
                 found.nodes().stream()
@@ -199,7 +209,8 @@ public final class LocalCluster {
         boolean alive = state == NodeProcesses.State.RUNNING || state == NodeProcesses.State.PAUSED;
         return Json.object()
                 .put("address", node.address())
-                .put("native_port", Ports.NATIVE)
+                .put("host", node.host())
+                .put("native_port", node.port(Ports.NATIVE))
                 .put("data_center", node.dataCenter())
                 .put("rack", node.rack())
                 .put("has_left", hasLeft(node, views))

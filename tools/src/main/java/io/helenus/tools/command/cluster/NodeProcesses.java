@@ -147,7 +147,7 @@ final class NodeProcesses {
     }
 
     Path directoryOf(LocalNode node) {
-        return directory.resolve(node.address());
+        return directory.resolve(node.address().replace(':', '-'));
     }
 
     /// Asks it to end, also if it is paused.

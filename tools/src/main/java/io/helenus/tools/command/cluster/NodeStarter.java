@@ -182,13 +182,13 @@ final class NodeStarter {
                                 "--data",
                                 home.toString(),
                                 "--address",
-                                node.address(),
+                                node.host(),
                                 "--native-port",
-                                Integer.toString(Ports.NATIVE),
+                                Integer.toString(node.port(Ports.NATIVE)),
                                 "--internode-port",
-                                Integer.toString(Ports.INTERNODE),
+                                Integer.toString(node.port(Ports.INTERNODE)),
                                 "--seeds",
-                                String.join(",", file.seeds()),
+                                file.seedsSetting(),
                                 "--dc",
                                 node.dataCenter(),
                                 "--rack",
@@ -201,6 +201,9 @@ final class NodeStarter {
         for (String setting : file.settings()) {
             command.add("--set");
             command.add(setting);
+        }
+        if (!node.hasUsualPorts()) {
+            command.addAll(List.of("--set", "metrics_port=" + node.port(Ports.METRICS)));
         }
         String asked = variables.getOrDefault(JVM_OPTIONS, "");
         Map<String, String> added = new HashMap<>(security.variables(node));
@@ -220,11 +223,11 @@ final class NodeStarter {
                 "endpoint_snitch",
                 "GossipingPropertyFileSnitch",
                 "admin_address",
-                node.address(),
+                node.host(),
                 "admin_port",
-                Integer.toString(Ports.ADMIN),
+                Integer.toString(node.port(Ports.ADMIN)),
                 "metrics_address",
-                node.address(),
+                node.host(),
                 "commitlog_directory",
                 home.resolve("commitlog").toString());
     }

@@ -15,12 +15,12 @@ class ClusterWatchTest {
                                         """
                                         {"cluster": "c", "epoch": 7, "datacenters": [
                                          {"name": "a", "nodes": [
-                                          {"address": "127.0.0.1", "status": "UP", "state": "NORMAL",
+                                          {"address": "127.0.0.1", "port": 7000, "status": "UP", "state": "NORMAL",
                                            "native_ready": true},
-                                          {"address": "127.0.0.2", "status": "UP", "state": "NORMAL",
+                                          {"address": "127.0.0.2", "port": 7000, "status": "UP", "state": "NORMAL",
                                            "native_ready": false}]},
                                          {"name": "b", "nodes": [
-                                          {"address": "127.0.0.3", "status": "DOWN", "state": "LEAVING",
+                                          {"address": "127.0.0.3", "port": 7000, "status": "DOWN", "state": "LEAVING",
                                            "native_ready": true}]}]}
                                         """));
 

@@ -71,7 +71,7 @@ final class HostIdCheckTest {
     @Test
     void onlyUrgentMessagesReachAnotherHostUntilItIsRegistered() throws Exception {
         try (TestPeer a = start("127.0.0.1", A);
-                TestPeer c = start("127.0.0.2", C)) {
+                TestPeer c = start("127.0.0.1", C)) {
             registered.put(c.self(), B);
             a.transport.send(c.self(), request(Verb.READ, 1));
             assertThat(a.nextDropped().text()).contains("registered to node " + B, "but node " + C);
@@ -138,7 +138,7 @@ final class HostIdCheckTest {
     }
 
     private static Reply greetAsVersion2(TestPeer node, Lane lane) throws IOException {
-        Endpoint from = TestPeer.free("127.0.0.2");
+        Endpoint from = TestPeer.free("127.0.0.1");
         try (Socket socket = new Socket(node.address().getAddress(), node.address().getPort())) {
             return greet(
                     socket,

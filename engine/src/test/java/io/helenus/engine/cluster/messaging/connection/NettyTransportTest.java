@@ -47,7 +47,7 @@ final class NettyTransportTest {
     @BeforeEach
     void addresses() throws IOException {
         here = TestPeer.free("127.0.0.1");
-        there = TestPeer.free("127.0.0.2");
+        there = TestPeer.free("127.0.0.1");
     }
 
     @AfterAll

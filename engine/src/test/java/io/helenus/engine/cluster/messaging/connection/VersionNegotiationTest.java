@@ -52,7 +52,7 @@ final class VersionNegotiationTest {
     @ParameterizedTest
     @CsvSource({"2, 2", "3, 3", "4, 4", "5, 5", "6, 6", "7, 7", "9, 7"})
     void anInboundConnectionUsesTheLowerVersion(int offered, int chosen) throws Exception {
-        Endpoint other = TestPeer.free("127.0.0.2");
+        Endpoint other = TestPeer.free("127.0.0.1");
         try (TestPeer node = TestPeer.start(TestPeer.free("127.0.0.1"));
                 Socket socket = new Socket(node.address().getAddress(), node.address().getPort())) {
             write(socket, Hello.hello(Hello.MESSAGES));
@@ -72,7 +72,7 @@ final class VersionNegotiationTest {
     @Test
     void eachMessageKeepsTheVersionThatItWasEncodedFor() throws Exception {
         try (TestPeer node = TestPeer.start(TestPeer.free("127.0.0.1"));
-                TestPeer other = TestPeer.start(TestPeer.free("127.0.0.2"))) {
+                TestPeer other = TestPeer.start(TestPeer.free("127.0.0.1"))) {
             assertThat(node.transport.versionOf(other.self()))
                     .as("before any contact")
                     .isEqualTo(V2);
@@ -87,7 +87,7 @@ final class VersionNegotiationTest {
 
     @Test
     void aPeerThatWasRolledBackNeverReceivesANewerPayload() throws Exception {
-        Endpoint address = TestPeer.free("127.0.0.2");
+        Endpoint address = TestPeer.free("127.0.0.1");
         try (TestPeer node = TestPeer.start(TestPeer.free("127.0.0.1"))) {
             try (TestPeer upgraded = TestPeer.start(address)) {
                 node.transport.send(address, request(V2, 1));
@@ -130,7 +130,7 @@ final class VersionNegotiationTest {
 
     @Test
     void aPeerBelowTheRequiredVersionIsDisconnectedAndRefusedWithTheReason() throws Exception {
-        Endpoint other = TestPeer.free("127.0.0.2");
+        Endpoint other = TestPeer.free("127.0.0.1");
         try (TestPeer node = TestPeer.start(TestPeer.free("127.0.0.1"));
                 Socket early = new Socket(node.address().getAddress(), node.address().getPort());
                 Socket late = new Socket(node.address().getAddress(), node.address().getPort())) {
