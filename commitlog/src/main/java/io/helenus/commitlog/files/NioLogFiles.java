@@ -51,9 +51,7 @@ public final class NioLogFiles implements LogFiles {
 
     @Override
     public void forceDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        DirectorySync.sync(directory);
     }
 
     private record NioLogFile(FileChannel channel) implements LogFile {

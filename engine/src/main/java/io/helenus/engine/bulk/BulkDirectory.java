@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -24,17 +25,14 @@ final class BulkDirectory implements AutoCloseable {
     private final Path target;
     private final Path work;
     private final FileChannel channel;
-    private final FileLock lock;
     private boolean published;
     private boolean closed;
 
-    private BulkDirectory(
-            StorageFiles files, Path target, Path work, FileChannel channel, FileLock lock) {
+    private BulkDirectory(StorageFiles files, Path target, Path work, FileChannel channel) {
         this.files = files;
         this.target = target;
         this.work = work;
         this.channel = channel;
-        this.lock = lock;
     }
 
     /// Makes the directory, and deletes what an interrupted run has left in it.
@@ -57,14 +55,12 @@ final class BulkDirectory implements AutoCloseable {
         FileChannel channel =
                 FileChannel.open(
                         work.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        FileLock lock = null;
         try {
-            lock = tryLock(channel);
-            if (lock == null) {
+            if (tryLock(channel) == null) {
                 throw new IOException("Another process is writing " + directory);
             }
             deleteLeftovers(files, work);
-            return new BulkDirectory(files, target, work, channel, lock);
+            return new BulkDirectory(files, target, work, channel);
         } catch (IOException | RuntimeException e) {
             channel.close(); // the lock with it
             throw e;
@@ -119,7 +115,14 @@ final class BulkDirectory implements AutoCloseable {
 
     private void publish() throws IOException {
         files.forceDirectory(work);
-        files.move(work, target);
+        try {
+            files.move(work, target);
+        } catch (AccessDeniedException _) {
+            // Windows renames no directory that holds an open file, and replaces no directory.
+            channel.close();
+            files.delete(target);
+            files.move(work, target);
+        }
         published = true;
         Path parent = target.getParent();
         if (parent != null) {
@@ -135,8 +138,7 @@ final class BulkDirectory implements AutoCloseable {
             return;
         }
         closed = true;
-        try (channel;
-                lock) {
+        try (channel) { // which releases the lock
             if (!published) {
                 deleteLeftovers(files, work);
                 files.delete(work.resolve(LOCK));

@@ -14,6 +14,7 @@ import io.helenus.engine.storage.encryption.EncryptionOptions;
 import io.helenus.engine.storage.objectstore.StoreLocation;
 import io.helenus.engine.udf.FunctionLimits;
 import io.helenus.engine.util.tls.TlsOptions;
+import java.io.File;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -182,7 +183,8 @@ public final class Settings extends SettingAccessors {
         }
 
         private String resolved(String path) {
-            boolean isRelative = !path.isBlank() && !path.startsWith("/") && !path.startsWith("~/");
+            boolean isRelative =
+                    !path.isBlank() && !new File(path).isAbsolute() && !path.startsWith("~/");
             return isRelative && folder != null ? folder + "/" + path : path;
         }
 

@@ -37,7 +37,10 @@ final class JavaFinder {
                     "~/.gradle/jdks",
                     "/Library/Java/JavaVirtualMachines",
                     "~/Library/Java/JavaVirtualMachines",
-                    "/opt/homebrew/opt/openjdk@25/libexec");
+                    "/opt/homebrew/opt/openjdk@25/libexec",
+                    "C:/Program Files/Eclipse Adoptium",
+                    "C:/Program Files/Java",
+                    "C:/Program Files/Microsoft");
 
     private JavaFinder() {}
 

@@ -4,7 +4,9 @@ import io.helenus.engine.storage.files.ForwardingFiles;
 import io.helenus.engine.storage.files.ReplaceableFile;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.sstable.file.BlockFile;
+import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -148,7 +150,7 @@ public final class EncryptedStorageFiles extends ForwardingFiles {
                 codec.copy(salvages ? original.salvaging() : original, stored, cancellation);
             }
             Object copied = files.identity(copy);
-            return publish(copy, path, identity) ? copied : null;
+            return publish(copy, path, identity, original) ? copied : null;
         } finally {
             files.delete(copy);
         }
@@ -169,7 +171,8 @@ public final class EncryptedStorageFiles extends ForwardingFiles {
         Path link = newCopyName(path);
         try {
             files.link(rewritten, link);
-            return files.identity(link).equals(rewrittenIdentity) && publish(link, path, identity);
+            return files.identity(link).equals(rewrittenIdentity)
+                    && publish(link, path, identity, () -> {});
         } finally {
             files.delete(link);
         }
@@ -186,29 +189,48 @@ public final class EncryptedStorageFiles extends ForwardingFiles {
         return COPY_NAME.matcher(String.valueOf(path.getFileName())).matches();
     }
 
-    private boolean publish(Path copy, Path path, Object identity) throws IOException {
+    /// @param original the caller's own open file of that path
+    private boolean publish(Path copy, Path path, Object identity, Closeable original)
+            throws IOException {
         return locked(
                 names.writeLock(),
                 () -> {
                     if (!files.exists(path) || !files.identity(path).equals(identity)) {
                         return false;
                     }
-                    exchange(copy, path);
+                    exchange(copy, path, original);
                     // Under the lock: nothing is appended to the copy before its name is durable.
                     files.forceDirectory(path.resolveSibling(""));
                     return true;
                 });
     }
 
+    private void reopen(List<ReplaceableFile> suspended, Path path) throws IOException {
+        for (ReplaceableFile reader : suspended) {
+            reader.replace(content(path));
+        }
+    }
+
     /// Readers are suspended over the rename, because an interrupted channel is opened again by name.
-    private void exchange(Path copy, Path path) throws IOException {
+    private void exchange(Path copy, Path path, Closeable original) throws IOException {
         List<ReplaceableFile> open =
                 readers.stream().filter(reader -> reader.path().equals(path)).toList();
         open.forEach(ReplaceableFile::suspend);
         try {
             files.move(copy, path);
-            for (ReplaceableFile reader : open) {
-                reader.replace(content(path));
+            reopen(open, path);
+        } catch (AccessDeniedException e) {
+            if (!files.exists(copy)) {
+                throw e;
+            }
+            try {
+                original.close(); // Windows does not replace an open file
+                for (ReplaceableFile reader : open) {
+                    reader.closeStored();
+                }
+                files.move(copy, path);
+            } finally {
+                reopen(open, path);
             }
         } finally {
             open.forEach(ReplaceableFile::resume);

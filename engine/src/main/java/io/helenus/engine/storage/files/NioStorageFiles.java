@@ -1,15 +1,14 @@
 package io.helenus.engine.storage.files;
 
+import io.helenus.commitlog.files.DirectorySync;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.ChannelFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
@@ -137,8 +136,6 @@ public final class NioStorageFiles implements StorageFiles {
 
     @Override
     public void forceDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        DirectorySync.sync(directory);
     }
 }

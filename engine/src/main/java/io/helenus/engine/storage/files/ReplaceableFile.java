@@ -38,6 +38,11 @@ public final class ReplaceableFile implements ReadOnlyFile {
         unused.close();
     }
 
+    /// Closes the stored file ahead of [#replace]. Only while it is suspended.
+    public void closeStored() throws IOException {
+        content.close();
+    }
+
     public void resume() {
         lock.asWriteLock().unlock();
     }

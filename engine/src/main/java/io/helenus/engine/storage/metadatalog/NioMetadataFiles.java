@@ -1,17 +1,18 @@
 package io.helenus.engine.storage.metadatalog;
 
+import io.helenus.commitlog.files.DirectorySync;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 
 /// A metadata directory on the operating system's file system.
 public final class NioMetadataFiles implements MetadataFiles {
     private final Path directory;
+    private final List<NioMetadataFile> opened = new ArrayList<>(); // guarded by this
 
     /// Creates the directory if it is not there.
     public NioMetadataFiles(Path directory) throws IOException {
@@ -29,17 +30,43 @@ public final class NioMetadataFiles implements MetadataFiles {
     }
 
     @Override
-    public MetadataFile open(String name) throws IOException {
-        return new OpenFile(new RandomAccessFile(directory.resolve(name).toFile(), "rw"));
+    public synchronized MetadataFile open(String name) throws IOException {
+        opened.removeIf(file -> !file.isOpen());
+        opened.add(new NioMetadataFile(directory.resolve(name)));
+        return opened.getLast();
     }
 
     @Override
-    public void rename(String from, String to) throws IOException {
-        Files.move(
-                directory.resolve(from),
-                directory.resolve(to),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+    public synchronized void rename(String from, String to) throws IOException {
+        Path source = directory.resolve(from);
+        Path target = directory.resolve(to);
+        List<NioMetadataFile> replaced = openAt(target);
+        try {
+            Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+        } catch (AccessDeniedException _) {
+            closeAndMove(replaced, source, target); // Windows does not replace an open file
+        }
+        opened.removeAll(replaced);
+        openAt(source).forEach(file -> file.movedTo(target));
+    }
+
+    private static void closeAndMove(List<NioMetadataFile> replaced, Path source, Path target)
+            throws IOException {
+        for (NioMetadataFile file : replaced) {
+            file.close();
+        }
+        try {
+            Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            for (NioMetadataFile file : replaced) {
+                file.reopen();
+            }
+            throw e;
+        }
+    }
+
+    private List<NioMetadataFile> openAt(Path path) {
+        return opened.stream().filter(file -> file.isOpen() && file.path().equals(path)).toList();
     }
 
     @Override
@@ -49,41 +76,11 @@ public final class NioMetadataFiles implements MetadataFiles {
 
     @Override
     public void forceDirectory() throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        DirectorySync.sync(directory);
     }
 
     @Override
     public String describe(String name) {
         return directory.resolve(name).toString();
-    }
-
-    /// Not a channel: that would be closed for good by whoever is interrupted while it writes, and any
-    /// thread of an embedding program may carry out DDL.
-    private record OpenFile(RandomAccessFile file) implements MetadataFile {
-        @Override
-        public void write(ByteBuffer bytes, long at) throws IOException {
-            file.seek(at);
-            file.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
-            bytes.position(bytes.limit());
-        }
-
-        @Override
-        public void truncate(long size) throws IOException {
-            if (size < file.length()) {
-                file.setLength(size);
-            }
-        }
-
-        @Override
-        public void force() throws IOException {
-            file.getFD().sync();
-        }
-
-        @Override
-        public void close() throws IOException {
-            file.close();
-        }
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.helenus.commitlog.files.DirectorySync;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -161,8 +162,8 @@ public final class DirectoryStore implements ObjectStore {
             }
         }
         for (Path each = folder; each != null && each.startsWith(root); each = each.getParent()) {
-            try (FileChannel directory = FileChannel.open(each, READ)) {
-                directory.force(true);
+            try {
+                DirectorySync.sync(each);
             } catch (NoSuchFileException _) {
                 break; // the object has been deleted already
             }

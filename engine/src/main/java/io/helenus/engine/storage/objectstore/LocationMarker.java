@@ -1,9 +1,9 @@
 package io.helenus.engine.storage.objectstore;
 
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.helenus.commitlog.files.DirectorySync;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -60,9 +60,7 @@ public record LocationMarker(StoreLocation.Directory location) {
             for (Path each = location.path();
                     each != null && each.startsWith(existing);
                     each = each.getParent()) {
-                try (FileChannel directory = FileChannel.open(each, READ)) {
-                    directory.force(true);
-                }
+                DirectorySync.sync(each);
             }
         } catch (FileAlreadyExistsException e) {
             if (read() == null) {
