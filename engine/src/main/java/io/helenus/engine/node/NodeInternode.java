@@ -262,7 +262,10 @@ final class NodeInternode implements Internode, AutoCloseable {
                 new AddressClaims(
                         messages,
                         agreed.service()::current,
+                        address -> seeds.latest().addresses().contains(address),
+                        peers::isUp,
                         agreed.servingStop()::stopAndBlockRestart);
+        made.addListener(claims);
         requests.accept(messages);
         messages.start();
         messenger = messages;

@@ -267,6 +267,37 @@ final class NodeIdentityTest {
     }
 
     @Test
+    void aWipedSeedAtANewAddressStopsToo() throws Exception {
+        startThreeWithRows();
+        stop("a", "b", "c");
+        GossipingNode wiped = start("wiped", 4, 4);
+        start("b", 2, 4);
+        start("c", 3, 4);
+        log.await("ERROR", "stops serving", "shares a seed", "founded a second cluster");
+        Waiting.until("the CQL port closed", () -> wiped.servesClients() ? "it is open" : null);
+        stop("wiped");
+        start("a", 1, 2);
+        assertRecovers();
+    }
+
+    @Test
+    void aSecondClusterWithTablesAndTwoNodesStopsToo() throws Exception {
+        startThreeWithRows();
+        stop("a", "b", "c");
+        GossipingNode wiped = start("wiped", 1, 1);
+        start("new", 4, 1);
+        wiped.execute(Keyspaces.create("ks"));
+        wiped.execute("CREATE TABLE ks.t (k int PRIMARY KEY)");
+        start("b", 2, 1);
+        log.await("WARN", "stays in its own cluster");
+        start("c", 3, 1);
+        Waiting.until("the CQL port closed", () -> wiped.servesClients() ? "it is open" : null);
+        stop("wiped", "new");
+        start("a", 1, 2);
+        assertRecovers();
+    }
+
+    @Test
     void aNodeDoesNotStartInAnotherRack() throws Exception {
         start("a", 1);
         start("b", 2, 1);

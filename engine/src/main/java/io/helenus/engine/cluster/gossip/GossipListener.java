@@ -19,6 +19,9 @@ public interface GossipListener {
     /// @param key the number of a [io.helenus.gossip.exchange.StateKey], or one of a later release
     default void changed(Endpoint endpoint, int key, String value) {}
 
+    /// An exchange with a node has been refused, by either side, because it belongs to another cluster.
+    default void metOtherCluster(Endpoint endpoint) {}
+
     default void up(Endpoint endpoint) {}
 
     default void down(Endpoint endpoint, DownReason reason, double phi) {}

@@ -263,7 +263,18 @@ public final class GossipService {
             LOG.debug("Malformed gossip message from {}", from, e);
             return;
         }
-        perform(gossiper.onMessage(from, decoded, nanoTime(), wallMicros()));
+        List<GossipEffect> effects = gossiper.onMessage(from, decoded, nanoTime(), wallMicros());
+        perform(effects);
+        if (decoded instanceof GossipMessage.Refused
+                || decoded instanceof GossipMessage.Syn
+                        && effects.stream().anyMatch(GossipService::isRefusal)) {
+            tell(each -> each.metOtherCluster(from));
+        }
+    }
+
+    private static boolean isRefusal(GossipEffect effect) {
+        return effect instanceof GossipEffect.Send send
+                && send.message() instanceof GossipMessage.Refused;
     }
 
     private void perform(List<GossipEffect> effects) {

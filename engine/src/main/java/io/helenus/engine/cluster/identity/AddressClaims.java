@@ -1,5 +1,9 @@
 package io.helenus.engine.cluster.identity;
 
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.gossip.GossipListener;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import java.util.function.Predicate;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.Messenger;
@@ -13,34 +17,79 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Detects a second cluster that was founded at the address of a member of an established one, as by a
-/// seed that lost its disk. The package describes the rule and the message. Any thread; never blocks.
-public final class AddressClaims {
+/// Detects that this node is in a second cluster beside an established one of the same name, as founded by a seed that
+/// lost its disk. The package describes the rule and the message. Any thread; never blocks.
+public final class AddressClaims implements GossipListener {
     private static final Logger LOG = LoggerFactory.getLogger(AddressClaims.class);
-    private static final int BYTES = 4 * Long.BYTES;
+    private static final int V7_BYTES = 4 * Long.BYTES;
+    private static final int BYTES = V7_BYTES + 2 * Integer.BYTES + 1;
+    private static final UUID NO_HOST = new UUID(0, 0);
+
+    /// @param hostId that the sender has registered at this node's address, or `NO_HOST`
+    /// @param nodes of the sender's cluster; 0 from a release that does not send it
+    /// @param isSeed whether this node is one of the sender's seeds
+    private record Claim(UUID clusterId, UUID hostId, int nodes, int liveNodes, boolean isSeed) {
+        static Claim read(ByteBuffer in) {
+            UUID clusterId = new UUID(in.getLong(), in.getLong());
+            UUID hostId = new UUID(in.getLong(), in.getLong());
+            return in.hasRemaining()
+                    ? new Claim(clusterId, hostId, in.getInt(), in.getInt(), in.get() != 0)
+                    : new Claim(clusterId, hostId, 0, 0, false);
+        }
+
+        boolean isOfAddress() {
+            return !hostId.equals(NO_HOST);
+        }
+    }
 
     private final Messenger messenger;
     private final Supplier<@Nullable ClusterState> state;
+    private final Predicate<Endpoint> isSeed;
+    private final Predicate<Endpoint> isUp;
     private final Consumer<String> stopServing;
+    private volatile @Nullable UUID warnedOf;
 
+    /// @param isSeed whether an address is among this node's configured seeds
     /// @param stopServing takes this node out of service, with the reason
     public AddressClaims(
             Messenger messenger,
             Supplier<@Nullable ClusterState> state,
+            Predicate<Endpoint> isSeed,
+            Predicate<Endpoint> isUp,
             Consumer<String> stopServing) {
         this.messenger = messenger;
         this.state = state;
+        this.isSeed = isSeed;
+        this.isUp = isUp;
         this.stopServing = stopServing;
         messenger.register(Verb.ADDRESS_CLAIM, this::onClaim);
     }
 
-    /// Informs the node at an address that this cluster has another node registered there.
+    /// Repeats the claim with each exchange: it may be lost, or arrive before the recipient has founded its cluster.
+    @Override
+    public void metOtherCluster(Endpoint address) {
+        ClusterState known = state.get();
+        ClusterNode registered = known == null ? null : known.node(address);
+        claim(address, registered == null ? NO_HOST : registered.hostId());
+    }
+
+    /// Informs the node at an address of this cluster, and of the node that it has registered there.
     public void claim(Endpoint address, UUID registeredHostId) {
         ClusterState known = state.get();
-        if (known != null) {
-            ByteBuffer payload = ByteBuffer.allocate(BYTES);
-            put(payload, known.clusterId());
-            put(payload, registeredHostId);
+        if (known == null) {
+            return;
+        }
+        ByteBuffer payload = ByteBuffer.allocate(BYTES);
+        put(payload, known.clusterId());
+        put(payload, registeredHostId);
+        if (messenger.versionOf(address) >= MessagingVersion.V8) {
+            long live =
+                    known.nodes().values().stream().map(ClusterNode::endpoint).filter(isUp).count();
+            payload.putInt(known.nodes().size())
+                    .putInt((int) live)
+                    .put((byte) (isSeed.test(address) ? 1 : 0));
+            messenger.send(address, Verb.ADDRESS_CLAIM, MessagingVersion.V8, payload.flip());
+        } else if (!registeredHostId.equals(NO_HOST)) {
             messenger.send(address, Verb.ADDRESS_CLAIM, payload.flip());
         }
     }
@@ -52,21 +101,28 @@ public final class AddressClaims {
     private void onClaim(Endpoint from, Message message) {
         ByteBuffer payload = message.payload().duplicate();
         ClusterState own = state.get();
-        if (own == null || payload.remaining() != BYTES) {
+        if (own == null || payload.remaining() != BYTES && payload.remaining() != V7_BYTES) {
             return;
         }
-        UUID clusterId = new UUID(payload.getLong(), payload.getLong());
-        UUID hostId = new UUID(payload.getLong(), payload.getLong());
-        if (clusterId.equals(own.clusterId())) {
+        Claim claim = Claim.read(payload);
+        if (claim.clusterId().equals(own.clusterId())) {
             return; // an address change that the sender has not applied yet
         }
-        String claim =
-                ("Another cluster named '%s' (id %s, reported by %s) has this node's address, %s,"
-                                + " registered to its node %s")
-                        .formatted(own.name(), clusterId, from, messenger.self(), hostId);
-        boolean isEstablished = own.nodes().size() > 1 && own.hasUserTables();
-        if (isEstablished || own.node(from) != null) {
-            LOG.warn("{}. This node stays in its own cluster, {}", claim, own.clusterId());
+        String finding =
+                "Another cluster named '%s' (id %s, reported by %s) %s"
+                        .formatted(
+                                own.name(),
+                                claim.clusterId(),
+                                from,
+                                claim.isOfAddress()
+                                        ? "has this node's address, %s, registered to its node %s"
+                                                .formatted(messenger.self(), claim.hostId())
+                                        : "shares a seed with this node");
+        if (!mustStop(own, from, claim)) {
+            if (claim.isOfAddress() && !claim.clusterId().equals(warnedOf)) {
+                warnedOf = claim.clusterId();
+                LOG.warn("{}. This node stays in its own cluster, {}", finding, own.clusterId());
+            }
             return;
         }
         stopServing.accept(
@@ -74,6 +130,23 @@ public final class AddressClaims {
                                 + " directory. Run 'helenus node removenode %s' in the other cluster,"
                                 + " then start this node with an empty directory and one of that"
                                 + " cluster's nodes as its seed")
-                        .formatted(claim, hostId));
+                        .formatted(finding, claim.isOfAddress() ? claim.hostId() : "OLD_HOST_ID"));
+    }
+
+    private boolean mustStop(ClusterState own, Endpoint from, Claim claim) {
+        int nodes = own.nodes().size();
+        if (own.node(from) != null) {
+            return false;
+        }
+        if (!claim.isOfAddress()) {
+            return nodes == 1
+                    && claim.nodes() > 1
+                    && (isSeed.test(from) || claim.isSeed() && isSeed.test(messenger.self()));
+        }
+        // A forgotten node of a retired cluster must not stop the cluster that has reused its
+        // addresses.
+        return nodes == 1
+                || !own.hasUserTables()
+                || claim.nodes() > nodes && (isSeed.test(from) || claim.liveNodes() >= nodes);
     }
 }

@@ -29,15 +29,24 @@
 ///
 /// # A second cluster
 ///
-/// A node that finds another host id at a registered address sends `ADDRESS_CLAIM` there. The recipient
-/// stops serving if its cluster id differs, its cluster has one node or no user tables, and the sender's
-/// address is not registered in its cluster. A newly founded cluster has no other addresses to claim, so
-/// it never stops the established one.
+/// A node sends `ADDRESS_CLAIM` when it finds another host id at a registered address, and whenever gossip meets another
+/// cluster of the same name. A recipient with another cluster id, in which the sender's address is not registered, stops
+/// serving in these cases:
 ///
-/// | `ADDRESS_CLAIM` | bytes | meaning                                           |
-/// |-----------------|------:|---------------------------------------------------|
-/// | cluster id      |    16 | of the sender                                     |
-/// | host id         |    16 | that the sender has registered for the recipient  |
+/// | the sender's cluster | the recipient's cluster |
+/// |---|---|
+/// | has the recipient's address registered | has one node, or no user tables |
+/// | has it registered, and is larger | has the sender as a seed, or no more nodes than the sender sees up |
+/// | has several nodes | has one node, which has the sender as a seed, or is a seed of itself and of the sender |
+///
+/// A cluster of one node has no other addresses to claim, so it never stops the established one.
+///
+/// | `ADDRESS_CLAIM` | bytes | meaning |
+/// |---|--:|---|
+/// | cluster id | 16 | of the sender |
+/// | host id | 16 | that the sender has registered for the recipient; from version 8, zeros for none |
+/// | nodes, live nodes | 4 + 4 | from version 8: of the sender's cluster |
+/// | seed | 1 | from version 8: 1 if the recipient is a seed of the sender |
 @NullMarked
 package io.helenus.engine.cluster.identity;
 
