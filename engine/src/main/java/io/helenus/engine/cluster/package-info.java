@@ -8,6 +8,7 @@
 /// | `metadata` | runs that protocol in a node; the interface that other packages use |
 /// | `gossip` | failure detection |
 /// | `identity` | seeds, host ids and address changes |
+/// | `lineage` | detects an old or cloned data directory; lists all that a node numbers or promises from local state |
 ///
 /// | class | job |
 /// |---|---|

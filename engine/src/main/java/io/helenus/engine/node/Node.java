@@ -1,6 +1,5 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.node.maintenance.RollbackRecovery;
 import io.helenus.engine.cluster.clock.ClockWatch;
 import io.helenus.engine.cluster.disk.DiskMeter;
 import io.helenus.engine.cluster.gossip.GossipService;

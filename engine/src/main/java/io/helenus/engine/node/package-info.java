@@ -20,6 +20,7 @@
 /// | `ClientService`, `ClusterEvents`, `NodeAdmin` | the native protocol port, its topology events, the admin port |
 /// | `SavedStatements`, `NodeTimestamps` | persist prepared statements and the latest write timestamp |
 /// | `FailureGuard`, `ServingStop` | disk failure policies and free space; stop a node with unsafe metadata |
+/// | `RollbackRecovery` | detects an old data directory, and catches up |
 /// | `NodeUpkeep` | periodic tasks |
 ///
 /// Threads come from [io.helenus.engine.node.threads].
@@ -37,6 +38,7 @@
 /// | `helenus-tick` | 1 | timers and periodic tasks: flushes, the free space check, snapshot expiry |
 /// | `helenus-gossip` | 0 or 1 | gossip and message timeouts, once there is a peer |
 /// | `helenus-seeds` | 0 or 1 | resolves seed host names |
+/// | `helenus-lineage` | 0 or 1 | checkpoints of the data directory, once there is a peer |
 /// | `helenus-metadata` | 1 | consensus on membership, tokens and schema; writes the metadata log |
 /// | `helenus-metadata-apply` | 1 | applies committed metadata changes |
 /// | `helenus-metrics-loop` | 1 | the metrics port; serves probes |

@@ -15,6 +15,8 @@ public enum Impairment {
     DISK_FULL("has a full disk"),
     /// Corrupt or discarded SSTables have yet to be streamed from other replicas.
     HEALING("has SSTables to heal"),
+    /// The node has started from an old data directory, and has yet to copy what it lost.
+    ROLLED_BACK("is catching up after a rollback"),
     DISK_LOW("is low on disk space");
 
     private final String text;
@@ -28,7 +30,7 @@ public enum Impairment {
             case DOWN, BEHIND -> true;
             case REJECTS_WRITES -> DISK_FULL.prevents(capability) || capability == SEND_SSTABLES;
             case DISK_FULL -> capability == TAKE_WRITES || capability == TAKE_RANGES;
-            case HEALING -> capability == SERVE_READS || capability == SEND_SSTABLES;
+            case HEALING, ROLLED_BACK -> capability == SERVE_READS || capability == SEND_SSTABLES;
             case DISK_LOW -> capability == TAKE_RANGES;
         };
     }

@@ -7,7 +7,7 @@
 /// | `RollbackDetector` | exchanges and compares checkpoints, on the thread `helenus-lineage` |
 /// | `StateFile` | the envelope of the files `lineage` and `counter-shards` |
 ///
-/// `node.maintenance.RollbackRecovery` is the caller. Nothing is stored or sent below feature level 7.
+/// `node.RollbackRecovery` is the caller. Nothing is stored or sent below feature level 7.
 ///
 /// # Detection
 ///

@@ -117,7 +117,7 @@ final class CounterShardTest {
     }
 
     @Test
-    void aHealedSSTableEndsTheShard(Script script) {
+    void aDroppedSSTableEndsTheShard(Script script) {
         script.start(3, Script.COUNTERS);
         SimulatedNode node = script.node(0);
         add(script, node, ALL, 1_000);

@@ -107,7 +107,7 @@ final class RollbackTest {
 
     @Test
     void allNodesGoBackToCopiesOfDifferentAges(Script script) {
-        script.start(4, Script.COUNTERS, "ALTER TABLE kv WITH cdc = true");
+        script.start(4, Script.COUNTERS, "ALTER TABLE kv WITH cdc = {'enabled': true}");
         List<Disk.Image> copies = new ArrayList<>();
         for (SimulatedNode node : script.nodes()) {
             script.insert(node, ALL, 10);

@@ -1,5 +1,6 @@
-package io.helenus.engine.node.maintenance;
+package io.helenus.engine.node;
 
+import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.util.background.BackgroundTask;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.error.Callbacks;
@@ -33,8 +34,8 @@ import io.helenus.engine.maintenance.streaming.Transfers;
 import java.util.UUID;
 
 /// Wires the detection of a rolled-back data directory to the recovery from it; see [io.helenus.engine.cluster.lineage].
-/// Its state belongs to the thread `helenus-lineage`, which a node without peers never starts.
-public final class RollbackRecovery implements NodeService, GossipListener {
+/// The detector runs on the thread `helenus-lineage`, which a node without peers never starts.
+final class RollbackRecovery implements NodeService, GossipListener {
     private static final Logger LOG = LoggerFactory.getLogger(RollbackRecovery.class);
     private static final long PEERS_MILLIS = 1_000;
     private static final long CATCH_UP_MILLIS = 10_000;
@@ -58,7 +59,7 @@ public final class RollbackRecovery implements NodeService, GossipListener {
     private volatile boolean isInCluster;
     private volatile long enteredNanos;
 
-    public RollbackRecovery(
+    RollbackRecovery(
             NodeContext node,
             OwnShards shards,
             RestoreGuard votes,
@@ -99,6 +100,7 @@ public final class RollbackRecovery implements NodeService, GossipListener {
 
     @Override
     public void connect(Messenger messenger) {
+        node.health().watch(Impairment.ROLLED_BACK, () -> catchUp != null);
         if (detector.isRolledBack()) {
             beginCatchUp();
         } else if (!detector.peers().isEmpty()) {
@@ -115,7 +117,7 @@ public final class RollbackRecovery implements NodeService, GossipListener {
 
     /// Waits briefly for the peers' checkpoints, and for a catch-up, so that a short one is over before clients connect.
     /// Called by the starting thread, once the node has found its cluster.
-    public void awaitPeers() {
+    void awaitPeers() {
         enteredNanos = node.nanoTime().getAsLong();
         isInCluster = true;
         await(detector.announce(), PEERS_MILLIS);
