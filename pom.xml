@@ -69,7 +69,6 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.8</logback.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jctools.version>4.0.7</jctools.version>
     <jackson.version>2.23.0</jackson.version>
     <jna.version>5.19.1</jna.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
@@ -265,11 +264,6 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jctools</groupId>
-        <artifactId>jctools-core</artifactId>
-        <version>${jctools.version}</version>
       </dependency>
       <dependency>
         <!-- Newer than Chronicle requires. -->

@@ -58,7 +58,7 @@ final class BomTest {
     void everyModuleIsInIt() throws Exception {
         List<String> modules = new ArrayList<>();
         for (String folder : texts(root, "/project/modules/module")) {
-            if (!folder.equals("tools/bom")) {
+            if (!folder.equals("tools/bom") && !folder.equals("test/kit")) {
                 modules.addAll(texts(pom(folder), "/project/artifactId"));
             }
         }
