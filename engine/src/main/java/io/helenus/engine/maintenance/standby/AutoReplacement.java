@@ -1,5 +1,7 @@
 package io.helenus.engine.maintenance.standby;
 
+import io.helenus.engine.cluster.ClusterPlans;
+import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.health.Capability;
 import io.helenus.engine.cluster.disk.DiskUsage;
 import io.helenus.engine.cluster.disk.Disks;
@@ -121,6 +123,10 @@ public final class AutoReplacement {
             return Next.IDLE;
         }
         List<ClusterNode> down = state.nodes().values().stream().filter(isUp.negate()).toList();
+        ClusterNode abandoned = wiped == null ? deadReplacement(state, self, down) : null;
+        if (abandoned != null) {
+            return abortAfterDelay(abandoned);
+        }
         if (down.size() != 1) {
             return waitBecause(
                     down.isEmpty() ? "all nodes are up" : "several nodes are down, " + down);
@@ -154,6 +160,51 @@ public final class AutoReplacement {
                                                                 "%s is down for this node, but %s"
                                                                         .formatted(dead, why)))
                                                 .orElseGet(() -> replace(dead))));
+    }
+
+    /// A node that has died while it streamed as a replacement, if this spare could replace the same node; else null.
+    private @Nullable ClusterNode deadReplacement(
+            ClusterState state, Joining self, List<ClusterNode> down) {
+        if (down.size() != 2 || state.automation().isPaused()) {
+            return null;
+        }
+        for (int i = 0; i < 2; i++) {
+            ClusterNode dead = down.get(i);
+            ClusterNode joiner = down.get(1 - i);
+            if (joiner.hostId().equals(state.operations().replacementOf(dead.hostId()))
+                    && state.isStreamingFor(joiner)
+                    && dead.location().equals(self.location())
+                    && unfitness(self, dead) == null) {
+                return joiner;
+            }
+        }
+        return null;
+    }
+
+    private Next abortAfterDelay(ClusterNode joiner) {
+        checks = joiner.hostId().equals(candidate) ? checks + 1 : 0;
+        candidate = joiner.hostId();
+        report(
+                "This node aborts the replacement by %s if that stays down for %s s"
+                        .formatted(joiner, options.delay.toSeconds()));
+        if (checks * CHECK_NANOS < options.delay.toNanos()) {
+            return Next.after(CHECK_NANOS);
+        }
+        return Next.when(
+                peers.objection(joiner, view -> view.isUp() ? "sees it up" : null)
+                        .thenCompose(objection -> {
+                            if (objection.isPresent()) {
+                                return CompletableFuture.completedStage(
+                                        waitBecause(
+                                                "%s is down for this node, but %s"
+                                                        .formatted(joiner, objection.get())));
+                            }
+                            LOG.warn("Aborting the replacement by node {}, which is down", joiner);
+                            return cluster.propose(
+                                            ClusterPlans.abort(
+                                                    joiner.hostId(), OperationKind.REPLACEMENT))
+                                    .thenApply(_ -> Next.after(CHECK_NANOS));
+                        }));
     }
 
     private @Nullable String obstacle(ClusterState state, Joining self, ClusterNode dead) {

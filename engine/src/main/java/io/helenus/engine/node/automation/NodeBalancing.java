@@ -1,5 +1,6 @@
 package io.helenus.engine.node.automation;
 
+import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.health.Capability;
 import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.ClusterNode;
@@ -144,7 +145,7 @@ public final class NodeBalancing implements NodeService {
                             BalancePlan plan = decision.plan();
                             return plan == null || node.cluster().state().automation().isPaused()
                                     ? CompletableFuture.completedStage(Next.after(intervalNanos))
-                                    : run(plan).thenApply(_ -> Next.after(intervalNanos));
+                                    : runUnattended(plan);
                         }));
     }
 
@@ -176,19 +177,37 @@ public final class NodeBalancing implements NodeService {
         }
     }
 
+    /// An abort is no failure of the task: it may have made way for a new node, and a stall has its own alert.
+    private CompletionStage<Next> runUnattended(BalancePlan plan) {
+        return shift(plan)
+                .thenApply(outcome ->
+                        outcome instanceof Outcome.Unchanged
+                                ? Next.after(intervalNanos)
+                                : waitBecause(outcome.told("the ring was not balanced")));
+    }
+
     private CompletionStage<BalancePlan> run(BalancePlan plan) {
         if (plan.shifts().isEmpty()) {
             return CompletableFuture.completedStage(plan);
         }
+        return shift(plan)
+                .thenApply(outcome -> {
+                    AdminException.requireDone("The ring was not balanced", outcome);
+                    return plan;
+                });
+    }
+
+    private CompletionStage<Outcome> shift(BalancePlan plan) {
         LOG.info(
                 "Balancing shifts {} tokens, and streams about {} bytes",
                 plan.shifts().size(),
                 plan.bytes());
         return operator.shift(plan.ring(), plan.tokens())
                 .thenApply(outcome -> {
-                    AdminException.requireDone("The ring was not balanced", outcome);
-                    movedBytes.addAndGet(plan.bytes());
-                    return plan;
+                    if (outcome instanceof Outcome.Unchanged) {
+                        movedBytes.addAndGet(plan.bytes());
+                    }
+                    return outcome;
                 });
     }
 

@@ -104,6 +104,22 @@ final class StalledOperationsTest {
         return spare;
     }
 
+    @Test
+    void aSecondSpareTakesOverFromOneThatDies(Script script) {
+        script.start(3, WIDE);
+        insert(script);
+        SimulatedNode first = addSpare(script, "8MiB");
+        script.cluster.forget(script.node(2));
+        script.await(
+                "the replacement begins", 60, () -> script.cluster.state().nodes().size() == 4);
+        script.cluster.forget(first);
+
+        SimulatedNode second = addSpare(script, "8MiB");
+        script.await("the second spare has taken over", 120, second::isServing);
+        assertThat(script.cluster.state().nodes()).hasSize(3);
+        assertThat(script.execute(second, ONE, "SELECT k FROM wide")).hasSize(ROWS);
+    }
+
     /// The size of a dead node's memtables is unknown, so the small spare then finds out only by trying.
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
