@@ -15,7 +15,7 @@
 
   <properties>
     <java.release>17</java.release>
-    <!-- test/cluster/kafka_connect.py tests the plugin archive in a real worker, and test_kafka.py the tasks alone. -->
+    <!-- test/cluster/kafka_connect.py tests the plugin archive in a real worker, and test_kafka_copy.py the tasks alone. -->
     <maven.test.skip>true</maven.test.skip>
     <shared.sources>${project.build.directory}/generated-sources/shared</shared.sources>
   </properties>
