@@ -3,15 +3,14 @@ package io.helenus.engine.storage.metadatalog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
-import java.nio.channels.CompletionHandler;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.locks.LockSupport;
 
 /// An open file of [NioMetadataFiles]. One thread at a time.
 ///
@@ -19,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// sync of a `RandomAccessFile` is not `F_FULLFSYNC` on macOS, and Windows does not rename such a file while it is open.
 /// An asynchronous channel has none of these flaws.
 final class NioMetadataFile implements MetadataFiles.MetadataFile {
+    private static final long POLL_NANOS = 50_000;
+
     private volatile Path path;
     private volatile AsynchronousFileChannel channel;
 
@@ -56,9 +57,15 @@ final class NioMetadataFile implements MetadataFiles.MetadataFile {
     public void write(ByteBuffer bytes, long at) throws IOException {
         long origin = at - bytes.position();
         while (bytes.hasRemaining()) {
-            Write write = new Write();
-            channel.write(bytes, origin + bytes.position(), bytes, write);
-            write.await();
+            // Not a completion handler, after which the JDK clears the thread's interrupt status.
+            Future<Integer> write = channel.write(bytes, origin + bytes.position());
+            while (!write.isDone()) {
+                LockSupport.parkNanos(POLL_NANOS); // only on Windows
+            }
+            if (write.state() == Future.State.FAILED) {
+                Throwable failure = write.exceptionNow();
+                throw failure instanceof IOException cause ? cause : new IOException(failure);
+            }
         }
     }
 
@@ -75,29 +82,6 @@ final class NioMetadataFile implements MetadataFiles.MetadataFile {
     @Override
     public void close() throws IOException {
         channel.close();
-    }
-
-    private static final class Write implements CompletionHandler<Integer, ByteBuffer> {
-        private final Semaphore done = new Semaphore(0);
-        private @Nullable Throwable failure;
-
-        @Override
-        public void completed(Integer count, ByteBuffer bytes) {
-            done.release();
-        }
-
-        @Override
-        public void failed(Throwable cause, ByteBuffer bytes) {
-            failure = cause;
-            done.release();
-        }
-
-        void await() throws IOException {
-            done.acquireUninterruptibly();
-            if (failure != null) {
-                throw failure instanceof IOException cause ? cause : new IOException(failure);
-            }
-        }
     }
 
     /// Has no threads, so there is nothing to shut down.
