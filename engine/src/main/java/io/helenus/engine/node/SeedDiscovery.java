@@ -7,7 +7,7 @@ import io.helenus.engine.cluster.identity.SeedResolver.Seeds;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.maintenance.topology.TopologyChangeDriver;
 import io.helenus.engine.node.options.ClusterOptions;
-import io.helenus.engine.util.threads.PauseTolerantWait;
+import io.helenus.engine.node.threads.PauseTolerantWait;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.DiscoveryOutcome;
 import io.helenus.gossip.exchange.GossipSettings;

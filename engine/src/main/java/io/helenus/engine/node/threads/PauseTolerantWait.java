@@ -1,4 +1,4 @@
-package io.helenus.engine.util.threads;
+package io.helenus.engine.node.threads;
 
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
