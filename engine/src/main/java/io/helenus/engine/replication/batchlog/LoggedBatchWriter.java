@@ -10,6 +10,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
 import io.helenus.engine.replication.request.ClientErrors;
 import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.SpeculativeRetryTimer;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.replication.write.ReplicatedWrites;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 /// Coordinates a logged batch over several partitions: stores it in the [Batchlog] of other nodes, writes it, and
 /// removes the entries. If this node dies in between, those nodes replay the batch. Any thread; nothing blocks.
 public final class LoggedBatchWriter {
+    /// A batchlog replica is slow after this fraction of the write timeout.
+    private static final int SLOW_DIVISOR = 4;
+
     private final ReplicaClient calls;
     private final Batchlog here;
     private final ClusterReplicas cluster;
@@ -64,6 +68,7 @@ public final class LoggedBatchWriter {
                     wanted.code(), 2, 0, "Cannot achieve consistency level " + wanted);
         }
         Logged logged = new Logged(ids.next(), replicas, batch, end);
+        logged.watch();
         logged.store(replicas);
         return logged.together.isDone();
     }
@@ -78,7 +83,7 @@ public final class LoggedBatchWriter {
                 : replicas;
     }
 
-    private final class Logged implements WriteRound.Listener {
+    private final class Logged implements WriteRound.Listener, SpeculativeRetryTimer.Retryable {
         final ReplicatedWrites.Together together;
         private final UUID id;
         private final byte[] entry;
@@ -88,6 +93,7 @@ public final class LoggedBatchWriter {
         private final Map<Endpoint, ReplicaNode> contacted = new LinkedHashMap<>(4);
         private final Set<Endpoint> stored = new HashSet<>(4);
         private final Set<Endpoint> unreachable = new HashSet<>();
+        private SpeculativeRetryTimer.@Nullable Watch watch;
         private boolean isStoringOver;
         private int unsettled;
         private boolean isWritten = true;
@@ -104,6 +110,36 @@ public final class LoggedBatchWriter {
                 rounds.add(group.round(calls, level, end.type(), 0, this));
             }
             entry = BatchlogEntry.keep(id, batch.writes());
+        }
+
+        synchronized void watch() {
+            if (!isStoringOver) {
+                SpeculativeRetryTimer timer = calls.lateAnswers();
+                watch =
+                        timer.watch(
+                                this,
+                                timer.nanoTime(),
+                                calls.timeouts().write().toNanos() / SLOW_DIVISOR);
+            }
+        }
+
+        private synchronized void endStoring() {
+            isStoringOver = true;
+            if (watch != null) {
+                watch.end();
+            }
+        }
+
+        /// Otherwise a node that hangs would fail most logged batches of its data centre until it is marked down.
+        @Override
+        public void isLate() {
+            Set<Endpoint> slow;
+            synchronized (this) {
+                slow = new HashSet<>(contacted.keySet());
+                slow.removeAll(stored);
+            }
+            boolean _ = chooseAgain(slow);
+            watch();
         }
 
         void store(List<ReplicaNode> replicas) {
@@ -159,7 +195,7 @@ public final class LoggedBatchWriter {
                 if (isStoringOver || acknowledged() < required.size()) {
                     return;
                 }
-                isStoringOver = true;
+                endStoring();
             }
             rounds.forEach(WriteRound::begin);
         }
@@ -177,13 +213,24 @@ public final class LoggedBatchWriter {
         ///
         /// @return false if no node is left to store the entry
         private boolean replace(ReplicaNode lost) {
-            List<ReplicaNode> added = new ArrayList<>();
             synchronized (this) {
                 unreachable.add(lost.endpoint());
                 if (isStoringOver || !isRequired(lost)) {
                     return true;
                 }
-                List<ReplicaNode> chosen = chooseReplicas(level, unreachable);
+            }
+            return chooseAgain(new HashSet<>());
+        }
+
+        /// @param avoided besides the unreachable nodes, which this adds
+        private boolean chooseAgain(Set<Endpoint> avoided) {
+            List<ReplicaNode> added = new ArrayList<>();
+            synchronized (this) {
+                if (isStoringOver) {
+                    return true;
+                }
+                avoided.addAll(unreachable);
+                List<ReplicaNode> chosen = chooseReplicas(level, avoided);
                 if (chosen.isEmpty()) {
                     return false;
                 }
@@ -214,7 +261,7 @@ public final class LoggedBatchWriter {
                 if (isStoringOver) {
                     return;
                 }
-                isStoringOver = true;
+                endStoring();
                 received = acknowledged();
                 wanted = required.size();
             }

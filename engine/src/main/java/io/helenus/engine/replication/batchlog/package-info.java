@@ -16,8 +16,8 @@
 /// # Writing a logged batch
 ///
 /// 1. The coordinator stores the batch on two other live nodes of its data centre, in different racks if possible. It
-///    uses fewer nodes, or itself, if the data centre has no more. If one is unreachable or refuses the entry, it chooses
-///    again without that node.
+///    uses fewer nodes, or itself, if the data centre has no more. If one is unreachable, refuses the entry or has not
+///    responded after a quarter of the write timeout, it chooses again without that node.
 /// 2. When all of them have acknowledged, it sends the mutations as ordinary writes.
 /// 3. When every replica has acknowledged or has a hint, it removes the entries.
 ///

@@ -50,6 +50,17 @@ final class BatchlogTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void batchesSucceedWhileANodeHangs(int nodes, Script script) {
+        script.start(nodes);
+        script.nodes().getLast().process().pause(15 * SECOND);
+        for (int k = 1; k <= 12; k++) {
+            script.execute(script.node(k % (nodes - 1)), QUORUM, BATCH, k, -k);
+        }
+        script.awaitReplay();
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {3, 4, 5})
     void batchesSucceedBeforeAStoppedNodeIsSeenDown(int nodes, Script script) {
         script.start(nodes);
