@@ -25,9 +25,6 @@ WARNING_FLAG = 8
 # Any other error is a violation, even during a fault.
 TRANSIENT = {0x1000: "unavailable", 0x1001: "overloaded", 0x1002: "bootstrapping", 0x1003: "truncate error",
              0x1100: "write timeout", 0x1200: "read timeout", 0x1300: "read failure", 0x1500: "write failure"}
-# DDL without a metadata majority can fail with a server error, not only as unavailable.
-NO_MAJORITY = "metadata members have to agree"
-UNKNOWN_DDL = "is not known whether the schema was changed"
 
 
 class Failed(Exception):
@@ -70,8 +67,6 @@ def exchange(connection: socket.socket, request: Any) -> Any:
         protocol.read_stringlist(body)
     response = protocol.ProtocolHandler.decode_message(VERSION, {}, 0, 0, opcode, body.read(), None, None)
     if isinstance(response, protocol.ErrorMessage):
-        if NO_MAJORITY in response.message or UNKNOWN_DDL in response.message:
-            raise Failed("no metadata majority", response.message)
         assert response.code in TRANSIENT, (connection.getpeername(), getattr(request, "query", ""), response)
         raise Failed(TRANSIENT[response.code], response.message)
     return response

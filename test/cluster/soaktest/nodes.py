@@ -11,10 +11,11 @@ from pathlib import Path
 from typing import Any, Self
 
 from harness import HELENUS, Server, admin, helenus, say
-from soaktest.client import DEADLINE_SECONDS, NO_MAJORITY, Client, Failed, Rows, eventually
+from soaktest.client import DEADLINE_SECONDS, Client, Failed, Rows, eventually
 from soaktest.network import PREFIX, Host
 
 LOGIN = "cassandra", os.urandom(12).hex()
+NO_MAJORITY = "metadata members have to agree"
 SIZE = 4
 HEAP_MIB = 256
 # Buffers are small and retention is short, so that what is bounded reaches its bound early in a run.

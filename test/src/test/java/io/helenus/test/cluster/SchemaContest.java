@@ -6,7 +6,7 @@ import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.servererrors.AlreadyExistsException;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
-import com.datastax.oss.driver.api.core.servererrors.ServerError;
+import com.datastax.oss.driver.api.core.servererrors.OverloadedException;
 import com.datastax.oss.driver.api.core.servererrors.UnavailableException;
 import io.helenus.test.cluster.Attempt.Fate;
 import io.helenus.test.cluster.Attempt.Kind;
@@ -114,7 +114,8 @@ final class SchemaContest {
     private static boolean isUnavailable(DriverException failure) {
         return switch (failure) {
             case UnavailableException _ -> true;
-            case ServerError error -> String.valueOf(error.getMessage()).contains(NOT_CHANGED);
+            case OverloadedException error ->
+                    String.valueOf(error.getMessage()).contains(NOT_CHANGED);
             case AllNodesFailedException all when !all.getAllErrors().isEmpty() ->
                     all.getAllErrors().values().stream()
                             .flatMap(List::stream)

@@ -9,6 +9,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -66,8 +67,7 @@ public record StatementProposer(
                             ? known
                             : CqlException.invalid(String.valueOf(why.getMessage()));
             case Outcome.Unavailable(String why, var silent) -> throw unavailable(why, silent);
-            case Outcome.Unknown(String why, _) ->
-                    throw new CqlException(ErrorCode.SERVER_ERROR, unknown.formatted(why));
+            case Outcome.Unknown(String why, var silent) -> throw timeout(why, silent);
         };
     }
 
@@ -91,10 +91,24 @@ public record StatementProposer(
                 down);
     }
 
+    /// Like a write that has timed out, the change may still be committed. Drivers do not repeat it by themselves.
+    private CqlException timeout(String why, List<ClusterNode> silent) {
+        return new CqlException.Request(
+                ErrorCode.WRITE_TIMEOUT,
+                ConsistencyLevel.QUORUM.code(),
+                Math.clamp((long) members() - silent.size(), 0, majority() - 1),
+                majority(),
+                false,
+                "SIMPLE",
+                Map.of(),
+                unknown.formatted(why));
+    }
+
     private CqlException unavailable(String why, List<ClusterNode> silent) {
         String text = notChanged + ": " + why;
         if (silent.isEmpty()) {
-            return new CqlException(ErrorCode.SERVER_ERROR, text);
+            // Contention or this node's disk is the cause, so a retry or another node may succeed.
+            return new CqlException(ErrorCode.OVERLOADED, text);
         }
         return new CqlException.Unavailable(
                 ConsistencyLevel.QUORUM.code(),

@@ -1,0 +1,50 @@
+package io.helenus.test.simulation.cluster.directed.replica;
+
+import static io.helenus.test.simulation.machine.World.MILLI;
+import static io.helenus.test.simulation.machine.World.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.ErrorCode;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.directed.Directed;
+import io.helenus.test.simulation.cluster.directed.Script;
+import java.util.EnumSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Processes that are suspended for longer than any timeout.
+@ExtendWith(Directed.class)
+final class PausedNodeTest {
+    @Test
+    void aNodeThatIsPausedWhileItStartsDoesNotExit(Script script) {
+        script.start(2);
+        SimulatedNode node = script.node(1);
+        script.stop(node);
+        node.disk.setObserver(_ -> node.process().pause(20 * SECOND));
+        node.start();
+        script.await("the node serves", 3600, node::isServing);
+        assertThat(node.lastExit()).isEmpty();
+    }
+
+    @Test
+    void aSchemaChangeWithAnUnknownOutcomeIsAWriteTimeout(Script script) {
+        script.start(3);
+        Set<ErrorCode> codes = EnumSet.noneOf(ErrorCode.class);
+        for (int millis = 1; millis < 20 && !codes.contains(ErrorCode.WRITE_TIMEOUT); millis++) {
+            var sent =
+                    script.send(
+                            script.node(0),
+                            ConsistencyLevel.ONE,
+                            "CREATE TYPE t" + millis + " (v int)");
+            script.sleep(millis * MILLI);
+            script.nodes().subList(1, 3).forEach(node -> node.process().pause(15 * SECOND));
+            script.sleep(20 * SECOND);
+            if (!sent.join().isOk()) {
+                codes.add(sent.join().failure().code());
+            }
+        }
+        assertThat(codes).containsExactly(ErrorCode.UNAVAILABLE, ErrorCode.WRITE_TIMEOUT);
+    }
+}
