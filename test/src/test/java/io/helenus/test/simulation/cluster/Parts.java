@@ -9,12 +9,16 @@ import io.helenus.test.simulation.cluster.feed.PlainFeedWorkload;
 import io.helenus.test.simulation.cluster.feed.SerialFeedWorkload;
 import io.helenus.test.simulation.cluster.model.Convergence;
 import io.helenus.test.simulation.cluster.model.Leftovers;
+import io.helenus.test.simulation.cluster.model.LongLivedRows;
 import io.helenus.test.simulation.cluster.model.Workload;
 import io.helenus.test.simulation.cluster.operator.BulkLoads;
 import io.helenus.test.simulation.cluster.operator.Configuration;
 import io.helenus.test.simulation.cluster.operator.Maintenance;
+import io.helenus.test.simulation.cluster.operator.ReplicationOptions;
+import io.helenus.test.simulation.cluster.operator.RuntimeSettings;
 import io.helenus.test.simulation.cluster.operator.SchemaChanges;
 import io.helenus.test.simulation.cluster.operator.TopologyChanges;
+import io.helenus.test.simulation.cluster.procedure.Procedures;
 import io.helenus.test.simulation.cluster.rows.BatchWorkload;
 import io.helenus.test.simulation.cluster.rows.CounterWorkload;
 import io.helenus.test.simulation.cluster.rows.RowWorkload;
@@ -54,11 +58,17 @@ final class Parts {
         all.add(new TopologyChanges(scenario));
         all.add(new SchemaChanges(scenario));
         all.add(new Maintenance(scenario));
+        all.add(new RuntimeSettings(scenario));
         all.add(new BulkLoads(scenario));
+        int beforeWorkloads = all.size();
         all.addAll(scenario.workloads);
         all.add(new Convergence(scenario));
         all.add(new Leftovers(scenario));
         all.addAll(RecoveryParts.all(scenario));
+        // These draw last, because they depend on the other draws.
+        all.addAll(beforeWorkloads, Procedures.all(scenario));
+        all.add(new ReplicationOptions(scenario));
+        all.add(new LongLivedRows(scenario));
         return all;
     }
 }

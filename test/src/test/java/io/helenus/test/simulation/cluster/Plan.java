@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -41,6 +42,7 @@ public final class Plan {
 
     final Set<String> features = new LinkedHashSet<>();
     final List<Occurrence> occurrences = new ArrayList<>();
+
     private final Predicate<String> isOmitted;
     private final Set<String> traits = new HashSet<>();
 
@@ -94,6 +96,13 @@ public final class Plan {
         }
     }
 
+    /// Draws an action of many commands, which occurs at most once and must call [Step#awaitOthers].
+    public void procedure(String name, double probability, Action action) {
+
+        action(name, probability, 1, action);
+        trait("procedure", has(name));
+    }
+
     public void refuses(String feature, String... actions) {
         for (String action : actions) {
             refused.add(List.of(feature, action));
@@ -113,6 +122,14 @@ public final class Plan {
         return features.contains(name) || traits.contains(name) || actions().contains(name);
     }
 
+    public boolean hasFeature(String name) {
+        return features.contains(name);
+    }
+
+    public boolean hasAny(String... names) {
+        return Stream.of(names).anyMatch(this::has);
+    }
+
     public List<String> actions() {
         return occurrences.stream().map(Occurrence::kind).distinct().toList();
     }
@@ -121,6 +138,12 @@ public final class Plan {
     public Stream<List<String>> pairs() {
         return actions().stream()
                 .flatMap(action -> features.stream().map(feature -> List.of(feature, action)));
+    }
+
+    @Override
+    public String toString() {
+        return "seed %s, %s s: %s %s %s"
+                .formatted(seed, duration / SECOND, features, new TreeSet<>(traits), actions());
     }
 
     /// The names that a shrinker may omit.

@@ -12,9 +12,11 @@ import io.helenus.test.simulation.machine.Chance;
 import io.helenus.test.simulation.machine.SimulatedProcess;
 import io.helenus.test.simulation.machine.World;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -41,8 +43,15 @@ public final class Scenario {
     public final Set<List<String>> exercised = new LinkedHashSet<>();
 
     final List<Part> parts;
+    final List<Plan.Occurrence> unfinished = new ArrayList<>();
+
+    /// The names of the procedures that are running, or waiting to run.
+    final Set<String> queued = new HashSet<>();
+
+    /// Held by the step that runs a procedure.
+    final ReentrantLock procedure = new ReentrantLock();
+
     private final List<String> running = new ArrayList<>();
-    private int steps;
 
     /// Makes all draws.
     ///
@@ -96,10 +105,17 @@ public final class Scenario {
         for (Part part : parts) {
             part.begin();
         }
-        steps = plan.occurrences.size();
+        unfinished.addAll(plan.occurrences);
         plan.occurrences.forEach(each -> start(each.name(), () -> runStep(each)));
         workloads.forEach(each -> start(each.name + " clients", () -> runClients(each)));
         world.sleep(plan.duration);
+        while (hasSteps()) {
+            int left = unfinished.size();
+            // Longer than the steps' own deadlines, whose violations say more.
+            if (!world.await(2 * DEADLINE, () -> unfinished.size() < left)) {
+                throw new Violation("unfinished step", running.toString());
+            }
+        }
         await("unfinished step", () -> running.isEmpty() ? null : running);
         events.add("faults and clients have stopped");
         for (Part part : parts) {
@@ -117,7 +133,20 @@ public final class Scenario {
         step.sleep(MILLI, 50 * MILLI);
         occurrence.action().run(step);
         burst(step.chance);
-        steps--;
+        unfinished.remove(occurrence);
+        if (procedure.isHeldByCurrentThread()) {
+            procedure.unlock();
+        }
+    }
+
+    /// The part of a type that the scenario has exactly once.
+    public <T extends Part> T part(Class<T> type) {
+        return type.cast(parts.stream().filter(type::isInstance).findFirst().orElseThrow());
+    }
+
+    /// Whether an operation or a fault has yet to end.
+    public boolean hasSteps() {
+        return !unfinished.isEmpty();
     }
 
     /// Sends a few requests in quick succession, so that they race with what the caller does next.
@@ -135,7 +164,7 @@ public final class Scenario {
         Chance chance = plan.chance(workload.name + " clients");
         long gap = 2 * plan.duration / chance.spread(60, 600);
         long end = world.now() + plan.duration;
-        while (world.now() < end || steps > 0) {
+        while (world.now() < end || hasSteps()) {
             request(workload, 0, chance.split());
             world.sleep(
                     chance.happens(0.3)

@@ -24,6 +24,9 @@ public final class SimulatedCluster {
     /// Every replication that the keyspace has had or may have had, as factors by data centre.
     public final List<Map<String, Integer>> replications = new ArrayList<>();
 
+    /// What follows the name in `CREATE KEYSPACE`.
+    public String keyspaceOptions;
+
     /// These apply at a node's next start.
     public int segmentBytes;
 
@@ -55,6 +58,8 @@ public final class SimulatedCluster {
         sizes.forEach(
                 (name, size) -> factors.put(name, Math.min(size, chance.oneOf(1, 2, 3, 3, 3, 3))));
         replications.add(factors);
+        keyspaceOptions = replicationClause(factors);
+        plan.trait("few-nodes", nodes <= 4);
         plan.trait("one-replica", total(factors) == 1);
         plan.trait("three-replicas", factors.containsValue(3));
         plan.trait("spare-nodes", nodes > total(factors));
@@ -76,8 +81,7 @@ public final class SimulatedCluster {
                     : distance;
         });
         found(sizes);
-        scenario.cql.define(
-                "CREATE KEYSPACE " + KEYSPACE + replicationClause(replications.getFirst()));
+        scenario.cql.define("CREATE KEYSPACE " + KEYSPACE + keyspaceOptions);
         scenario.events.add("nodes %s, replication %s".formatted(sizes, replications.getFirst()));
     }
 
@@ -110,10 +114,15 @@ public final class SimulatedCluster {
         return add(all.size() + 1, datacenter, "rack" + (1 + all.size() % racks));
     }
 
+    /// A new host in the rack of another.
+    public SimulatedNode addBeside(SimulatedNode other) {
+        return add(all.size() + 1, other.datacenter, other.rack);
+    }
+
     public SimulatedNode addReplacement(SimulatedNode dead, boolean atSameAddress) {
         SimulatedNode added =
                 add(
-                        atSameAddress ? dead.addressNumber : all.size() + 1,
+                        atSameAddress ? dead.addressNumber() : all.size() + 1,
                         dead.datacenter,
                         dead.rack);
         added.settings.put("replace_address", dead.address());
@@ -198,6 +207,29 @@ public final class SimulatedCluster {
                         table.isBeingRestored()
                                 || table.restore() != null
                                         && !table.restore().parallel().lagging().isEmpty());
+    }
+
+    /// The keyspace's current factors by data centre. `SimpleStrategy` is drawn only with one.
+    public Map<String, Integer> factors() {
+        Map<String, Integer> factors = new TreeMap<>();
+        state().schema()
+                .keyspace(KEYSPACE)
+                .replication()
+                .options()
+                .forEach((name, value) -> {
+                    if (!name.equals("sloppy_quorum")) {
+                        factors.put(
+                                name.replace("replication_factor", "dc1"), Integer.parseInt(value));
+                    }
+                });
+        return factors;
+    }
+
+    /// Whether a data centre has fewer nodes than replicas.
+    public boolean lacksNodes() {
+        Map<String, Integer> counts = ringSizes();
+        return factors().entrySet().stream()
+                .anyMatch(factor -> factor.getValue() > counts.getOrDefault(factor.getKey(), 0));
     }
 
     /// The lowest total replication factor so far.

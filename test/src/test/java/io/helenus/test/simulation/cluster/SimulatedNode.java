@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +40,9 @@ public final class SimulatedNode {
     /// Applied at each start, after those of the scenario's parts.
     public final Map<String, String> settings = new LinkedHashMap<>();
 
-    final int addressNumber;
     private final Scenario scenario;
     private @Nullable SimulatedProcess process;
+    private @Nullable SimulatedProcess flushed; // by its shutdown
     private @Nullable Node node;
     private @Nullable UUID hostId;
     private @Nullable Disturbance outage;
@@ -55,7 +54,7 @@ public final class SimulatedNode {
     SimulatedNode(
             Scenario scenario, String name, int addressNumber, String datacenter, String rack) {
         this.scenario = scenario;
-        this.addressNumber = addressNumber;
+
         this.datacenter = datacenter;
         this.rack = rack;
         host = scenario.world.newHost(name, addressNumber);
@@ -64,6 +63,11 @@ public final class SimulatedNode {
 
     public String address() {
         return host.address.getHostAddress();
+    }
+
+    /// The last byte of its address.
+    public int addressNumber() {
+        return Byte.toUnsignedInt(host.address.getAddress()[3]);
     }
 
     public Path dataDirectory() {
@@ -78,6 +82,12 @@ public final class SimulatedNode {
         process = host.newProcess();
         process.setStallProbability(scenario.cluster.stallProbability);
         process.setLogContention(scenario.cluster.logContention);
+        process.start("main", this::boot);
+    }
+
+    /// Starts a retired node once, as by mistake. It gets no requests of clients, and may exit.
+    public void startRetired() {
+        process = host.newProcess();
         process.start("main", this::boot);
     }
 
@@ -112,7 +122,11 @@ public final class SimulatedNode {
                             .withColdStorage(options, configured)
                             .withEncryption(options, configured.encryption())
                             .withLocation(configured);
-            node = Node.start(options, Clock.systemUTC(), files);
+            Node started = Node.start(options, Clock.systemUTC(), files);
+            if (isRetired) {
+                return;
+            }
+            node = started;
         } catch (IOException | RuntimeException e) {
             exit(e.toString(), e);
         }
@@ -150,15 +164,10 @@ public final class SimulatedNode {
         return builder.build();
     }
 
-    /// A member exits only because its disk is full, or because it stood still beyond a deadline of its start.
-    /// Does not return.
+    /// A member exits only because its disk is full. Does not return.
     private void exit(String reason, @Nullable Exception cause) {
-        boolean wasStalled =
-                cause != null
-                        && scenario.health.hadRecently(this, Disturbance.Kind.UNRESPONSIVE)
-                        && cause.getCause() instanceof TimeoutException;
         if (hasServed
-                && !wasStalled
+                && !isRetired
                 && isMember()
                 && !scenario.health.hadRecently(this, Disturbance.Kind.FULL_DISK)) {
             scenario.world.fail(new Violation("node exit", this + ": " + reason, cause));
@@ -183,6 +192,9 @@ public final class SimulatedNode {
 
     /// `kill -9`. Does not return to a thread of the node.
     public void kill() {
+        if (process != null && !process.equals(flushed) && scenario.plan.has("no-commit-log")) {
+            scenario.losses.writesSince(this, 0);
+        }
         SimulatedProcess killed = process;
         beginOutage();
         process = null;
@@ -208,6 +220,11 @@ public final class SimulatedNode {
                         "shutdown",
                         () -> {
                             closing.close();
+                            if (!scenario.health.hadRecently(this, Disturbance.Kind.FULL_DISK)
+                                    && !scenario.health.hadRecently(
+                                            this, Disturbance.Kind.UNRESPONSIVE)) {
+                                flushed = ending;
+                            }
                             kill();
                         });
         if (!scenario.world.await(Scenario.DEADLINE / 3, () -> !ending.isAlive())) {

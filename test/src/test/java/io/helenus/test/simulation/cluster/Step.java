@@ -1,5 +1,7 @@
 package io.helenus.test.simulation.cluster;
 
+import static io.helenus.test.simulation.machine.World.SECOND;
+
 import io.helenus.test.simulation.cluster.model.Workload;
 import io.helenus.test.simulation.machine.Chance;
 import java.util.LinkedHashSet;
@@ -35,6 +37,19 @@ public final class Step {
         scenario.workloads.forEach(each -> features.removeAll(each.features));
         affected.forEach(each -> features.addAll(each.features));
         features.forEach(feature -> scenario.exercised.add(List.of(feature, occurrence.kind())));
+    }
+
+    /// Begins a procedure once no other is running, and all other steps have ended or may overlap it.
+    ///
+    /// @param overlapping names of actions
+    public void awaitOthers(Set<String> overlapping) {
+        scenario.queued.add(occurrence.kind());
+        while (scenario.unfinished.stream()
+                .map(Plan.Occurrence::kind)
+                .anyMatch(kind -> !scenario.queued.contains(kind) && !overlapping.contains(kind))) {
+            scenario.world.sleep(SECOND / 4);
+        }
+        scenario.procedure.lock();
     }
 
     /// Waits for a time between the bounds.

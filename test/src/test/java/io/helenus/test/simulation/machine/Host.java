@@ -6,7 +6,10 @@ import java.time.Instant;
 /// A machine's address and clocks.
 public final class Host {
     public final String name;
-    public final InetAddress address;
+
+    /// Only the network changes it.
+    public InetAddress address;
+
     private final World world;
     private final long uptimeNanos;
     private long clockErrorNanos;

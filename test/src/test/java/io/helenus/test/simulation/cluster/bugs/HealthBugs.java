@@ -16,28 +16,28 @@ public final class HealthBugs {
                     KnownBug.of(
                             "a hint that a full replica rejects is dropped",
                             1,
-                            "lasting-full-disk sloppy-quorum one-replica !no-hints !short-grace",
+                            "lasting-full-disk sloppy-quorum one-replica spare-nodes batches hints-for-full-node !no-hints !short-grace",
                             "replication/hints/HintReplay.java",
                             "&& defer(page)",
                             ""),
                     KnownBug.of(
                             "a stalled balancing never backs out",
                             1,
-                            "auto-balance",
+                            "auto-balance stuck-balancing !node-overtakes-balancing",
                             "maintenance/topology/BalancingWatch.java",
                             "String cause = cause(state, isDriver);",
                             "String cause = null;"),
                     KnownBug.of(
                             "a new node waits behind a balancing",
                             1,
-                            "auto-balance",
+                            "auto-balance stuck-balancing node-overtakes-balancing",
                             "cluster/MembershipChange.java",
                             "== OperationKind.BALANCING",
                             "== null"),
                     KnownBug.of(
                             "streamed cold rows need local disk space",
                             1,
-                            "cold-storage move-cold bootstrap",
+                            "small-disks three-replicas !spare-nodes",
                             "backup/cold/ColdStorage.java",
                             "cluster.featureLevel() < FeatureLevel.SIX",
                             "cluster.featureLevel() > 0"));

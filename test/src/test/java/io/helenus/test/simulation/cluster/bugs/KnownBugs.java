@@ -18,6 +18,7 @@ public final class KnownBugs {
         all.addAll(TopologyBugs.ALL);
         all.addAll(RepairBugs.ALL);
         all.addAll(BackupBugs.ALL);
+        all.addAll(HealthBugs.ALL);
         return all;
     }
 

@@ -16,14 +16,14 @@ final class RecoveryBugs {
                     KnownBug.of(
                             "a counter shard continues in a range that was lost",
                             1,
-                            "counters lasting-full-disk",
+                            "counters lasting-full-disk full-node-leaves three-replicas",
                             "storage/verification/TableVerification.java",
                             "losses = lost;",
                             ""),
                     KnownBug.of(
                             "a counter shard continues from an old directory",
                             1,
-                            "counters vm-rollback",
+                            "counters vm-rollback stopped-vm three-replicas",
                             "replication/counter/OwnShards.java",
                             "tables.clear();",
                             "",
@@ -36,7 +36,7 @@ final class RecoveryBugs {
                     KnownBug.of(
                             "a rollback goes unnoticed",
                             1,
-                            "vm-rollback",
+                            "vm-rollback three-replicas",
                             "cluster/lineage/Lineage.java",
                             "seen.sequence() <= floor",
                             "seen.sequence() >= 0"));

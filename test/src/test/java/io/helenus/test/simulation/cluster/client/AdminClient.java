@@ -9,6 +9,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Calls the admin API, as `nodetool` does.
@@ -21,6 +23,11 @@ public final class AdminClient {
             return status == 200;
         }
 
+        /// Whether the node has refused the request because of its state.
+        public boolean isConflict() {
+            return status == 409;
+        }
+
         /// Null for a success.
         public @Nullable String error() {
             return isOk() ? null : status + " " + body.text("error");
@@ -31,6 +38,9 @@ public final class AdminClient {
             return isOk() ? "done" : error();
         }
     }
+
+    /// The routes that have succeeded, like `POST /v1/flush`.
+    public final Set<String> succeeded = new TreeSet<>();
 
     private final Scenario scenario;
 
@@ -61,6 +71,9 @@ public final class AdminClient {
         scenario.events.trace(() ->
                 "admin %s %s %s %s -> %d %s"
                         .formatted(node, method, path, body, reply.status(), reply.body()));
+        if (reply.isOk()) {
+            succeeded.add(method + " " + path.split("\\?", 2)[0]);
+        }
         return reply;
     }
 

@@ -90,18 +90,18 @@ public final class CqlClient {
         scenario.events.trace(() -> "request " + query.access + " -> " + response);
         if (!response.isOk()
                 && NEVER.contains(response.failure().code())
-                && !isFailedAgreement(query, response)) {
+                && !isFailedRestore(query, response)) {
             throw new Violation("server error", response + " for " + query.access);
         }
         return response;
     }
 
-    /// The protocol has no other code for a schema change that lacks its majority or its disk, nor for a failed object store.
-    private boolean isFailedAgreement(Query query, Response response) {
+    /// The protocol has no other code for a restore that cannot read the archive.
+    private boolean isFailedRestore(Query query, Response response) {
         return response.failure()
                         .message()
                         .matches(
-                                "(The schema was not changed|It is not known whether the schema was changed|The archive cannot be read|RESTORE TABLE failed|.*whether the restore has begun).*")
+                                "(The archive cannot be read|RESTORE TABLE failed|.*whether the restore has begun).*")
                 && scenario.health.had(
                         query.access.begin(), query.access.end(), Disturbance.Kind.values());
     }

@@ -42,6 +42,12 @@ public final class Query {
         return this;
     }
 
+    /// Tells the model that it is a logged batch.
+    public Query logged() {
+        access.needsBatchlog = true;
+        return this;
+    }
+
     public Query timestamp(long micros) {
         timestamp = micros;
         return this;

@@ -34,7 +34,8 @@ public final class DiskFaults implements Part {
     /// Disk protection would keep most writes away from a completely full disk.
     @Override
     public void configure(SimulatedNode node, Map<String, String> settings) {
-        if (scenario.plan.has("full-disk") && !scenario.plan.has("low-disk")) {
+        if (scenario.plan.has("full-disk")
+                && !scenario.plan.hasAny("low-disk", "lasting-full-disk")) {
             settings.put("disk_protection_enabled", "false");
         }
     }
@@ -115,7 +116,8 @@ public final class DiskFaults implements Part {
                 });
     }
 
-    private static Stream<Path> sstablesOf(SimulatedNode node) {
+    /// Those of the keyspace, without snapshots.
+    public static Stream<Path> sstablesOf(SimulatedNode node) {
         Path keyspace = node.dataDirectory().resolve("data").resolve(SimulatedCluster.KEYSPACE);
         return node.disk.files().stream()
                 .filter(file ->

@@ -135,6 +135,7 @@ abstract class FeedWorkload extends Workload {
                                 wipe.begin,
                                 poll.end(),
                                 Disturbance.Kind.DOWN,
+                                Disturbance.Kind.STOPPING,
                                 Disturbance.Kind.UNRESPONSIVE,
                                 Disturbance.Kind.NETWORK,
                                 Disturbance.Kind.FULL_DISK));

@@ -175,7 +175,7 @@ public final class PlainFeedWorkload extends FeedWorkload {
                                     p);
                     default -> recorded(new Query(level, insert, p, c, v), "insert", c, v, p);
                 };
-        return send(query, kind == 2).isOk();
+        return send(kind == 2 ? query.logged() : query, false).isOk();
     }
 
     private Query recorded(

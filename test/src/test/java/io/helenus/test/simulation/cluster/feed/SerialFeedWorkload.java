@@ -32,6 +32,7 @@ public final class SerialFeedWorkload extends FeedWorkload {
 
     public SerialFeedWorkload(Scenario scenario) {
         super(scenario, "serialfeed", 0.15);
+        history.requireReplicas();
         if (isTransactional) {
             options.put("transactional_mode", "'full'");
         }

@@ -25,6 +25,8 @@ public final class Access {
     /// One for each page.
     public final List<SimulatedNode> coordinators = new ArrayList<>(1);
 
+    public boolean needsBatchlog;
+
     private final Supplier<String> description;
     private long begin = World.current().now();
     private long end = Long.MAX_VALUE;

@@ -12,7 +12,6 @@ import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.model.Disturbance.Kind;
 import io.helenus.test.simulation.machine.Chance;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Checks that replicas become equal: by hints where these must suffice, otherwise by read repair, by automatic repair or
@@ -74,7 +73,7 @@ public final class Convergence implements Part {
         }
         if (readsAtAll) {
             workload.verifyNow(ConsistencyLevel.ALL);
-            if (workload.convergesByHints()) {
+            if (workload.convergesByHints() && workload.repairsReads()) {
                 replicas.requireEqual(workload, "after a read at ALL");
             }
         } else if (scenario.plan.has("auto-repair") && hasShortGrace(workload)) {
@@ -87,8 +86,12 @@ public final class Convergence implements Part {
     }
 
     private boolean doHintsSuffice() {
-        return Stream.of("no-hints", "short-hint-window", "short-grace")
-                        .noneMatch(scenario.plan::has)
+        return !scenario.plan.hasAny(
+                        "no-hints",
+                        "short-hint-window",
+                        "short-grace",
+                        "hint-settings",
+                        "truncate-hints")
                 && !scenario.health.had(
                         0,
                         Long.MAX_VALUE,

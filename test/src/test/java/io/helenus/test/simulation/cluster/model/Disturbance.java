@@ -10,9 +10,13 @@ public final class Disturbance {
         DOWN,
         /// Of a node: it is paused, cut off or slow.
         UNRESPONSIVE,
+        /// Of a node: it waits for a stop permit, or drains.
+        STOPPING,
         FULL_DISK,
         /// Of a node: it cannot read some of its data.
         UNREADABLE,
+        /// Of a node: it has returned to an earlier state, which it serves to reads that need one replica.
+        ROLLED_BACK,
         /// Of a node: its clock is so wrong that it coordinates nothing.
         WRONG_CLOCK,
         /// Of the cluster: messages are lost or late between any nodes.
@@ -21,6 +25,8 @@ public final class Disturbance {
         MOVEMENT,
         /// Of the cluster: `backup_location` is slow or fails.
         OBJECT_STORE,
+        /// Of the cluster: the operator has paused or throttled background work. No request of a client may fail for that.
+        THROTTLED,
         /// Of a workload: DDL, or anything else that may fail all its requests.
         TABLE
     }

@@ -47,6 +47,20 @@ public final class Health {
         return during(begin, end).anyMatch(each -> List.of(kinds).contains(each.kind));
     }
 
+    /// Whether hints on other nodes may have counted towards a write's consistency level.
+    public boolean mayUseSubstitutes(Access write) {
+        return scenario.plan.hasFeature("sloppy-quorum")
+                && had(
+                        write.begin(),
+                        write.end(),
+                        Kind.DOWN,
+                        Kind.UNRESPONSIVE,
+                        Kind.STOPPING,
+                        Kind.NETWORK,
+                        Kind.FULL_DISK,
+                        Kind.MOVEMENT);
+    }
+
     public boolean hadRecently(SimulatedNode node, Kind kind) {
         return during(scenario.world.now(), Long.MAX_VALUE)
                 .anyMatch(each -> each.kind == kind && node.equals(each.subject));
@@ -105,8 +119,9 @@ public final class Health {
                         > 1) {
             return false;
         }
+        // While the replication changes, a write needs the quorums of both replications.
         if (isMoving
-                && (!disturbed.isEmpty()
+                && (!disturbed.isEmpty() && scenario.cluster.replications.size() > 1
                         || !request.coordinators.stream().allMatch(this::staysInRing))) {
             return false;
         }
@@ -117,7 +132,7 @@ public final class Health {
                         .filter(node -> node.datacenter.equals(request.datacenter()))
                         .distinct()
                         .count();
-        if (dependsOnOneNode
+        if ((dependsOnOneNode || request.needsBatchlog)
                 && disturbedHere >= Math.max(1, sizes.getOrDefault(request.datacenter(), 0) - 1)) {
             return false;
         }

@@ -16,6 +16,7 @@ public final class Losses {
 
     private final Scenario scenario;
     private final List<Loss> losses = new ArrayList<>();
+    private long hintsLostAt = -1;
 
     public Losses(Scenario scenario) {
         this.scenario = scenario;
@@ -26,7 +27,18 @@ public final class Losses {
         losses.add(new Loss(node, 0, scenario.world.now(), true));
     }
 
-    /// A power loss with a periodic commit log.
+    /// A node's hints are deleted, or lost with the node.
+    public void hints() {
+        hintsLostAt = scenario.world.now();
+    }
+
+    /// Whether a write that only hints may have held can be lost before a time.
+    public boolean mayLoseHints(Access write, long time) {
+        return write.begin() <= hintsLostAt || of(write, time).findAny().isPresent();
+    }
+
+    /// A loss after which the replica, or its successor, serves reads: a power loss with a periodic commit log, a crash
+    /// without a commit log, or a removal without streaming.
     public void writesSince(SimulatedNode node, long time) {
         losses.add(new Loss(node, time, scenario.world.now(), false));
     }
@@ -40,7 +52,7 @@ public final class Losses {
     }
 
     public boolean isEmpty() {
-        return losses.isEmpty();
+        return losses.isEmpty() && hintsLostAt < 0;
     }
 
     /// Whether a replica may have lost a write before a time, so that quorums need no longer overlap in it.

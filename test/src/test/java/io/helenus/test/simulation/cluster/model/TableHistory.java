@@ -30,6 +30,7 @@ public final class TableHistory {
                                     Kind.NETWORK,
                                     Kind.UNRESPONSIVE,
                                     Kind.DOWN,
+                                    Kind.STOPPING,
                                     Kind.FULL_DISK));
         }
 
@@ -41,6 +42,7 @@ public final class TableHistory {
     public final List<Wipe> wipes = new ArrayList<>();
     private final Scenario scenario;
     private long hintsReplayedAt = Long.MAX_VALUE;
+    private boolean acceptsSubstitutes = true;
 
     public TableHistory(Scenario scenario) {
         this.scenario = scenario;
@@ -49,6 +51,11 @@ public final class TableHistory {
     /// No hint is left and none has expired, so every write at `ANY` has reached a replica.
     void hintsAreReplayed() {
         hintsReplayedAt = scenario.world.now();
+    }
+
+    /// For counters and Paxos, which never use a sloppy quorum.
+    public void requireReplicas() {
+        acceptsSubstitutes = false;
     }
 
     public Wipe beginWipe() {
@@ -85,10 +92,17 @@ public final class TableHistory {
     }
 
     private boolean overlap(Access read, Access write) {
-        if (write.level == ConsistencyLevel.ANY) {
+        if (write.level == ConsistencyLevel.ANY
+                || acceptsSubstitutes && scenario.health.mayUseSubstitutes(write)) {
             return read.level == ConsistencyLevel.ALL
+                    && !scenario.losses.mayLoseHints(write, read.end())
                     && write.end() < hintsReplayedAt
                     && hintsReplayedAt <= read.begin();
+        }
+        if (scenario.health.had(read.begin(), read.end(), Kind.ROLLED_BACK)
+                && scenario.cluster.replications.stream()
+                        .anyMatch(factors -> read.required(factors) == 1)) {
+            return false;
         }
         if (read.level == ConsistencyLevel.ALL
                 || write.level == ConsistencyLevel.ALL

@@ -72,6 +72,22 @@ public abstract class Workload implements Part {
     /// What one client does next. Calls overlap.
     public abstract void act(Chance chance);
 
+    /// Writes to the rows that stay in use for the whole scenario. By default that is true of all rows.
+    ///
+    /// @param round counts the calls for one coordinator, and stays below [LongLivedRows#ROUNDS_MAX]
+    public void revisit(Chance chance, SimulatedNode coordinator, int round) {
+        act(chance);
+    }
+
+    /// How many partitions a workload sets aside for [#revisit].
+    protected final int longLivedPartitions() {
+        return scenario.plan.hasFeature(LongLivedRows.NAME) ? LongLivedRows.PARTITIONS : 0;
+    }
+
+    public final boolean repairsReads() {
+        return !options.containsKey("read_repair");
+    }
+
     /// Runs a task that uses the table, unless the operator has stopped its clients.
     public final void asClient(SimulatedProcess.Task task) throws Exception {
         if (!areClientsStopped) {

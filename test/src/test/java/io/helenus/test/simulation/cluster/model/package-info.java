@@ -7,6 +7,7 @@
 /// | `Losses` | the documented ways in which a replica loses acknowledged writes |
 /// | `Health`, `Disturbance` | which requests must succeed |
 /// | `Workload` | a table with its clients, which applies these rules to its kind of data |
+/// | `LongLivedRows` | when the workloads return to the rows that last the whole scenario |
 /// | `Observation` | a table to verify: live, on one replica, or restored |
 /// | `Convergence`, `RepairChecks`, `Replicas`, `Leftovers` | the checks after the faults have stopped |
 @NullMarked

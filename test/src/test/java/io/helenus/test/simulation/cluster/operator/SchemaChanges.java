@@ -23,23 +23,34 @@ public final class SchemaChanges implements Part {
         this.scenario = scenario;
         scenario.plan.action(
                 "alter", 0.15, 3, step -> change(step, workload -> alter(workload, step.chance)));
-        scenario.plan.action("truncate", 0.15, 3, step -> change(step, this::truncate));
+        scenario.plan.action("truncate", 0.15, 3, step -> change(step, disturbing(this::truncate)));
         scenario.plan.action(
-                "drop", 0.12, 2, step -> change(step, workload -> recreate(workload, step)));
+                "drop",
+                0.12,
+                2,
+                step -> change(step, disturbing(workload -> recreate(workload, step))));
     }
 
     private void change(Step step, Consumer<Workload> change) {
         Workload workload = step.chance.pick(scenario.workloads);
         workload.definition.lock();
         try {
-            Disturbance disturbance = scenario.health.begin(Disturbance.Kind.TABLE, workload);
+
             step.log("begins on " + workload);
             change.accept(workload);
             step.exercised(List.of(workload), "has ended on " + workload);
-            disturbance.end();
+
         } finally {
             workload.definition.unlock();
         }
+    }
+
+    private Consumer<Workload> disturbing(Consumer<Workload> change) {
+        return workload -> {
+            Disturbance disturbance = scenario.health.begin(Disturbance.Kind.TABLE, workload);
+            change.accept(workload);
+            disturbance.end();
+        };
     }
 
     private void alter(Workload workload, Chance chance) {

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -367,15 +366,8 @@ public final class TopologyChanges implements Part {
     public void settle() {
         awaitStable();
         Map<String, Integer> sizes = cluster.ringSizes();
-        Map<String, Integer> current = new TreeMap<>();
-        cluster.state()
-                .schema()
-                .keyspace(SimulatedCluster.KEYSPACE)
-                .replication()
-                .options()
-                .forEach((datacenter, factor) -> current.put(datacenter, Integer.parseInt(factor)));
-        if (current.entrySet().stream()
-                .anyMatch(factor -> factor.getValue() > sizes.getOrDefault(factor.getKey(), 0))) {
+        Map<String, Integer> current = cluster.factors();
+        if (cluster.lacksNodes()) {
             sizes.replaceAll(
                     (datacenter, size) -> Math.min(size, current.getOrDefault(datacenter, 0)));
             cluster.replications.add(sizes);

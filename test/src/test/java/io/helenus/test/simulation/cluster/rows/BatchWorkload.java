@@ -58,7 +58,7 @@ public final class BatchWorkload extends Workload {
                                 + "APPLY BATCH",
                         values);
         batches.add(new Batch(query.access, isLogged));
-        send(query, isLogged);
+        send(isLogged ? query.logged() : query, false);
     }
 
     @Override

@@ -67,6 +67,7 @@ public final class CellHistory {
         for (Version version : versions.values()) {
             if (version.equals(returned)) {
                 if (read.level == ConsistencyLevel.QUORUM
+                        && workload.repairsReads()
                         && !read.coordinators.isEmpty()
                         && version.witnesses().size() < WITNESSES_MAX) {
                     version.witnesses().add(read);

@@ -5,10 +5,12 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.test.simulation.cluster.Scenario;
+import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.model.Access;
+import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.cluster.model.Observation;
 import io.helenus.test.simulation.cluster.model.TableHistory;
 import io.helenus.test.simulation.cluster.model.Workload;
@@ -72,7 +74,7 @@ public final class RowWorkload extends Workload {
 
     @Override
     public int partitions() {
-        return partitions;
+        return partitions + longLivedPartitions();
     }
 
     @Override
@@ -94,12 +96,14 @@ public final class RowWorkload extends Workload {
         if (chance.nextBoolean()) {
             // A drop hides the cells with earlier timestamps, so it is only as sharp as the clocks.
             TableHistory.Wipe wipe = extraColumn.beginWipe();
+            Disturbance dropped = scenario.health.begin(Disturbance.Kind.TABLE, this);
             hasExtra = false;
             scenario.world.sleep(CLIENT_SKEW + scenario.health.clockError());
             scenario.cql.define("ALTER TABLE " + table + " DROP IF EXISTS extra");
             scenario.cql.define("ALTER TABLE " + table + " ADD IF NOT EXISTS extra int");
             scenario.world.sleep(CLIENT_SKEW + scenario.health.clockError());
             wipe.end();
+            dropped.end();
             hasExtra = true;
         }
         derived.create();
@@ -114,6 +118,25 @@ public final class RowWorkload extends Workload {
         } else {
             write(chance);
         }
+    }
+
+    /// No other client touches these partitions, so most values and deletions have to last until the end.
+    @Override
+    public void revisit(Chance chance, SimulatedNode coordinator, int round) {
+        int p = chance.nextInt(partitions, partitions());
+        int c = round == 0 ? 0 : 1 + round % (ROWS - 1);
+        Integer value = round > 0 && chance.happens(0.25) ? null : ++lastValue;
+        long timestamp = nextTimestamp(chance);
+        Query query =
+                new Query(
+                        ConsistencyLevel.QUORUM,
+                        "INSERT INTO " + table + " (p, c, g, v) VALUES (?, ?, ?, ?)",
+                        p,
+                        c,
+                        chance.nextInt(Derived.GROUPS),
+                        value);
+        cell(p, c, "v").add(query.access, timestamp, value, 0);
+        send(query.timestamp(timestamp).via(coordinator), false);
     }
 
     private CellHistory cell(int p, int c, String column) {
@@ -334,7 +357,7 @@ public final class RowWorkload extends Workload {
 
     private void checkTable(Access read, List<Map<String, @Nullable Object>> rows) {
         var byPartition = rows.stream().collect(Collectors.groupingBy(row -> row.get("p")));
-        for (int p = 0; p < partitions; p++) {
+        for (int p = 0; p < partitions(); p++) {
             checkRows(read, p, range(0, ROWS), ROWS, byPartition.getOrDefault(p, List.of()));
             if (!byPartition.containsKey(p)) {
                 checkCell(read, p, STATIC, "s", null);

@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.cluster.run;
 
+import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.test.simulation.cluster.EventLog;
@@ -8,6 +9,7 @@ import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.machine.Watchdog;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -38,10 +40,17 @@ public final class Campaign {
         Options options =
                 CommandLine.populateCommand(
                         new Options(), Arrays.copyOfRange(arguments, 1, arguments.length));
+        if (options.runsRegressions) {
+            options.listed.addAll(Options.regressions());
+            options.keepsGoing = true;
+        }
         Watchdog.start();
         Campaign campaign = new Campaign(options);
         boolean hasPassed = true;
-        if (options.bugs == null) {
+        if (options.isDryRun) {
+            campaign.seeds(1, List.of())
+                    .forEach(seed -> System.out.println(campaign.scenario(seed).plan));
+        } else if (options.bugs == null) {
             hasPassed = campaign.runSeeds();
         } else {
             for (KnownBug bug : options.selectedBugs()) {
@@ -113,12 +122,21 @@ public final class Campaign {
                                 drawn.plan.has(name.replace("!", "")) != name.startsWith("!"));
     }
 
-    private boolean runSeeds() {
+    private boolean runSeeds() throws IOException {
         int violations = 0;
         for (long seed : seeds(1, List.of())) {
             Scenario scenario = scenario(seed);
+            long start = System.nanoTime();
             Violation violation = options.runsTwice ? runTwice(scenario) : scenario.run();
             coverage.add(scenario);
+            if (options.printsEvents) {
+                System.out.printf(
+                        "events of seed %s, %s ms, %s steps of threads%n%s%n",
+                        seed,
+                        (System.nanoTime() - start) / MILLI,
+                        scenario.world.events(),
+                        scenario.events);
+            }
             if (violation != null) {
                 violations++;
             }
@@ -141,6 +159,7 @@ public final class Campaign {
         }
         if (options.listed.isEmpty()) {
             System.out.println(coverage.table());
+            System.out.println(coverage.missingRoutes());
         }
         System.out.printf("%s, %d violations%n", coverage.summary(), violations);
         return violations == 0;

@@ -4,6 +4,7 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.test.simulation.cluster.Plan;
 import io.helenus.test.simulation.cluster.Scenario;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -18,6 +19,7 @@ final class Coverage {
     private final Set<List<String>> refused = new HashSet<>();
     private final Map<List<String>, Integer> counts = new HashMap<>();
     private final Map<List<String>, Integer> drawn = new HashMap<>();
+    private final Set<String> routes = new HashSet<>();
     private long scenarios;
     private long lastSeed;
     private long requests;
@@ -29,6 +31,7 @@ final class Coverage {
         refused.addAll(scenario.plan.refused);
         scenario.exercised.forEach(pair -> counts.merge(pair, 1, Integer::sum));
         scenario.plan.pairs().forEach(pair -> drawn.merge(pair, 1, Integer::sum));
+        routes.addAll(scenario.admin.succeeded);
         scenarios++;
         lastSeed = scenario.plan.seed;
         requests += scenario.cql.requests();
@@ -81,6 +84,10 @@ final class Coverage {
         }
         return "%s%n%s%n%d of %d cells are empty (.); the product refuses those with -"
                 .formatted(table, legend, empty, features.size() * actions.size());
+    }
+
+    String missingRoutes() throws IOException {
+        return "Admin routes that never succeeded: " + AdminRoutes.missingFrom(routes);
     }
 
     String summary() {

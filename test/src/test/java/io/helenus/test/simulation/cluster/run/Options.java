@@ -2,6 +2,8 @@ package io.helenus.test.simulation.cluster.run;
 
 import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.cluster.bugs.KnownBugs;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -18,12 +20,17 @@ import picocli.CommandLine.Option;
         description =
                 "Simulates whole clusters. Exits with 1 on a violation, or if an injected bug is not found.")
 final class Options {
+    private static final String REGRESSIONS = "test/simulation-seeds.txt";
+
     @Option(
             names = "--seed",
             split = ",",
             paramLabel = "N",
             description = "Run these seeds, and print their events.")
     List<Long> listed = new ArrayList<>();
+
+    @Option(names = "--regressions", description = "Run the fixed seeds of " + REGRESSIONS + ".")
+    boolean runsRegressions;
 
     @Option(
             names = "--first-seed",
@@ -64,6 +71,12 @@ final class Options {
             description = "Print each violation in short, instead of shrinking the first.")
     boolean keepsGoing;
 
+    @Option(names = "--events", description = "Print the events and the cost of every scenario.")
+    boolean printsEvents;
+
+    @Option(names = "--dry-run", description = "Only print what each seed draws.")
+    boolean isDryRun;
+
     @Option(names = "--shrink", description = "Also shrink the failures of --seed.")
     boolean shrinks;
 
@@ -85,6 +98,15 @@ final class Options {
 
     @Option(names = "--help", usageHelp = true, description = "Print this text.")
     boolean showsHelp;
+
+    /// Each line of the file has a seed, a comment after `#`, or both.
+    static List<Long> regressions() throws IOException {
+        return Files.readAllLines(AdminRoutes.ROOT.resolve(REGRESSIONS)).stream()
+                .map(line -> line.replaceFirst("#.*", "").strip())
+                .filter(seed -> !seed.isEmpty())
+                .map(Long::valueOf)
+                .toList();
+    }
 
     long scenarios() {
         return Objects.requireNonNullElse(seeds, bugs == null ? 100L : 1000L);

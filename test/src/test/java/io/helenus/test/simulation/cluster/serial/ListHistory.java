@@ -6,9 +6,9 @@ import io.helenus.test.history.Operation;
 import io.helenus.test.history.Operation.Append;
 import io.helenus.test.history.Operation.Outcome;
 import io.helenus.test.history.Operation.Read;
+import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.model.Access;
-import io.helenus.test.simulation.cluster.model.Losses;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -122,7 +122,7 @@ final class ListHistory {
                 kind, "%s\n    has %s = %s\n    despite %s".formatted(read, row, version, writer));
     }
 
-    void checkSerializable(Losses losses) {
+    void checkSerializable(Scenario scenario) {
         Map<Integer, Set<Integer>> readIn = incarnationsByValue();
         List<Operation> operations = new ArrayList<>();
         for (Call call : calls) {
@@ -148,7 +148,8 @@ final class ListHistory {
             if (call.isEarly) {
                 boolean mayBeLost =
                         access.level == ConsistencyLevel.ANY
-                                || losses.mayLoseAllCopies(access, Long.MAX_VALUE);
+                                || scenario.health.mayUseSubstitutes(access)
+                                || scenario.losses.mayLoseAllCopies(access, Long.MAX_VALUE);
                 operations.add(
                         new Operation(
                                 name,

@@ -43,6 +43,7 @@ abstract class ListWorkload extends Workload {
 
     ListWorkload(Scenario scenario, String name, double probability) {
         super(scenario, name, probability);
+        history.requireReplicas();
         hotPartitions = scenario.plan.chance(name + " contention").oneOf(1, 2, 2, 4);
     }
 
@@ -87,6 +88,11 @@ abstract class ListWorkload extends Workload {
                         asClient(() -> request(own));
                     });
         }
+    }
+
+    /// One of the first rows, from which the other clients move on.
+    final ListRow longLivedRow(Chance chance) {
+        return new ListRow(main, PARTITIONS - 1 - chance.nextInt(longLivedPartitions()), 0);
     }
 
     final ListRow anyRow(ListTable of, Chance chance) {

@@ -35,6 +35,13 @@ public final class LwtWorkload extends ListWorkload {
         route(call, chance);
     }
 
+    @Override
+    public void revisit(Chance chance, SimulatedNode coordinator, int round) {
+        route(
+                statements.serialAppend(ConsistencyLevel.QUORUM, List.of(longLivedRow(chance))),
+                chance);
+    }
+
     private Call read(ListRow row) {
         return statements.read(serialLevel(row), List.of(row));
     }
@@ -44,7 +51,12 @@ public final class LwtWorkload extends ListWorkload {
         boolean isLocal =
                 row.p() % 2 == 1
                         && scenario.cluster.replications.getFirst().get(LOCAL_DATACENTER) == 3
-                        && Stream.of("replication", "retire-data-centre", "decommission", "remove")
+                        && Stream.of(
+                                        "replication",
+                                        "retire-data-centre",
+                                        "decommission",
+                                        "remove",
+                                        "dead-node")
                                 .noneMatch(scenario.plan::has);
         return isLocal ? ConsistencyLevel.LOCAL_SERIAL : ConsistencyLevel.SERIAL;
     }
@@ -73,7 +85,7 @@ public final class LwtWorkload extends ListWorkload {
     @Override
     public void settle() {
         lists.writtenRows().forEach(row -> insist(chance -> route(read(row), chance)));
-        lists.checkSerializable(scenario.losses);
+        lists.checkSerializable(scenario);
     }
 
     @Override

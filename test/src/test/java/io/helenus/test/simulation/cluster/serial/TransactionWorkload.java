@@ -233,6 +233,12 @@ public final class TransactionWorkload extends ListWorkload {
         run(call, node, chance);
     }
 
+    @Override
+    public void revisit(Chance chance, SimulatedNode coordinator, int round) {
+        List<ListRow> rows = List.of(longLivedRow(chance), longLivedRow(chance));
+        run(statements.transaction(rows, rows, false, false), coordinator, chance);
+    }
+
     private Call earlyWrite(Chance chance) {
         Call call =
                 statements.append(
@@ -326,7 +332,7 @@ public final class TransactionWorkload extends ListWorkload {
                                         readAcrossPartitions(row),
                                         scenario.cluster.anyNode(chance),
                                         chance)));
-        lists.checkSerializable(scenario.losses);
+        lists.checkSerializable(scenario);
     }
 
     private void awaitRecovery() {

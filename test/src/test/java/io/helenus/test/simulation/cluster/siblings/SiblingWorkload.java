@@ -79,6 +79,14 @@ public final class SiblingWorkload extends Workload {
         }
     }
 
+    /// A coordinator that is a replica continues its own numbering of the row's versions.
+    @Override
+    public void revisit(Chance chance, SimulatedNode coordinator, int round) {
+        for (int p = 0; p < 2; p++) {
+            write(chance, withoutRead(new Key(p, 0)), coordinator);
+        }
+    }
+
     private static Seen withoutRead(Key key) {
         return new Seen(key, null, List.of(), null);
     }

@@ -56,6 +56,13 @@ public final class Network {
         hosts.put(host.address, host);
     }
 
+    /// Gives a host on which no process runs another address.
+    public void move(Host host, InetAddress address) {
+        hosts.remove(host.address, host);
+        host.address = address;
+        attach(host);
+    }
+
     /// The least one-way latency of each link.
     public void setDistance(ToLongBiFunction<Host, Host> nanos) {
         distance = nanos;

@@ -1,0 +1,172 @@
+package io.helenus.test.simulation.cluster.procedure;
+
+import static io.helenus.test.simulation.cluster.SimulatedCluster.KEYSPACE;
+import static io.helenus.test.simulation.machine.World.SECOND;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.gossip.ring.Placement;
+import io.helenus.test.simulation.cluster.Scenario;
+import io.helenus.test.simulation.cluster.SimulatedCluster;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.Step;
+import io.helenus.test.simulation.cluster.Violation;
+import io.helenus.test.simulation.cluster.client.AdminClient;
+import io.helenus.test.simulation.cluster.model.Disturbance;
+import io.helenus.test.simulation.cluster.model.Disturbance.Kind;
+import io.helenus.test.simulation.cluster.model.LongLivedRows;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// The steps that procedures share. Each repeats its command until it has had its effect.
+record Operator(Scenario scenario, SimulatedCluster cluster) {
+    /// The actions that end by themselves, and change neither the ring nor the free disk space.
+    private static final Set<String> TRANSIENT =
+            Set.of(
+                    ("crash power-loss restart pause partition lost-messages late-messages reset slow-disk "
+                                    + "stop-proposer stop-acceptor coordinator-crash overtaken-writes slow-reader "
+                                    + "flush compact cleanup repair alter truncate drop bulk-load backup settings hint-settings")
+                            .split(" "));
+
+    /// Begins a procedure that transient faults may hit.
+    void begin(Step step) {
+        step.awaitOthers(TRANSIENT);
+        awaitStable();
+    }
+
+    /// Begins a procedure for which the manual demands that the other nodes are up.
+    void beginAlone(Step step) {
+        step.awaitOthers(Set.of());
+        awaitStable();
+        cluster.awaitServing();
+    }
+
+    void awaitStable() {
+        scenario.await(
+                "unfinished topology change",
+                () ->
+                        cluster.isStable()
+                                        && !cluster.isRestoring()
+                                        && cluster.nodes().stream()
+                                                .allMatch(SimulatedNode::isMember)
+                                ? null
+                                : cluster.state().nextToMove() + " " + cluster.nodes());
+    }
+
+    /// Lets clients write to the long-lived rows and to others.
+    void letClientsWork(Step step) {
+        scenario.part(LongLivedRows.class).revisit();
+        scenario.burst(step.chance);
+        step.sleep(SECOND, 3 * SECOND);
+    }
+
+    void insist(SimulatedNode node, String path) {
+        scenario.await(
+                "command fails",
+                () -> {
+                    AdminClient.Reply reply = scenario.admin.post(node, path);
+                    return reply.isOk() ? null : "%s on %s: %s".formatted(path, node, reply);
+                });
+    }
+
+    void repairAll() {
+        cluster.nodes().forEach(node -> insist(node, "/v1/repair?primary=true"));
+    }
+
+    void awaitServing(SimulatedNode node) {
+        scenario.await(
+                "node does not start",
+                () -> node.isServing() || node.isRetired() ? null : node + " " + node.lastExit());
+    }
+
+    /// Runs commands that move token ranges.
+    void moving(Runnable commands) {
+        Disturbance movement = scenario.health.begin(Kind.MOVEMENT, null);
+        commands.run();
+        movement.end();
+    }
+
+    void addBeside(Step step, SimulatedNode other) {
+        join(step, cluster.addBeside(other));
+    }
+
+    void join(Step step, SimulatedNode node) {
+        step.log("%s starts at %s %s".formatted(node, node.address(), node.settings));
+        moving(() -> {
+            node.start();
+            awaitServing(node);
+        });
+        step.log(node + " has joined");
+    }
+
+    void decommission(Step step, SimulatedNode node) {
+        remove(step, node, () -> scenario.admin.post(node, "/v1/decommission"));
+    }
+
+    /// Repeats a command until a node has left the ring.
+    void remove(Step step, SimulatedNode node, Supplier<Object> command) {
+        step.log(node + " is to leave the ring");
+        moving(() ->
+                scenario.await(
+                        "node stays in the ring",
+                        () -> node.isMember() ? node + ": " + command.get() : null));
+        cluster.forget(node);
+        step.log(node + " has left the ring");
+    }
+
+    /// Whether a quorum's writes and the metadata majority survive the loss of any one node.
+    boolean mayLoseNode() {
+        return cluster.state().members().size() >= 3
+                && cluster.leastReplicas() >= 2
+                && !cluster.lacksNodes()
+                && scenario.losses.isEmpty();
+    }
+
+    void destroy(Step step, SimulatedNode node) {
+        step.log(node + " is destroyed");
+        scenario.losses.anyWrite(node);
+        node.retire();
+    }
+
+    void replace(Step step, SimulatedNode dead, boolean atSameAddress) {
+        join(step, cluster.addReplacement(dead, atSameAddress));
+        remove(step, dead, () -> "its replacement serves");
+    }
+
+    /// Stops a node in good order, until [SimulatedNode#release].
+    void stop(SimulatedNode node) {
+        node.hold();
+        if (node.isServing()) {
+            node.shutDown();
+        } else {
+            node.kill();
+        }
+    }
+
+    /// Requires a `QUORUM` for all ranges of a node that has got a stop permit.
+    ///
+    /// @param unable the other nodes that take no writes
+    void checkPermit(SimulatedNode node, List<SimulatedNode> unable) {
+        ClusterState state = cluster.state();
+        Placement placement =
+                Placement.of(
+                        state.ring(), state.schema().keyspace(KEYSPACE).replication().onRing());
+        int quorum = SimulatedCluster.total(cluster.factors()) / 2 + 1;
+        for (int i = 0; i < placement.rangeCount(); i++) {
+            var replicas = placement.naturalOfRange(i);
+            long left =
+                    cluster.nodes().stream()
+                            .filter(each ->
+                                    !each.equals(node)
+                                            && !unable.contains(each)
+                                            && replicas.contains(each.hostId()))
+                            .count();
+            if (left < quorum && replicas.contains(node.hostId())) {
+                throw new Violation(
+                        "unsafe stop permit",
+                        "%s may stop, although %s of %s take no writes"
+                                .formatted(node, unable, replicas));
+            }
+        }
+    }
+}
