@@ -38,6 +38,7 @@ final class InterruptedWriteTest {
     void aPowerLossAfterRecoveryKeepsTheManifest(Script script) {
         script.start(3);
         SimulatedNode node = script.node(0);
+        node.disk.loseAllUnsynced();
         for (int round = 0; round < ROUNDS; round++) {
             script.insert(node, ALL, 5);
             script.post(node, "/v1/flush");
