@@ -1,14 +1,14 @@
 #!/usr/bin/python3
-"""Restores a backup and an archive that release 0.3 wrote into nodes of this checkout.
+"""Restores a backup and an archive that an earlier release wrote into nodes of this checkout.
 
 Three encrypted nodes of that release write plain, counter, transactional and sibling tables at RF 2, with an
 index, a view and a feed. They take a backup, write more, and stop. Two new nodes restore the archive,
 and then the backup, with the commands of the manual. Needs python3-cassandra.
 
-    test/cluster/old_backups.py [ADDRESS_PREFIX]      (default: 127.0.33.)
+    test/cluster/old_backups.py [--release 0.3|1.0] [ADDRESS_PREFIX]      (default: 0.3 and 127.0.33.)
 """
 
-import sys
+import argparse
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +16,6 @@ from harness import ROOT, SecureCluster, run, say, wait_until, workspace
 
 from cassandra import ConsistencyLevel
 
-PREFIX = sys.argv[1] if len(sys.argv) > 1 else "127.0.33."
 ROWS = 30
 TABLES = ("items", "hits", "accounts", "carts")
 SCHEMA = [
@@ -70,8 +69,19 @@ def check(session: Any, expected: dict[str, Rows], value: int) -> None:
     assert rows(session, "hits WHERE id = 0") == [(0, expected["hits"][0][1] + 100)]
 
 
+def check_view_and_role(session: Any, expected: dict[str, Rows]) -> None:
+    wait_until("the view is built", lambda: rows(session, "by_v") == expected["items"])
+    assert "reader" in [row.role for row in session.execute("LIST ROLES")]
+
+
 def main() -> None:
-    release = Path(run(ROOT / "test/cluster/release.sh", "0.3").strip())
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
+    parser.add_argument("--release", choices=("0.3", "1.0"), default="0.3")
+    parser.add_argument("prefix", nargs="?", default="127.0.33.")
+    arguments = parser.parse_args()
+    version, prefix = arguments.release, arguments.prefix
+    archives_definitions = version != "0.3"  # keyspaces, views and roles
+    release = Path(run(ROOT / "test/cluster/release.sh", version).strip())
     with workspace() as (work, cleanup):
         location, key = f"file://{work}/store", work / "key"
         run(release / "tools/bin/helenus", "encryption", "keygen", key)
@@ -79,7 +89,7 @@ def main() -> None:
                     f"transparent_data_encryption_options.key_file={key}", "write_request_timeout=30s",
                     "counter_write_request_timeout=30s", "read_request_timeout=30s",
                     "cas_contention_timeout=30s"]
-        old = SecureCluster(cleanup, work / "old", [f"{PREFIX}{n}" for n in (1, 2, 3)], *settings,
+        old = SecureCluster(cleanup, work / "old", [f"{prefix}{n}" for n in (1, 2, 3)], *settings,
                             checkout=release)
         session = connect(old)
         for definition in SCHEMA:
@@ -92,22 +102,25 @@ def main() -> None:
         session.execute("SELECT * FROM system_views.restorable_windows")  # makes the nodes upload their logs
         session.cluster.shutdown()
         old.stop()
-        say("release 0.3 has written a backup and an archive")
+        say(f"release {version} has written a backup and an archive")
 
         # The archive first, while the location has no other cluster's.
-        new = SecureCluster(cleanup, work / "new", [f"{PREFIX}{n}" for n in (11, 12)], *settings)
+        new = SecureCluster(cleanup, work / "new", [f"{prefix}{n}" for n in (11, 12)], *settings)
         session = connect(new)
         restore = ["backup", "restore", "--host", new.nodes[0], "--ssl", "--from", location]
-        session.execute("CREATE " + SCHEMA[0])  # that release archived no keyspace definitions
+        if not archives_definitions:
+            session.execute("CREATE " + SCHEMA[0])
         new.helenus(*restore, "--at", "latest")
         check(session, at_end, 2)
+        if archives_definitions:
+            check_view_and_role(session, at_end)
+            session.execute("DROP ROLE reader")
         say("the archive is restored")
 
         session.execute("DROP KEYSPACE shop")
         new.helenus(*restore, "--name", "old", "--key-file", key)
         check(session, at_backup, 1)
-        wait_until("the view is built", lambda: rows(session, "by_v") == at_backup["items"])
-        assert "reader" in [row.role for row in session.execute("LIST ROLES")]
+        check_view_and_role(session, at_backup)
         say("the backup is restored")
 
 
