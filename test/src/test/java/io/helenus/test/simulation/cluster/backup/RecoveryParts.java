@@ -16,13 +16,15 @@ public final class RecoveryParts {
         Backups backups = new Backups(scenario, location);
         Archive archive = new Archive(scenario, location);
         Restorer restorer = new Restorer(scenario, location, keys);
+        TableCopies copies = new TableCopies(scenario, archive, restorer);
         return List.of(
                 cold,
                 location,
                 keys,
                 backups,
-                new TableCopies(scenario, archive, restorer),
+                copies,
                 new InPlaceRestores(scenario, location, backups, archive, restorer),
+                new ClusterRollback(scenario, archive, copies, !cold.tables.isEmpty()),
                 new NodeSnapshots(scenario, restorer),
                 new ClusterLoss(scenario, location, backups, restorer),
                 new LeftoverObjects(scenario, location, backups));

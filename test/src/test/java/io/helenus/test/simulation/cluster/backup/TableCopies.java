@@ -41,7 +41,8 @@ final class TableCopies implements Part {
                 });
     }
 
-    private boolean copy(Workload workload, @Nullable Source source) {
+    /// @return whether a copy was made, and equals the model
+    boolean copy(Workload workload, @Nullable Source source) {
         if (source == null || !restorer.isModelled(workload, source.begin(), source.end())) {
             return false;
         }

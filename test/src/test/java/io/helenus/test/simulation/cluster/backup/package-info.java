@@ -8,6 +8,7 @@
 /// | `Backups`, `Archive`, `Source` | what can be restored, and the read that it stands for in the model |
 /// | `Restorer` | runs one restore, and decides whether it may fail |
 /// | `TableCopies`, `InPlaceRestores` | `RESTORE TABLE`; `backup restore`, also with `--merge` |
+/// | `ClusterRollback`, `ClusterCopy` | the whole cluster returns to copies of its directories |
 /// | `NodeSnapshots`, `ClusterLoss`, `LeftoverObjects` | the last checks, which destroy the tables |
 @NullMarked
 package io.helenus.test.simulation.cluster.backup;

@@ -17,6 +17,13 @@ final class BackupBugs {
                             "target.isCounter() && hasRows(target)",
                             "false"),
                     KnownBug.of(
+                            "the archive follows an abandoned history",
+                            162,
+                            "archive cluster-rollback !short-retention",
+                            "backup/archive/read/Histories.java",
+                            "!cuts.equals(current)",
+                            "false"),
+                    KnownBug.of(
                             "hints of a dropped table reach the restored one",
                             9727,
                             "restore long-outage !no-hints !short-hint-window !short-grace",
