@@ -572,7 +572,7 @@
             </executions>
             <configuration>
               <!-- A range on purpose: a bare 25 matches no installed JDK. -->
-              <version>[25,26)</version>
+              <version>[25,)</version>
             </configuration>
           </plugin>
         </plugins>

@@ -10,7 +10,7 @@ all_stages() {
   stage 'all-checks caches' releases
   # One lane has the steps that need the packages or listen on 127.0.0.1. The others have addresses of their own, and
   # start in the order of this file. Steps without deadlines use the CPU time in which those with real nodes wait.
-  local exclusive='example manual nine-nodes packages' name with_nodes=
+  local exclusive='example manual nine-nodes packages old-cpu' name with_nodes=
   local computing='slow-simulation checks simulation slow-leaves fresh-simulation injected-bugs'
   for name in "${steps[@]:?}"; do
     [[ " $exclusive $computing start " == *" $name "* ]] || with_nodes+=" $name"
@@ -182,6 +182,12 @@ step_packages() {
   test/packages.sh --made "$PWD/.cache/packages"
 }
 
+extended_step old-cpu 1800 'the tarball of the example step, on an emulated CPU without AVX'
+step_old_cpu() {
+  [ -d .cache/packages ] || step_example
+  test/old-cpu.sh "$PWD/.cache/packages"
+}
+
 step nine-nodes 900 'three data centres through three drivers, at every consistency level'
 step_nine_nodes() { PATH=$PATH:/usr/bin short_lived test/cluster/nine-nodes.sh; }
 
@@ -270,6 +276,9 @@ step_load() { short_lived test/cluster/load.sh --first-address 127.0.20.1; }
 
 step host-limits 300 'a noexec temporary directory, and a shortage of file descriptors'
 step_host_limits() { test/host-limits.sh; }
+
+extended_step other-hosts 600 'hosts with one loopback address, only IPv6, or a read-only root'
+step_other_hosts() { test/other-hosts.sh; }
 
 step start 300 'prints start time and idle memory'
 step_start() { .ci/measure-start 2; }
