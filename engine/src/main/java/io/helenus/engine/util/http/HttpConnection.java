@@ -15,6 +15,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.LoggerFactory;
 
 /// A connection of an [HttpServer]: sends one response and closes.
@@ -41,7 +42,15 @@ public abstract class HttpConnection<M> extends SimpleChannelInboundHandler<M> {
 
     /// Any thread.
     protected final void send(FullHttpResponse response) {
-        var _ = channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+        if (channel.eventLoop().inEventLoop()) {
+            var _ = channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+            return;
+        }
+        try {
+            channel.eventLoop().execute(() -> send(response));
+        } catch (RejectedExecutionException _) { // the node has stopped and closed the connection
+            var _ = response.release();
+        }
     }
 
     @Override
