@@ -99,8 +99,14 @@ public final class MeteredPattern {
                                 found.group(1) == null ? found.group() : escaped(found.group(1))));
     }
 
+    /// A lookbehind counts code points only if the pattern has a supplementary character that is not escaped.
     private static String escaped(String text) {
-        return text.codePoints().mapToObj("\\x{%x}"::formatted).collect(Collectors.joining());
+        return text.codePoints()
+                .mapToObj(each ->
+                        Character.isBmpCodePoint(each)
+                                ? "\\x{%x}".formatted(each)
+                                : Character.toString(each))
+                .collect(Collectors.joining());
     }
 
     /// Whether the whole text matches.

@@ -51,6 +51,12 @@ class MeteredPatternTest {
         assertThat(matches).isGreaterThan(500);
     }
 
+    @Test
+    void aLookbehindFindsAQuotedSupplementaryCharacter() {
+        assertThat(MeteredPattern.of("(?<=\\Q😀\\E)a", 0).matcher("😀a", _ -> {}, _ -> {}).find())
+                .isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"(a?|b?)", "(|)", "$?", "()\\1??", "((){1000}){1000}", "^{60000}"})
     void backtrackingAtTheEndOfTheInputIsCounted(String part) {
