@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ChangeFeedQueryTest {
     private static final String FEED = " WITH cdc = {'enabled': true, 'ttl': 1000}";
+    private static final String POSTIMAGES = " WITH cdc = {'enabled': true, 'postimage': true}";
     private static final String ALL = "SELECT p, c, v, operation(), position() FROM CHANGES OF t";
     private static final String EXPIRED = "! 2200 Change feed position has expired";
 
@@ -191,6 +192,46 @@ final class ChangeFeedQueryTest {
                         "{op='postimage', v=4, w=3, at=10, last=true}",
                         "{op='preimage', v=4, w=3, at=10, last=false}",
                         "{op='delete', last=true}");
+    }
+
+    @Test
+    void withoutPreimagesTheRemovedRowsAreDeletions() {
+        recreate("(p int, c decimal, v int, e set<int>, PRIMARY KEY (p, c))");
+        write(
+                "UPDATE t USING TIMESTAMP 1 SET v = 1 WHERE p = 1 AND c = 1.50",
+                "UPDATE t USING TIMESTAMP 1 SET e += {1} WHERE p = 1 AND c = 2",
+                "UPDATE t USING TIMESTAMP 1 SET v = null WHERE p = 1 AND c = 3",
+                "UPDATE t USING TIMESTAMP 5 SET v = 4 WHERE p = 1 AND c = 4",
+                "ALTER TABLE t" + POSTIMAGES,
+                "DELETE FROM t USING TIMESTAMP 2 WHERE p = 1");
+
+        assertThat(feed.lines("SELECT operation() AS op, c, v FROM CHANGES OF t"))
+                .containsExactly(
+                        "{op='delete', c=1.50}",
+                        "{op='delete', c=2}",
+                        "{op='delete_partition'}",
+                        "{op='postimage', c=4, v=4}");
+        assertThat(feed.lines("SELECT write_timestamp() AS at FROM CHANGES OF t LIMIT 3"))
+                .containsOnly("{at=2}");
+    }
+
+    @Test
+    void aDeletionWarnsIfItsRequestExceedsTheLimitOfImages() {
+        String options = POSTIMAGES + " AND transactional_mode = 'full'";
+        recreate("(p int, c int, v text, PRIMARY KEY (p, c))" + options);
+        for (int p = 0; p < 5; p++) {
+            node.run(
+                    "INSERT INTO t (p, c, v) VALUES (%s, 0, '%s')"
+                            .formatted(p, "x".repeat(600_000)));
+        }
+
+        node.run("DELETE FROM t WHERE p IN (0, 10, 11)");
+        assertThat(node.warnings()).isEmpty();
+        node.run("DELETE FROM t WHERE p IN (1, 2)");
+        assertThat(node.warnings()).singleElement().asString().contains("not all of its rows");
+        node.run(
+                "BEGIN TRANSACTION DELETE FROM t WHERE p = 3; DELETE FROM t WHERE p = 4; COMMIT TRANSACTION");
+        assertThat(node.warnings()).singleElement().asString().contains("not all of its rows");
     }
 
     @Test

@@ -52,6 +52,11 @@ public final class LoopRequest implements RequestHandler.Completion {
         return new LoopRequest(node, new SharedReads(), text, _ -> {}).finish();
     }
 
+    public static List<String> run(Helenus node, String text, ConsistencyLevel level) {
+        return new LoopRequest(node, new SharedReads(), text, each -> each.consistency = level)
+                .finish();
+    }
+
     Request request() {
         return request;
     }

@@ -147,9 +147,12 @@ final class ChangeDecoder {
     }
 
     private void addRowEntry() {
-        if (entry.hasDeletion() && image == null) {
+        if (entry.hasDeletion()) {
             start(ChangeOperation.DELETE, entry.deletionTimestamp());
             row.key.setRow(positionOffset, spelling);
+            if (image != null) {
+                return; // only the key of a row that a range or partition deletion has removed
+            }
         }
         if (entry.hasLiveness()) {
             open(ChangeOperation.INSERT, entry.timestamp());

@@ -121,6 +121,11 @@ final class TransactionEvaluation implements Transaction {
     }
 
     @Override
+    public void warn(String text) {
+        request.warn(text);
+    }
+
+    @Override
     public List<Participant> participants() {
         return participants;
     }

@@ -294,7 +294,7 @@ final class BatchRun {
     private MutationBatch finish() {
         MutationBatch mutations = worker.collector.finish();
         ViewWriteLimit.check(mutations);
-        ChangeCapture.mark(mutations, this::read, now, null);
+        ChangeCapture.mark(mutations, this::read, now, null, request::warn);
         return mutations;
     }
 

@@ -270,7 +270,7 @@ final class Attempt {
             timestamp = snapshot.highestTimestamp();
             MutationBatch batch = evaluation.writes();
             if (batch != null) {
-                changes.record(batch, snapshot);
+                changes.record(batch, snapshot, plan.transaction()::warn);
             }
         }
         long now = services.wallMicros();

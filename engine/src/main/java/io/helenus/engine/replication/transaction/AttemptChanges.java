@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /// Puts the writes of an attempt into their tables' change feeds. All get one time, which is held until they are applied,
 /// by whichever node. The hold's subject is an encoded [PartitionState] with the attempt's lock. One thread.
@@ -45,7 +46,7 @@ final class AttemptChanges {
 
     /// Marks and stamps the mutations in place. To be called while the home's promise and all locks are held, so that the
     /// time is later than that of every earlier write to the partitions.
-    void record(MutationBatch writes, Snapshot snapshot) {
+    void record(MutationBatch writes, Snapshot snapshot, Consumer<String> warnings) {
         for (int i = 0; i < writes.count(); i++) {
             if (ChangeOrder.predatesFeed(writes.table(i))) {
                 throw services.timeout(0); // not applied; the retry is bound to the new schema
@@ -53,7 +54,7 @@ final class AttemptChanges {
         }
         if (!StampedWrites.needsStamp(writes)) { // an ordinary statement has marked its own
             UUID id = new UUID(lock.attempt().number(), lock.attempt().nonce());
-            ChangeCapture.mark(writes, snapshot::open, services.calls().nowSeconds(), id);
+            ChangeCapture.mark(writes, snapshot::open, services.calls().nowSeconds(), id, warnings);
         }
         List<ChangeOrder.Partition> partitions = new ArrayList<>();
         for (int i = 0; i < writes.count(); i++) {

@@ -29,6 +29,9 @@ public interface Transaction {
         return null;
     }
 
+    /// Adds a warning to the response, about writes that the evaluation has left without a change mark.
+    default void warn(String text) {}
+
     /// Reads, checks the conditions and encodes the writes, without side effects. It is called again after a conflict,
     /// and may block. An exception aborts the transaction and reaches the caller.
     Evaluation evaluate(Snapshot snapshot);

@@ -47,6 +47,9 @@
 /// | preimage | i32 n, n | a mutation with the live entries that the written rows had before, in order |
 /// | postimage | i32 n, n | the same after the write |
 ///
+/// If the table records only postimages, the preimage has the keys of the rows that a range or partition deletion removes:
+/// row entries with a deletion, a liveness of the same timestamp, and no cells.
+///
 /// A log row has the id as its clustering, and one cell, whose timestamp is the change time and which expires:
 ///
 /// | field | type | meaning |

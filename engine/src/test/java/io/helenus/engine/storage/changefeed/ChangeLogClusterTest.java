@@ -4,9 +4,11 @@ import static io.helenus.engine.query.cluster.EmbeddedCluster.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.query.LoopRequest;
 import io.helenus.engine.query.cluster.EmbeddedCluster;
 import io.helenus.engine.query.cluster.Layout;
+import io.helenus.engine.server.transport.Eventually;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
@@ -124,6 +126,32 @@ final class ChangeLogClusterTest {
         assertThat(counts.values()).containsOnly(2L);
         assertThat(copies)
                 .anyMatch(change -> change.stream() != ChangeStreams.bucketEnd(change.stream()));
+    }
+
+    @Test
+    void aPartitionDeletionAtAnyNeedsNoReplicaForItsImages() throws IOException {
+        create("hinted", "rf1", "{'enabled': true}");
+        run(
+                0,
+                "CREATE TABLE hinted.wide (k int, c int, PRIMARY KEY (k, c)) WITH cdc = {'enabled': true, 'postimage': true}");
+        String rows =
+                IntStream.range(0, KEYS)
+                        .mapToObj(Integer::toString)
+                        .collect(Collectors.joining(",", "FROM hinted.wide WHERE k IN (", ")"));
+
+        request(node(0), "/v1/hints/enable", "{}");
+        cluster.runWithout(
+                2,
+                () -> {
+                    Eventually.until(
+                            "the replica is down",
+                            () ->
+                                    LoopRequest.run(node(0), "SELECT * " + rows).stream()
+                                            .anyMatch(line -> line.contains("Cannot achieve")));
+                    assertThat(LoopRequest.run(node(0), "DELETE " + rows, ConsistencyLevel.ANY))
+                            .noneMatch(line -> line.startsWith("!"));
+                });
+        request(node(0), "/v1/hints/disable", "{}");
     }
 
     private static void loseRows(TableStore table) throws IOException {

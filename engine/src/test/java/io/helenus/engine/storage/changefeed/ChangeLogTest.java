@@ -152,7 +152,7 @@ final class ChangeLogTest {
                             .formatted(c, c, c));
         }
         run(
-                "ALTER TABLE ks.covered WITH cdc = {'enabled': true, 'postimage': true}",
+                "ALTER TABLE ks.covered WITH cdc = {'enabled': true, 'preimage': true, 'postimage': true}",
                 "DELETE FROM ks.covered USING TIMESTAMP 2 WHERE k = 1 AND c > 1 AND c <= 3",
                 "DELETE FROM ks.covered WHERE k = 1");
 

@@ -311,7 +311,7 @@ class ChangesTest {
                         "{'op':'u','key':{'k':1,'c':2},'after':{'k':1,'c':2}}",
                         "{'op':'d','key':{'k':1,'c':1},'before':{'k':1,'c':1}}",
                         "{'op':'d','key':{'k':1},'before':{'k':1}}",
-                        "{'op':'u','key':{'k':1,'c':2},'before':{'k':1,'c':2},'after':{'k':1,'c':2}}");
+                        "{'op':'u','key':{'k':1,'c':2},'after':{'k':1,'c':2}}");
     }
 
     @Test

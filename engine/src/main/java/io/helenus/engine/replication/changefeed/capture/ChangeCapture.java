@@ -19,11 +19,16 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Appends unstamped change marks to the mutations of tables that have a change feed, and leaves the others alone.
 public final class ChangeCapture {
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeCapture.class);
+
     /// Left free in a commit log record, for its header and a Paxos commit marker with the longest partition key.
     private static final int RECORD_RESERVE_BYTES = 66 << 10;
 
@@ -49,12 +54,14 @@ public final class ChangeCapture {
     /// @param reads opens the rows as they are before the request; called only for tables with images
     /// @param nowSeconds decides which cells of the images have expired
     /// @param transaction null if the request is none
+    /// @param client receives at most one warning
     /// @throws CqlException if a read fails, or if the mutations and their changes do not fit into a commit log record
     public static void mark(
             MutationBatch batch,
             Function<ReadCommand, RowAccess> reads,
             long nowSeconds,
-            @Nullable UUID transaction) {
+            @Nullable UUID transaction,
+            Consumer<String> client) {
         int changes = 0;
         long writtenBytes = 0;
         for (int i = 0; i < batch.count(); i++) {
@@ -65,6 +72,8 @@ public final class ChangeCapture {
             return;
         }
         long bytes = 0;
+        long coveredBytes = 0;
+        String warning = null;
         int index = 0;
         for (int i = 0; i < batch.count(); i++) {
             ReplicatedTable table = batch.table(i);
@@ -79,21 +88,29 @@ public final class ChangeCapture {
                                         mutation,
                                         reads,
                                         nowSeconds,
-                                        coveredBytesMax(table, writtenBytes) / changes)
+                                        coveredBytesMax(table, writtenBytes) - coveredBytes)
                                 : null;
+                if (images != null) {
+                    coveredBytes += images.coveredBytes();
+                    warning = warning == null ? images.warning() : warning;
+                }
                 Details details =
                         new Details(
                                 ChangeKind.WRITE,
                                 transaction,
                                 changes,
                                 images != null ? images.before() : null,
-                                images != null && feed.postimage() ? images.after() : null);
+                                images != null ? images.after() : null);
                 ChangeMark.append(mutation, index++, details);
                 bytes += mutation.length() + ChangeLogWriter.OVERHEAD_BYTES;
             }
             requireFits(table, bytes);
         }
         batch.mutationsChanged();
+        if (warning != null) {
+            LOG.warn("{}", warning);
+            client.accept(warning);
+        }
     }
 
     /// A small part of what the commit log record has left beside the writes and their copies.

@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.changefeed.capture;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.RowAccess;
@@ -21,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +34,18 @@ final class RowImages {
     /// Of rows, collection elements and tombstones that are read in the deleted ranges.
     private static final int COVERED_ITEMS_MAX = 10_000;
 
+    // Replicas send about as many rows at a time as could still fit.
+    private static final int SMALL_ROW_BYTES = 16;
+    private static final int PAGE_ROWS_MIN = 100;
+
     /// The entries of one row by position, and the timestamp up to which a range deletion covers it.
     private static final class Row {
         final NavigableMap<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
         long deletedTo = RowCursor.NO_DELETION;
+    }
+
+    private interface EntrySink {
+        void accept(byte[] position, byte[] value, int valueLength);
     }
 
     private final ReplicatedTable table;
@@ -50,6 +60,8 @@ final class RowImages {
     private final RowView view = new RowView();
     private final ByteWriter scratch = new ByteWriter();
     private long storedBytes;
+    private long coveredBytes;
+    private @Nullable String warning;
 
     private RowImages(ReplicatedTable table, ByteWriter mutation, long nowSeconds) {
         this.table = table;
@@ -58,8 +70,7 @@ final class RowImages {
     }
 
     /// @param coveredBytesMax of the rows that are read in the deleted ranges
-    /// @return null if the mutation names and covers no row
-    static @Nullable RowImages read(
+    static RowImages read(
             ReplicatedTable table,
             ByteWriter mutation,
             Function<ReadCommand, RowAccess> reads,
@@ -75,7 +86,16 @@ final class RowImages {
             images.covered.keySet().removeAll(images.stored.keySet());
             images.stored.putAll(images.covered);
         }
-        return images.stored.isEmpty() ? null : images;
+        return images;
+    }
+
+    long coveredBytes() {
+        return coveredBytes;
+    }
+
+    /// For the client, if some covered rows were not read.
+    @Nullable String warning() {
+        return warning;
     }
 
     private MutationReader operations() {
@@ -143,13 +163,17 @@ final class RowImages {
         return command;
     }
 
-    /// Stops at the limits instead of failing, so that a partition of any size can be deleted.
+    /// Stops at the limits instead of failing, so that a partition of any size can be deleted. Nor does it fail without
+    /// replicas, as the deletion can still succeed at `ANY` or with a sloppy quorum.
     private void readCoveredRows(Function<ReadCommand, RowAccess> reads, long bytesMax) {
         List<PositionRange> ranges = PositionRange.union(deletedRanges);
         int prefix = reader.partitionLength();
         long bytes = 0;
         int items = 0;
-        try (RowAccess rows = reads.apply(command(ranges))) {
+        ReadCommand command = command(ranges);
+        command.expectRows(
+                Math.clamp(bytesMax / SMALL_ROW_BYTES, PAGE_ROWS_MIN, COVERED_ITEMS_MAX));
+        try (RowAccess rows = reads.apply(command)) {
             for (int range = 0; range < ranges.size(); range++) {
                 try (RowCursor cursor = rows.range(0, range)) {
                     for (Kind kind = cursor.next(); kind != Kind.END; kind = cursor.next()) {
@@ -160,12 +184,28 @@ final class RowImages {
                             addCovered(cursor, kind, isFull);
                         }
                         if (isFull) {
+                            warning =
+                                    incomplete(
+                                            items > COVERED_ITEMS_MAX
+                                                    ? "it covers over %s rows, elements and tombstones"
+                                                            .formatted(COVERED_ITEMS_MAX)
+                                                    : "they exceed the %s bytes that the request has left for them"
+                                                            .formatted(Math.max(0, bytesMax)));
                             return;
                         }
+                        coveredBytes = bytes;
                     }
                 }
             }
+        } catch (CqlException.Unavailable _) {
+            covered.clear(); // the last row may be incomplete
+            warning = incomplete("too few replicas are available to read them");
         }
+    }
+
+    private String incomplete(String reason) {
+        return "The change feed of %s has a deletion but not all of its rows: %s. A consumer that deletes only by key needs a new snapshot"
+                .formatted(table.store(), reason);
     }
 
     /// @param isFull the entry does not fit, so its row gets no image
@@ -211,15 +251,56 @@ final class RowImages {
         row.deletedTo = Math.max(row.deletedTo, cursor.beforeTimestamp());
     }
 
-    /// Covered rows have a preimage also without the option `preimage`, because nothing else in the change has their keys.
+    /// Without the option `preimage`, only the keys of the covered rows that do not survive.
     @Nullable ByteWriter before() {
         if (table.changeFeed().preimage()) {
             return encode(stored);
         }
-        return covered.isEmpty() ? null : encode(covered);
+        if (covered.isEmpty()) {
+            return null;
+        }
+        NavigableMap<byte[], Row> after = applyMutation();
+        MutationWriter keys = newImage();
+        covered.forEach((position, old) -> {
+            Row row = Objects.requireNonNull(after.get(position));
+            if (isLive(old) && !isLive(row)) {
+                encodeDeletedKey(position, row, keys);
+            }
+        });
+        return keys.finish();
     }
 
-    ByteWriter after() {
+    @Nullable ByteWriter after() {
+        return table.changeFeed().postimage() ? encode(applyMutation()) : null;
+    }
+
+    private boolean isLive(Row row) {
+        boolean[] isLive = {false};
+        forEachLive(row, (_, _, _) -> isLive[0] = true);
+        return isLive[0];
+    }
+
+    /// The entry has a liveness too, so that earlier releases also count it as one result row, and positions agree.
+    private void encodeDeletedKey(byte[] position, Row row, MutationWriter image) {
+        byte[] value = row.entries.getOrDefault(position, new byte[0]);
+        boolean hasSpelling = value.length > 0 && view.wrap(value, 0, value.length).hasSpelling();
+        new RowWriter()
+                .begin(
+                        scratch.clear(),
+                        true,
+                        row.deletedTo,
+                        0,
+                        0,
+                        row.deletedTo,
+                        0,
+                        value,
+                        view.spellingOffset(),
+                        hasSpelling ? view.spellingLength() : -1)
+                .end();
+        image.entry(position, 0, position.length, scratch.array(), 0, scratch.length());
+    }
+
+    private NavigableMap<byte[], Row> applyMutation() {
         NavigableMap<byte[], Row> rows = new TreeMap<>(Arrays::compareUnsigned);
         stored.forEach((position, old) -> {
             Row row = new Row();
@@ -244,7 +325,7 @@ final class RowImages {
                 row.deletedTo = Math.max(row.deletedTo, reader.timestamp());
             }
         }
-        return encode(rows);
+        return rows;
     }
 
     private byte[] reconcile(byte[] left, byte[] right) {
@@ -252,22 +333,31 @@ final class RowImages {
         return scratch.toArray();
     }
 
-    private ByteWriter encode(NavigableMap<byte[], Row> rows) {
+    private MutationWriter newImage() {
         int partition = reader.partitionOffset();
-        MutationWriter image =
-                new MutationWriter()
-                        .begin(
-                                reader.schemaEpoch(),
-                                reader.token(),
-                                reader.array(),
-                                partition + RowKeys.PARTITION_KEY_OFFSET,
-                                reader.partitionLength() - RowKeys.PARTITION_KEY_OFFSET);
-        rows.values().forEach(row -> encodeLive(row, image));
+        return new MutationWriter()
+                .begin(
+                        reader.schemaEpoch(),
+                        reader.token(),
+                        reader.array(),
+                        partition + RowKeys.PARTITION_KEY_OFFSET,
+                        reader.partitionLength() - RowKeys.PARTITION_KEY_OFFSET);
+    }
+
+    private @Nullable ByteWriter encode(NavigableMap<byte[], Row> rows) {
+        if (rows.isEmpty()) {
+            return null;
+        }
+        MutationWriter image = newImage();
+        EntrySink sink =
+                (position, value, length) ->
+                        image.entry(position, 0, position.length, value, 0, length);
+        rows.values().forEach(row -> forEachLive(row, sink));
         return image.finish();
     }
 
     /// In position order a row's deletion precedes its elements, and a column's header precedes that column's elements.
-    private void encodeLive(Row row, MutationWriter image) {
+    private void forEachLive(Row row, EntrySink sink) {
         long rowDeletedTo = row.deletedTo;
         byte[] header = {};
         long columnDeletedTo = RowCursor.NO_DELETION;
@@ -279,7 +369,7 @@ final class RowImages {
                         Math.max(
                                 rowDeletedTo,
                                 view.wrap(value, 0, value.length).deletionTimestamp());
-                encodeLiveCells(position, value, rowDeletedTo, image);
+                encodeLiveCells(position, value, rowDeletedTo, sink);
             } else if (element.wrap(value, 0, value.length).isColumnDeletion()) {
                 header = position;
                 columnDeletedTo = element.timestamp();
@@ -289,14 +379,13 @@ final class RowImages {
                 long deletedTo =
                         isUnderHeader ? Math.max(rowDeletedTo, columnDeletedTo) : rowDeletedTo;
                 if (element.timestamp() > deletedTo && element.cell().isLive(nowSeconds)) {
-                    image.entry(position, 0, position.length, value, 0, value.length);
+                    sink.accept(position, value, value.length);
                 }
             }
         }
     }
 
-    private void encodeLiveCells(
-            byte[] position, byte[] value, long deletedTo, MutationWriter image) {
+    private void encodeLiveCells(byte[] position, byte[] value, long deletedTo, EntrySink sink) {
         view.wrap(value, 0, value.length);
         boolean isLive = view.isLivenessLive(nowSeconds) && view.timestamp() > deletedTo;
         RowWriter live = new RowWriter().beginAs(scratch.clear(), value, view, isLive, false);
@@ -307,7 +396,7 @@ final class RowImages {
         }
         live.end();
         if (isLive || live.count() > 0) {
-            image.entry(position, 0, position.length, scratch.array(), 0, scratch.length());
+            sink.accept(position, scratch.array(), scratch.length());
         }
     }
 
