@@ -171,6 +171,16 @@ def test_renamed_and_masked_keys(worker: Worker) -> None:
     assert [each["op"] for each in worker.catch_up()] == ["u", "d"]
 
 
+@pytest.mark.parametrize("feed", [FEED, IMAGES], ids=["deltas", "images"])
+@pytest.mark.parametrize("key", ["p", "p, c", "p, c, a", "(p, c)"])
+def test_compact(worker: Worker, key: str, feed: str) -> None:
+    follow(worker, f"(p int, c int, a int, PRIMARY KEY ({key})) {feed} AND COMPACT STORAGE")
+    insert(worker, range(1))
+    worker.execute("DELETE FROM @ USING TIMESTAMP 1 WHERE p = 0" + " AND c = 0" * ("c" in key))
+    assert worker.catch_up()[-1]["after"] == {"p": 0, "c": 0, "a": 1}
+    assert list(worker.topic[-1]["key"]) == re.findall(r"\w", key)
+
+
 def test_verification_can_be_off(worker: Worker) -> None:
     follow(worker, COLUMNS + FEED, verify_changes=False)
     insert(worker, range(1))
@@ -221,6 +231,10 @@ def test_field_names(worker: Worker) -> None:
     worker.execute(f'CREATE TABLE @ ("a-b" int PRIMARY KEY) {FEED}')
     converter = "org.apache.kafka.connect.json.JsonConverter"
     assert key_field(key_converter=converter, value_converter=converter) == "a-b"
+    worker.committed = {}
+    assert key_field(value_converter=converter) == "a-b"
+    worker.committed = {}
+    assert key_field(key_converter="StringConverter", value_converter="JsonSchemaConverter") == "a-b"
     worker.committed = {each: {"ranges": "4", "position": worker.position()} for each in RANGES}
     assert [key_field(), key_field()] == ["a-b"] * 2, "a topic with offsets of version 1 keeps its names"
     assert key_field(field_name_adjustment_mode="avro") == "a_b"

@@ -75,6 +75,15 @@ final class Envelopes {
         int keyLength = config.recordKeyLength(definition);
         this.names = names;
         fields = names.adjust(layout.columns(), range.tableName());
+        if (!fields.equals(layout.columns())
+                && config.getString(SourceConfig.FIELD_NAMES).equals("auto")) {
+            LOG.warn(
+                    "The columns {} of {} become the fields {}, for Avro. To keep their names, set {} to none",
+                    layout.columns(),
+                    range,
+                    fields,
+                    SourceConfig.FIELD_NAMES);
+        }
         this.layout = layout;
         table = range.table();
         topic = prefix + "." + range.tableName();

@@ -42,6 +42,7 @@ final class SourceConfig extends AbstractConfig {
     static final String BATCH_SIZE = "max.batch.size";
     static final String POLL_INTERVAL = "poll.interval.ms";
     static final String HEARTBEAT_INTERVAL = "heartbeat.interval.ms";
+    private static final String TEXT_CONVERTER = ".*(Json|JsonSchema|String)(Converter)?";
 
     private static final Pattern TABLE = Pattern.compile("\\w+\\.\\w+");
     private static final Pattern TOPIC = Pattern.compile("[\\w.-]+");
@@ -218,11 +219,15 @@ final class SourceConfig extends AbstractConfig {
                 return offset.fieldNames();
             }
         }
-        boolean isJson =
+        // A converter that only the worker's configuration names is not visible here.
+        List<String> converters =
                 Stream.of("key.converter", "value.converter")
-                        .allMatch(name ->
-                                String.valueOf(originals().get(name)).endsWith("JsonConverter"));
-        return isJson || !offsets.isEmpty() ? FieldNames.NONE : FieldNames.ESCAPE;
+                        .map(name -> String.valueOf(originals().get(name)).strip())
+                        .toList();
+        boolean acceptsAnyName =
+                converters.get(1).matches(TEXT_CONVERTER)
+                        && converters.get(0).matches("null|" + TEXT_CONVERTER);
+        return acceptsAnyName || !offsets.isEmpty() ? FieldNames.NONE : FieldNames.ESCAPE;
     }
 
     boolean takesSnapshot() {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -32,7 +33,7 @@ public record FeedTable(
     }
 
     static FeedTable read(CqlSession session, TableName name) {
-        Row table = query(session, "id", "tables", name).one();
+        Row table = query(session, "id, flags", "tables", name).one();
         SortedMap<Integer, String> partitionKey = new TreeMap<>();
         SortedMap<Integer, String> clustering = new TreeMap<>();
         Map<String, Kind> kinds = new HashMap<>();
@@ -49,6 +50,14 @@ public record FeedTable(
         }
         if (table == null || kinds.isEmpty()) {
             throw new FeedException("table %s does not exist".formatted(name));
+        }
+        Set<String> flags = Objects.requireNonNull(table.getSet(1, String.class));
+        if (!flags.contains("compound") && !flags.contains("dense")) {
+            // COMPACT STORAGE without clustering columns: the declared columns are listed as
+            // static, beside two that no query shows.
+            clustering.clear();
+            kinds.values().removeIf(kind -> kind == Kind.CLUSTERING || kind == Kind.REGULAR);
+            kinds.replaceAll((column, kind) -> kind == Kind.STATIC ? Kind.REGULAR : kind);
         }
         boolean hasMaskedKey =
                 query(session, "column_name", "column_masks", name).all().stream()
