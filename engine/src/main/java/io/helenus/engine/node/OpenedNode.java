@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.cluster.health.MetadataLag;
 import io.helenus.engine.replication.counter.OwnShards;
 import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.health.ReplicaHealth;
@@ -264,9 +265,14 @@ record OpenedNode(
         Disks disks = new Disks(self, disk);
         ReplicaHealth health = new ReplicaHealth(self, definitions.hostId(), isUp, disks);
         health.watch(Impairment.REJECTS_WRITES, () -> stored.engine().writeRefusal() != null);
+        MetadataLag lag =
+                new MetadataLag(agreed.service()::epoch, health::peerEpoch, environment.nanoTime());
         health.watch(
                 Impairment.BEHIND,
-                () -> agreed.service().fence.isRaised() || agreed.service().halted() != null);
+                () ->
+                        lag.isOverLimit()
+                                || agreed.service().fence.isRaised()
+                                || agreed.service().halted() != null);
         return new NodeContext(
                 options.settings(),
                 environment.nanoTime(),

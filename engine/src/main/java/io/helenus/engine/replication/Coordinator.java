@@ -90,7 +90,7 @@ public final class Coordinator {
     ///
     /// @return complete when nothing is left
     public CompletionStage<Void> handOver(Hints hints) {
-        parts.hintSender.leave(hints::takesWrites);
+        parts.hintSender.leave();
         return new DecommissionHandover(
                         parts.batchlog,
                         hints,

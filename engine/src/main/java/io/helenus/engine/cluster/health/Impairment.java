@@ -5,10 +5,12 @@ import static io.helenus.engine.cluster.health.Capability.SERVE_READS;
 import static io.helenus.engine.cluster.health.Capability.TAKE_RANGES;
 import static io.helenus.engine.cluster.health.Capability.TAKE_WRITES;
 
+import io.helenus.gossip.ring.Member;
+
 /// A condition that takes capabilities from a node, the most serious first. The names are part of gossip.
 public enum Impairment {
     DOWN("is down"),
-    /// The node is fenced, or its metadata service has halted.
+    /// The node is fenced or has a [MetadataLag], or its metadata service has halted.
     BEHIND("is behind in the cluster metadata"),
     /// A disk has failed or is below `min_free_space_per_drive`, or the node is drained.
     REJECTS_WRITES("rejects all writes"),
@@ -33,6 +35,15 @@ public enum Impairment {
             case HEALING, ROLLED_BACK -> capability == SERVE_READS || capability == SEND_SSTABLES;
             case DISK_LOW -> capability == TAKE_RANGES;
         };
+    }
+
+    /// The error of streaming that has to wait for a node with this impairment.
+    public String blocksStreamingFrom(Member source) {
+        return "%s %s and is needed as a streaming source: %s"
+                .formatted(
+                        source,
+                        text,
+                        this == DOWN ? "start it" : "check its disk, or stop and replace it");
     }
 
     /// Completes a sentence whose subject is the node.

@@ -29,6 +29,7 @@ public final class ReplicaHealth implements GossipListener, LocalState {
     private final Disks disks;
     private final Map<Impairment, BooleanSupplier> local = new ConcurrentSkipListMap<>();
     private final Map<Endpoint, List<String>> reported = new ConcurrentHashMap<>();
+    private final Map<Endpoint, Long> epochs = new ConcurrentHashMap<>();
     private boolean hasGossiped; // of the gossip thread
 
     /// @param isUp whether the failure detector considers another node up
@@ -86,6 +87,15 @@ public final class ReplicaHealth implements GossipListener, LocalState {
         };
     }
 
+    /// The highest metadata epoch that a live peer has applied; 0 if none is known.
+    public long peerEpoch() {
+        return epochs.entrySet().stream()
+                .filter(each -> isUp.test(each.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .max()
+                .orElse(0);
+    }
+
     private boolean hasLocally(Impairment impairment) {
         BooleanSupplier isPresent = local.get(impairment);
         return isPresent != null && isPresent.getAsBoolean();
@@ -108,16 +118,24 @@ public final class ReplicaHealth implements GossipListener, LocalState {
     public void changed(Endpoint endpoint, int key, String value) {
         if (key == StateKey.IMPAIRMENTS.number()) {
             reported.put(endpoint, List.of(value.split(",", -1)));
+        } else if (key == StateKey.METADATA_EPOCH.number()) {
+            try {
+                epochs.put(endpoint, Long.parseLong(value));
+            } catch (NumberFormatException _) {
+                epochs.remove(endpoint);
+            }
         }
     }
 
     @Override
     public void discovered(Endpoint endpoint, long generation) {
         reported.remove(endpoint);
+        epochs.remove(endpoint);
     }
 
     @Override
     public void restarted(Endpoint endpoint, long generation) {
         reported.remove(endpoint);
+        epochs.remove(endpoint);
     }
 }

@@ -5,7 +5,7 @@
 /// | decision | needs |
 /// |---|---|
 /// | stop permit | a quorum with `SERVE_READS`, and one with `TAKE_WRITES` |
-/// | hint window, handover of hints | `TAKE_WRITES` |
+/// | hint window, handover of hints, substitutes of a sloppy quorum | `TAKE_WRITES` |
 /// | sources of streaming | `STREAM`; `SEND_SSTABLES` is preferred |
 /// | balancing | `STREAM` on all nodes, `TAKE_RANGES` on those that gain data |
 /// | automatic replacement | `TAKE_WRITES` on the spare, and a quorum with `STREAM` |

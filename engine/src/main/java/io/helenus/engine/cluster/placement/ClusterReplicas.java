@@ -1,6 +1,5 @@
 package io.helenus.engine.cluster.placement;
 
-import java.util.function.Predicate;
 import io.helenus.engine.cluster.clock.ClockProbe;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.gossip.Endpoint;
@@ -23,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The replica placement of all keyspaces, updated as the cluster metadata and gossip change. Any thread.
 public final class ClusterReplicas {
+    /// Further candidates for a sloppy quorum, because the next nodes may be full or down themselves.
+    private static final int EXTRA_SUBSTITUTES = 2;
+
     private static final long MIX = 0x9e3779b97f4a7c15L;
 
     private final UUID self;
@@ -202,7 +204,7 @@ public final class ClusterReplicas {
     }
 
     /// Nodes of the data centres of some replicas, in the order of the ring, without these and without those who are
-    /// about to be some: as many for each data centre as it has replicas.
+    /// about to be some: as many for each data centre as it has replicas, plus [#EXTRA_SUBSTITUTES].
     private List<ReplicaNode> following(
             long token, List<ReplicaNode> natural, List<ReplicaNode> pending) {
         Map<String, Integer> missing = new HashMap<>(); // asked, never iterated
@@ -217,7 +219,8 @@ public final class ClusterReplicas {
             for (ReplicaNode replica : natural) {
                 replicas += replica.datacenter().equals(datacenter) ? 1 : 0;
             }
-            int wanted = Math.min(replicas, missing.getOrDefault(datacenter, 0));
+            int candidates = replicas == 0 ? 0 : replicas + EXTRA_SUBSTITUTES;
+            int wanted = Math.min(candidates, missing.getOrDefault(datacenter, 0));
             missing.put(datacenter, wanted);
             left += wanted;
         }
@@ -322,12 +325,11 @@ public final class ClusterReplicas {
     }
 
     /// Who can keep a write for a node that is away: those of this data centre if there are any.
-    public synchronized List<ReplicaNode> keepersFor(
-            ReplicaNode away, Predicate<ReplicaNode> isWritable) {
+    public synchronized List<ReplicaNode> keepersFor(ReplicaNode away) {
         List<ReplicaNode> keepers = new ArrayList<>(others());
         // A node outside the ring may leave, or abort its bootstrap, with the hint.
         keepers.removeIf(node ->
-                !isWritable.test(node)
+                !node.takesWrites()
                         || node.equals(away)
                         || ring.member(node.member().hostId()) == null);
         if (keepers.stream().anyMatch(ReplicaNode::isInLocalDatacenter)) {

@@ -25,6 +25,7 @@ public final class ReplicaNode {
     private final boolean isSelf;
     private final boolean isInLocalDatacenter;
     private volatile boolean up;
+    private volatile boolean rejectsWrites;
 
     // What reads have taken lately. A sample may get lost among threads.
     private volatile long readNanos;
@@ -68,6 +69,15 @@ public final class ReplicaNode {
     /// Whether gossip has heard of it lately.
     public boolean isUp() {
         return isSelf || up;
+    }
+
+    /// Whether it is up and, as far as gossip knows, stores writes and hints.
+    public boolean takesWrites() {
+        return isUp() && !rejectsWrites;
+    }
+
+    public void setTakesWrites(boolean takes) {
+        rejectsWrites = !takes;
     }
 
     void setUp(boolean now) {

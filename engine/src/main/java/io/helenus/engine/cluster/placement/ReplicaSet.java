@@ -67,12 +67,12 @@ public final class ReplicaSet {
         return others.length > 0;
     }
 
-    /// Who is up and may take a write for a replica.
+    /// The next node that can store a hint for a replica.
     ///
     /// @param taken for others
     @Nullable ReplicaNode standIn(ReplicaNode replica, Set<ReplicaNode> taken) {
         for (ReplicaNode other : others) {
-            if (other.isUp()
+            if (other.takesWrites()
                     && !taken.contains(other)
                     && other.datacenter().equals(replica.datacenter())) {
                 return other;

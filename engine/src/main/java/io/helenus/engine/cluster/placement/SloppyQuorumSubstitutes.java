@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The nodes that accept one write on behalf of replicas that are down, in a keyspace with a sloppy quorum. A replica's
-/// substitute is the next live node on the ring in the same data centre. It stores the write as a hint.
+/// substitute is the next writable node on the ring in the same data centre. It stores the write as a hint.
 public final class SloppyQuorumSubstitutes {
     public static final SloppyQuorumSubstitutes NONE = new SloppyQuorumSubstitutes();
 

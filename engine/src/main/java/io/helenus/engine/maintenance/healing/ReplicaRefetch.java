@@ -104,14 +104,7 @@ final class ReplicaRefetch {
             if (obstacle == null) {
                 sources.add(member);
             } else {
-                obstacles.add(
-                        "%s %s and is needed as a streaming source: %s"
-                                .formatted(
-                                        member,
-                                        obstacle.text(),
-                                        obstacle == Impairment.DOWN
-                                                ? "start it"
-                                                : "check its disk"));
+                obstacles.add(obstacle.blocksStreamingFrom(member));
             }
             if (QuorumOverlap.holds(replication, node.location().dataCenter(), all, sources)) {
                 return sources;
@@ -127,7 +120,7 @@ final class ReplicaRefetch {
             UUID source = each.getKey();
             RangeSet left = each.getValue().minus(received.getOrDefault(source, RangeSet.EMPTY));
             if (!left.isEmpty()) {
-                sizes.put(source, receiver(source).prepare(left));
+                sizes.put(source, receiver(source).prepare(left, true));
             }
         }
         transfer.begin(bytesDone, sizes.values().stream().mapToLong(SizedRange::bytes).sum());

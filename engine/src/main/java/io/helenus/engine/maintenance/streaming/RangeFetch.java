@@ -1,5 +1,8 @@
 package io.helenus.engine.maintenance.streaming;
 
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.health.Impairment;
+import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
 import io.helenus.engine.replication.sync.ReplicaSync;
@@ -150,6 +153,7 @@ public final class RangeFetch implements AutoCloseable {
                         part.keyspace().name(),
                         part.ranges().size());
             } else {
+                part.from().forEach(this::requireCurrent);
                 parts.add(part);
             }
         }
@@ -167,6 +171,20 @@ public final class RangeFetch implements AutoCloseable {
         if (hasViews && transfer.partitions() > 0) {
             session.makeViewUpdatesDurable();
         }
+    }
+
+    /// Requests to a source that is behind would only time out, without naming the cause.
+    private void requireCurrent(UUID hostId) {
+        ClusterNode source = environment.cluster().state().node(hostId);
+        if (source != null
+                && environment.health().obstacle(source.member(), Capability.STREAM)
+                        == Impairment.BEHIND) {
+            throw new IllegalStateException(Impairment.BEHIND.blocksStreamingFrom(source.member()));
+        }
+    }
+
+    public boolean canStreamFrom(ClusterNode source) {
+        return environment.health().can(source.member(), Capability.STREAM);
     }
 
     private static Set<UUID> feedSources(List<Part> parts) {

@@ -52,11 +52,13 @@ public final class SSTableReceiver {
         this.source = source;
     }
 
-    /// Makes the source flush the table, so that later calls of [#receive] include every write that it has acknowledged.
+    /// Measures ranges on the source.
     ///
+    /// @param flushes whether it flushes first, so that later calls of [#receive] include every write that it has
+    ///     acknowledged. Below internode version 8 it always does
     /// @return the ranges with their sizes, cut so that none exceeds a segment
-    public List<SizedRange> prepare(RangeSet ranges) throws TransferException {
-        ByteBuffer request = new Selection(table.name().id(), ranges, false).encode();
+    public List<SizedRange> prepare(RangeSet ranges, boolean flushes) throws TransferException {
+        ByteBuffer request = new Selection(table.name().id(), ranges, !flushes).encode();
         return TransferMessages.decodeSizes(
                 new Call(Verb.STREAM_PREPARE, request).await().payload());
     }

@@ -152,10 +152,12 @@ final class SSTableSender {
         return table;
     }
 
-    /// Every write that this node has acknowledged so far is in an SSTable when this returns.
+    /// Every write that this node has acknowledged so far is in an SSTable when this returns, unless the request accepts
+    /// incomplete data.
     private ByteBuffer prepare(Selection selection) throws NotNowException, IOException {
         TableStore table = table(selection);
-        Throwable failure = BlockingWaiter.failureOf(table.flush());
+        Throwable failure =
+                selection.acceptsIncomplete() ? null : BlockingWaiter.failureOf(table.flush());
         if (failure != null) {
             throw new IOException(failure.getMessage(), failure);
         }

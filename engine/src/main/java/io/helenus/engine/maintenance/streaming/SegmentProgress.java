@@ -23,7 +23,10 @@ final class SegmentProgress implements AutoCloseable {
 
     void complete() {
         isComplete = true;
-        transfer.noteProgress();
+        // Otherwise the bytes decide, because a blocked fetch compares its finished segments again.
+        if (estimate == 0) {
+            transfer.noteProgress();
+        }
     }
 
     @Override

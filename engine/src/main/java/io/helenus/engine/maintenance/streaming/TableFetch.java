@@ -1,5 +1,7 @@
 package io.helenus.engine.maintenance.streaming;
 
+import io.helenus.engine.storage.SSTable;
+import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.engine.maintenance.streaming.RangeFetch.Part;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
 import io.helenus.engine.replication.sync.ReplicaSync;
@@ -29,6 +31,7 @@ final class TableFetch {
     private final SSTableReceiver receiver;
     private @Nullable List<Step> steps; // that are left; null before they are planned
     private boolean hasSourceFlushed;
+    private boolean receivesFiles;
     private long bytesDone;
 
     /// One segment.
@@ -80,7 +83,11 @@ final class TableFetch {
         List<SizedRange> present = new ArrayList<>();
         for (int i = 0; i < there.size(); i++) {
             long bytesHere = here.get(i).bytes();
-            boolean isMostlyHere = bytesHere > 0 && 2 * bytesHere >= there.get(i).bytes();
+            boolean isMostlyHere =
+                    bytesHere > 0
+                            && 2 * bytesHere >= there.get(i).bytes()
+                            && (2 * (bytesHere - here.get(i).remoteBytes()) >= there.get(i).bytes()
+                                    || hasColdData(here.get(i).range()));
             (isMostlyHere ? present : absent).add(there.get(i));
         }
         List<Step> planned = new ArrayList<>();
@@ -89,22 +96,52 @@ final class TableFetch {
         steps = planned;
     }
 
-    /// Sizes are 0 if the source has not flushed; its rows can still be read.
+    /// The estimate for a cold SSTable also counts a block that merely spans the range.
+    private boolean hasColdData(TokenRange range) {
+        List<SSTable> pinned = SSTableSlice.pinAll(table);
+        try {
+            return pinned.stream()
+                    .anyMatch(file ->
+                            file.isOpen()
+                                    && file.isCold()
+                                    && new SSTableSlice(file, RangeSet.of(range)).hasData());
+        } catch (CorruptSSTableException e) {
+            table.engine().noteDamage(e);
+            return false;
+        } finally {
+            pinned.forEach(SSTable::release);
+        }
+    }
+
+    /// Sizes are 0 if the source sends no files; its rows can still be read.
     private List<SizedRange> flushAndMeasure(RangeSet ranges) throws TransferException {
+        List<SizedRange> sizes = null;
         if (transfers.streamsFiles(source)) {
-            try {
-                List<SizedRange> sizes = receiver.prepare(ranges);
-                hasSourceFlushed = true;
-                return sizes;
-            } catch (TransferException e) {
-                if (e.reason() != Reason.REJECTED) {
-                    throw e;
-                }
-                // A full disk is a reason to add nodes, so it must not prevent that.
-                LOG.warn("{}: {}; streaming rows instead", transfer, e.getMessage());
+            sizes = measure(ranges, true);
+            hasSourceFlushed = sizes != null;
+            if (sizes == null && transfers.environment().coldOffload().accepts(table)) {
+                sizes = measure(ranges, false); // as rows, cold data would land on the local disk
             }
         }
-        return ranges.ranges().stream().map(range -> new SizedRange(range, 0, 0)).toList();
+        receivesFiles = sizes != null;
+        return sizes != null
+                ? sizes
+                : ranges.ranges().stream().map(range -> new SizedRange(range, 0, 0)).toList();
+    }
+
+    /// @return null if the source rejects the request
+    private @Nullable List<SizedRange> measure(RangeSet ranges, boolean flushes)
+            throws TransferException {
+        try {
+            return receiver.prepare(ranges, flushes);
+        } catch (TransferException e) {
+            if (e.reason() != Reason.REJECTED) {
+                throw e;
+            }
+            // A full disk is a reason to add nodes, so it must not prevent that.
+            LOG.warn("{}: {}; streaming rows instead", transfer, e.getMessage());
+            return null;
+        }
     }
 
     private List<Step> steps() {
@@ -144,7 +181,7 @@ final class TableFetch {
             if (!step.hasFiles
                     && !step.isMostlyHere
                     && table.followers() == null
-                    && hasSourceFlushed
+                    && receivesFiles
                     && transfers.streamsFiles(source)) {
                 receiveFiles(step);
             }
@@ -170,7 +207,7 @@ final class TableFetch {
         }
     }
 
-    /// Writes the rows that this node lacks and a source has whose SSTables it has not received.
+    /// Writes the rows that this node lacks and a source has outside the SSTables that it has sent.
     private void compare(Step step) throws ReplicaSyncException {
         RangeSet segment = SizedRange.ranges(step.segment);
         long estimate = step.hasFiles ? 0 : SizedRange.bytes(step.segment);
@@ -179,11 +216,11 @@ final class TableFetch {
             for (Part part : parts) {
                 List<TokenRange> ranges = segment.intersect(new RangeSet(part.ranges())).ranges();
                 Set<UUID> sources = new LinkedHashSet<>(part.from());
-                if (step.hasFiles) {
+                if (step.hasFiles && hasSourceFlushed) {
                     sources.remove(source);
                 }
                 ReplicaSync.Pace pace = RangeFetch.pace(transfer, progress);
-                boolean differsLittle = step.hasFiles || step.isMostlyHere;
+                boolean differsLittle = (step.hasFiles && hasSourceFlushed) || step.isMostlyHere;
                 if (!ranges.isEmpty()
                         && !sources.isEmpty()
                         && !(differsLittle && pullSingleRows(ranges, sources, pace))) {

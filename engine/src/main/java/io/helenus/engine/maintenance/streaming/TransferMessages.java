@@ -28,7 +28,8 @@ final class TransferMessages {
 
     /// The request of `STREAM_PREPARE` and `STREAM_OPEN`.
     ///
-    /// @param acceptsIncomplete whether the source is to serve ranges of which it has discarded an SSTable
+    /// @param acceptsIncomplete whether the source is to serve ranges of which it has discarded an SSTable; in
+    ///     `STREAM_PREPARE`, whether it is to skip the flush
     record Selection(UUID table, RangeSet ranges, boolean acceptsIncomplete) {
         ByteBuffer encode() {
             ByteWriter out = new ByteWriter();

@@ -40,7 +40,7 @@
 /// | the receiver's SSTables have at least half of the source's bytes in a range | this resumes a transfer after a restart, without stored state |
 /// | the table has materialized views | the write path computes the view updates; the views themselves come as files |
 /// | the source has a corrupt or discarded SSTable | the comparison reads the affected rows from other replicas |
-/// | the source cannot flush, as with a full disk | its SSTables lack the latest writes |
+/// | the source cannot flush, as with a full disk | its SSTables lack the latest writes; with cold storage they come first all the same |
 /// | the source's internode version is below 4 | it cannot send files |
 ///
 /// # Truncation and schema changes
@@ -57,7 +57,7 @@
 ///
 /// | verb | request | response |
 /// |---|---|---|
-/// | `STREAM_PREPARE` | u128 table id · u8 1 to accept incomplete data · list of ranges | list of (range · i64 bytes) · from version 8, for each range i64 bytes in cold storage |
+/// | `STREAM_PREPARE` | u128 table id · u8 1 to accept incomplete data (from version 8, this verb then skips the flush) · list of ranges | list of (range · i64 bytes) · from version 8, for each range i64 bytes in cold storage |
 /// | `STREAM_OPEN` | the same | i64 session · i32 files · i64 nanoseconds since the table was truncated · from version 8, for each file i64 bytes if it is cold, else 0 |
 /// | `STREAM_READ` | i64 session · i32 file · `bytes` position, empty at first | `bytes` blocks ([io.helenus.sstable.file.BlockExporter]) · `bytes` schema header, in the first chunk · `bytes` next position, empty at the end |
 /// | `STREAM_CLOSE` | i64 session | empty |

@@ -171,7 +171,7 @@ public final class Rebuild {
                     "waiting for a topology or replication change to finish");
         }
         RebuildPlan plan = plan(state, run.request);
-        List<RangeFetch.Part> parts = plan.parts(isUp);
+        List<RangeFetch.Part> parts = plan.parts(run.fetch::canStreamFrom);
         run.result = result(plan, parts);
         return parts;
     }

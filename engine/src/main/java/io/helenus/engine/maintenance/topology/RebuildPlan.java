@@ -145,7 +145,9 @@ record RebuildPlan(ClusterState state, ClusterNode self, RebuildRequest request)
                     "Unable to find sufficient sources for streaming range %s in keyspace %s"
                             .formatted(placement.range(index), keyspace.name());
             if (!permitted.isEmpty()) {
-                throw new IllegalStateException("%s: %s are down".formatted(text, permitted));
+                throw new IllegalStateException(
+                        "%s: %s are down or behind in the cluster metadata"
+                                .formatted(text, permitted));
             }
             if (!request.keyspace().isEmpty()) {
                 throw new InvalidTransformationException(

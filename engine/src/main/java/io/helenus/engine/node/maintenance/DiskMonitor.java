@@ -1,5 +1,6 @@
 package io.helenus.engine.node.maintenance;
 
+import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.health.Capability;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
@@ -69,10 +70,12 @@ public final class DiskMonitor implements NodeService {
         if (state != null) {
             for (ClusterNode each : state.nodes().values()) {
                 if (node.isLive(each)) {
-                    node.hints()
-                            .setTakesWrites(
-                                    each.hostId(),
-                                    node.health().can(each.member(), Capability.TAKE_WRITES));
+                    boolean takes = node.health().can(each.member(), Capability.TAKE_WRITES);
+                    node.hints().setTakesWrites(each.hostId(), takes);
+                    ReplicaNode replica = node.coordinator().replicas().node(each.hostId());
+                    if (replica != null) {
+                        replica.setTakesWrites(takes);
+                    }
                 }
             }
         }

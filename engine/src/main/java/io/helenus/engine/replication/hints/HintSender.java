@@ -29,7 +29,6 @@ public final class HintSender {
     private final RandomGenerator random;
     private final Predicate<UUID> isInSchema;
     private volatile boolean isLeaving;
-    private volatile Predicate<UUID> takesWrites = _ -> true;
 
     public HintSender(
             StorageEngine storage,
@@ -49,10 +48,7 @@ public final class HintSender {
     }
 
     /// This node is being decommissioned: from now on a hint counts as delivered only when it is durable elsewhere.
-    ///
-    /// @param writable whether a live host takes writes
-    public void leave(Predicate<UUID> writable) {
-        takesWrites = writable;
+    public void leave() {
         isLeaving = true;
     }
 
@@ -77,7 +73,11 @@ public final class HintSender {
             left = WritePayload.withFsync(left);
         }
         ReplicaNode node = replicas.node(host);
-        if (isLeaving && node != null && !isWritable(node) && !holdersFor(node).isEmpty()) {
+        if (isLeaving
+                && node != null
+                && !node.isSelf()
+                && !node.takesWrites()
+                && !replicas.keepersFor(node).isEmpty()) {
             // Also if its range is moving: a replay would store the same hint here again.
             forward(node, left, begunMillis, answer);
         } else if (node == null || !replay.isPlaceOf(node, left)) {
@@ -133,18 +133,10 @@ public final class HintSender {
         return isUnserved[0];
     }
 
-    private boolean isWritable(ReplicaNode node) {
-        return node.isSelf() || (node.isUp() && takesWrites.test(node.member().hostId()));
-    }
-
-    private List<ReplicaNode> holdersFor(ReplicaNode replica) {
-        return replicas.keepersFor(replica, this::isWritable);
-    }
-
     /// Forwards the hint to another node, which stores it.
     private void forward(
             ReplicaNode to, ByteBuffer payload, long begunMillis, Hints.Answer answer) {
-        List<ReplicaNode> holders = holdersFor(to);
+        List<ReplicaNode> holders = replicas.keepersFor(to);
         int seconds = replay.secondsLeft(payload, TimeUnit.MILLISECONDS.toMicros(begunMillis));
         if (seconds <= 0) {
             answer.taken(); // it is too old

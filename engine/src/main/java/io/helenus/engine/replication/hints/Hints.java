@@ -243,11 +243,6 @@ public final class Hints {
         }
     }
 
-    public boolean takesWrites(UUID host) {
-        HostHints known = hosts.get(host);
-        return known == null || known.takesWrites();
-    }
-
     private void replaySoon(HostHints host) {
         own(() -> {
             host.failures = 0;

@@ -2,6 +2,7 @@ package io.helenus.test.simulation.cluster.directed.disk;
 
 import io.helenus.test.simulation.cluster.bugs.HealthBugs;
 import java.io.IOException;
+import java.util.stream.IntStream;
 import io.helenus.test.simulation.cluster.client.AdminClient;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -97,6 +98,58 @@ final class UnwritableReplicaTest {
         }
         script.awaitReplay();
         assertThat(script.finds(replica, ONE, 0)).isTrue();
+    }
+
+    @Test
+    void aFullNodeIsNoSubstitute(Script script) {
+        script.start(3, "ALTER KEYSPACE ks WITH sloppy_quorum = true");
+        script.topology.alter(1);
+        SimulatedNode replica = script.topology.replicas(0).getFirst();
+        script.stop(replica);
+        fill(script.topology.nonReplica(0));
+        script.sleep(5 * SECOND); // for gossip
+        for (int k = 0; k < 60; k++) {
+            if (script.topology.replicas(k).contains(replica)) {
+                script.execute(QUORUM, Script.INSERT, k, k);
+            }
+        }
+        script.startAll();
+        script.await("the hint arrives", 10, () -> script.finds(replica, ONE, 0));
+    }
+
+    @Test
+    void aRebuildSkipsAReplicaThatCannotStoreMetadata(Script script) {
+        script.disableHints();
+        script.start(3);
+        script.writeOnlyTo(script.node(1), Script.INSERT, 0, 0);
+        script.faults.fillDisk(script.node(2));
+        script.execute(script.node(0), QUORUM, "ALTER TABLE kv ADD a int");
+        var rebuild = script.fork(() -> script.post(script.node(0), "/v1/rebuild"));
+        script.await("the rebuild ends", 60, rebuild::isDone);
+        assertThat(script.finds(script.node(0), ONE, 0)).isTrue();
+    }
+
+    /// Streaming from the other replicas instead would lose the writes that only this source has.
+    @Test
+    void aBootstrapWaitsForASourceThatCannotStoreMetadata(Script script) {
+        script.disableHints();
+        script.start(3);
+        SimulatedNode full = script.node(2);
+        try (var _ = script.faults.drop(Verb.WRITE)) {
+            script.insert(full, ONE, 40);
+        }
+        SimulatedNode joiner;
+        try (var _ = script.faults.fillDisk(full)) {
+            joiner = script.topology.beginBootstrap();
+            script.sleep(60 * SECOND);
+            assertThat(script.get(script.node(0), "/v1/streams/cluster").text())
+                    .contains("is behind in the cluster metadata and is needed");
+        }
+        script.topology.awaitMovement();
+        assertThat(IntStream.range(0, 40).filter(k -> !script.topology.replicas(k).contains(full)))
+                .as("the rows that only the full node had, and has handed over")
+                .isNotEmpty()
+                .allMatch(k -> script.finds(joiner, ONE, k));
     }
 
     @Tag("ci")

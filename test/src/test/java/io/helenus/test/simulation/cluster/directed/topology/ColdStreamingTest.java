@@ -2,6 +2,8 @@ package io.helenus.test.simulation.cluster.directed.topology;
 
 import io.helenus.test.simulation.cluster.bugs.HealthBugs;
 import java.io.IOException;
+import io.helenus.test.simulation.machine.disk.Disk;
+import static io.helenus.test.simulation.machine.World.SECOND;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import org.junit.jupiter.api.extension.ExtendWith;
 import java.util.List;
@@ -23,14 +25,13 @@ final class ColdStreamingTest {
     private static final int DISK_BYTES = 512 << 10;
     private static final String VALUE = "x".repeat(10_000);
 
-    @Test
-    void coldRowsNeverFillADisk(Script script) {
-        script.settings.put(
-                "backup_location",
-                "file://" + script.world.newDisk("store").path.resolve("helenus"));
+    /// Returns the disk of the object store.
+    private static Disk start(Script script, int nodes) {
+        Disk store = script.world.newDisk("store");
+        script.settings.put("backup_location", "file://" + store.path.resolve("helenus"));
         script.settings.put("data_disk_usage_max_disk_size", DISK_BYTES + "B");
         script.start(
-                2,
+                nodes,
                 "CREATE TABLE old (k int PRIMARY KEY, day int, v text) WITH compression = {'enabled': false} AND cold_storage = {'after': '1d'}"
                         + " AND compaction = {'class': 'TimeWindowCompactionStrategy', 'compaction_window_unit': 'DAYS', 'compaction_window_size': 1}",
                 "CREATE INDEX ON old (day)");
@@ -45,11 +46,69 @@ final class ColdStreamingTest {
                         VALUE);
             }
             script.postAll("/v1/flush");
-            script.post(script.node(0), "/v1/repair");
+            script.postAll("/v1/repair");
             script.postAll("/v1/cold-storage/move");
         }
         assertCold(script);
+        return store;
+    }
 
+    @Tag("ci")
+    @Test
+    void aSourceThatCannotFlushSendsItsColdSSTablesAndItsMemtable(Script script) {
+        start(script, 1);
+        SimulatedNode source = script.node(0);
+        for (int k = -20; k < 0; k++) {
+            script.execute(ALL, "INSERT INTO old (k, day) VALUES (?, -1)", k);
+        }
+        source.disk.setFullBelow(script.table(source, "old").directory());
+        SimulatedNode joiner = script.topology.beginBootstrap();
+        script.topology.awaitMovement();
+        script.post(joiner, "/v1/flush");
+        assertThat(script.table(joiner, "old").sstables())
+                .anyMatch(SSTable::isCold)
+                .allMatch(sstable -> sstable.isCold() || sstable.localBytes() < VALUE.length());
+        assertThat(script.execute(ONE, "SELECT k FROM old")).hasSize(DAYS * ROWS_PER_DAY + 20);
+    }
+
+    @Tag("ci")
+    @Test
+    void withoutUploadsColdRowsStayLocalOnlyWhereTheyFit(Script script) {
+        Disk store = start(script, 1);
+        store.setFull(true);
+        script.settings.put("data_disk_usage_max_disk_size", "64MiB");
+        SimulatedNode large = script.topology.beginBootstrap();
+        script.topology.awaitMovement();
+        assertThat(script.table(large, "old").sstables()).isNotEmpty().noneMatch(SSTable::isCold);
+
+        store.setFull(false);
+        script.postAll("/v1/cleanup");
+        script.postAll("/v1/cold-storage/move");
+        assertCold(script);
+
+        store.setFull(true);
+        var _ = script.topology.beginDecommission(large);
+        script.sleep(20 * SECOND);
+        assertThat(large.isMember()).isTrue();
+        store.setFull(false);
+        script.topology.awaitMovement();
+        assertCold(script);
+    }
+
+    /// The new replica compares the SSTables of one source with the other source.
+    @Tag("ci")
+    @Test
+    void coldRowsStayColdWhenADeadNodeIsRemoved(Script script) {
+        start(script, 4);
+        var _ = script.topology.beginRemovenode(script.node(3));
+        script.topology.awaitMovement();
+        script.postAll("/v1/flush");
+        assertCold(script);
+    }
+
+    @Test
+    void coldRowsNeverFillADisk(Script script) {
+        start(script, 2);
         script.topology.beginBootstrap();
         script.topology.awaitMovement();
         script.postAll("/v1/cleanup");

@@ -90,6 +90,20 @@ final class StalledOperationsTest {
         assertThat(script.execute(ALL, "SELECT k FROM wide")).hasSize(ROWS);
     }
 
+    @Test
+    void aBalancingYieldsToSeveralNewNodes(Script script) {
+        try (var _ = beginBalancing(script)) {
+            script.cluster.add("dc1").start();
+            script.cluster.add("dc1").start();
+            script.await(
+                    "a new node is registered",
+                    30,
+                    () -> script.cluster.state().nodes().size() > 2);
+        }
+        script.await("both have joined", 120, () -> script.cluster.serving().size() == 4);
+        assertThat(script.execute(ALL, "SELECT k FROM wide")).hasSize(ROWS);
+    }
+
     private static SimulatedNode addSpare(Script script, String diskSize) {
         SimulatedNode spare = script.cluster.add("dc1");
         spare.settings.putAll(
