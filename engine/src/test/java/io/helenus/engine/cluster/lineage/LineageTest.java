@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.lineage;
 
+import io.helenus.engine.GoldenFile;
 import java.io.IOException;
 import io.helenus.engine.storage.metadatalog.NioMetadataFiles;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ final class LineageTest {
     }
 
     @Test
-    void aCorruptFileCountsAsMissing(@TempDir Path directory) throws IOException {
+    void versionOneIsReadUnlessItIsCorrupt(@TempDir Path directory) throws IOException {
         UUID peer = new UUID(5, 6);
         Lineage lineage =
                 Lineage.EMPTY
@@ -50,7 +51,7 @@ final class LineageTest {
         StateFile file = new StateFile(new NioMetadataFiles(directory), "lineage", 1);
         file.write(lineage::write);
         assertThat(file.read(Lineage::read, Lineage.EMPTY)).isEqualTo(lineage);
-        byte[] bytes = file.files().read(file.name());
+        byte[] bytes = GoldenFile.requireSame("lineage-v1.bin", file.files().read(file.name()));
         bytes[9] ^= 1;
         file.files().replace(file.name(), bytes);
         assertThat(file.read(Lineage::read, Lineage.EMPTY)).isEqualTo(Lineage.EMPTY);
