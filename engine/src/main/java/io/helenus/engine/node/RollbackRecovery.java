@@ -105,6 +105,7 @@ final class RollbackRecovery implements NodeService, GossipListener {
             beginCatchUp();
         } else if (!detector.peers().isEmpty()) {
             gate.close((_, _) -> false);
+            gate.holdIncrements(!isInCluster);
         }
         detector.connect(messenger);
         isConnected = true;
@@ -121,6 +122,7 @@ final class RollbackRecovery implements NodeService, GossipListener {
         enteredNanos = node.nanoTime().getAsLong();
         isInCluster = true;
         await(detector.announce(), PEERS_MILLIS);
+        gate.holdIncrements(false);
         if (isConnected) {
             // Not on the owner, which may be waiting for the disk.
             openUnlessRolledBack();

@@ -196,7 +196,8 @@ final class CoordinatorComponents {
                 writes,
                 reader,
                 new ReplicaServer.Protocols(
-                        replicatedCounters::serve,
+                        request ->
+                                recoveryGate.leadIncrement(() -> replicatedCounters.serve(request)),
                         siblings::serve,
                         request -> acceptor.ask(request.bytes(), request),
                         request -> batchlog.take(request.bytes(), request),

@@ -29,7 +29,7 @@
 /// |---|---|
 /// | cleanup removes rows | new for their tokens. Storage reports this, so it does not matter why the range was lost |
 /// | `TRUNCATE`; a corrupt SSTable is given up | new for the table |
-/// | clean restart | continued once peers confirm the start ([io.helenus.engine.cluster.lineage]); a temporary one until then |
+/// | clean restart | continued once peers confirm the start ([io.helenus.engine.cluster.lineage]). Forwarded increments wait up to 2 s for that; otherwise a temporary one |
 /// | crash | retired. A later crash reuses it if all replicas have been repaired in between |
 /// | copied or rolled-back directory | new |
 ///

@@ -12,6 +12,7 @@ import java.util.UUID;
 /// because most checks and small recoveries end at once, and then fail, so that coordinators use other replicas. Any thread.
 public final class RecoveryGate {
     private static final long HOLD_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long INCREMENT_HOLD_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /// The kinds of request that rely on a replica's memory.
@@ -25,6 +26,7 @@ public final class RecoveryGate {
     private final LongSupplier nanoTime;
     private volatile @Nullable BiPredicate<UUID, Use> isServed; // null while it is open
     private volatile long closedAtNanos;
+    private volatile boolean holdsIncrements;
 
     public RecoveryGate(Timer timer, LongSupplier nanoTime) {
         this.timer = timer;
@@ -54,6 +56,25 @@ public final class RecoveryGate {
             timer.after(POLL_NANOS, retry);
         } else {
             requester.failed(refusal());
+        }
+    }
+
+    /// Set while a starting node expects its peers to confirm the start. An increment that it led before that would add a
+    /// shard to the counter.
+    public void holdIncrements(boolean holds) {
+        holdsIncrements = holds;
+    }
+
+    /// Leads a forwarded increment once increments are no longer held, or after a time limit.
+    public void leadIncrement(Runnable lead) {
+        leadIncrement(lead, INCREMENT_HOLD_NANOS);
+    }
+
+    private void leadIncrement(Runnable lead, long nanosLeft) {
+        if (holdsIncrements && nanosLeft > 0) {
+            timer.after(POLL_NANOS, () -> leadIncrement(lead, nanosLeft - POLL_NANOS));
+        } else {
+            lead.run();
         }
     }
 

@@ -7,7 +7,9 @@ import io.helenus.test.simulation.machine.disk.Disk;
 import org.junit.jupiter.api.extension.ExtendWith;
 import java.io.IOException;
 import io.helenus.test.simulation.cluster.bugs.KnownBugs;
+import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import io.helenus.gossip.ring.Murmur3Token;
 import org.junit.jupiter.params.ParameterizedTest;
 import io.helenus.engine.storage.ReadContext;
@@ -152,6 +154,60 @@ final class CounterShardTest {
         assertTotals(script, 6);
         assertThat(script.inside(node, () -> shards(script.table(node, "counts"))))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void restartsUnderLoadAddNoShards(Script script) {
+        script.start(4, Script.COUNTERS);
+        SimulatedNode coordinator = script.topology.nonReplica(0);
+        List<SimulatedNode> replicas = script.topology.replicas(0);
+        String increment = "UPDATE counts SET n = n + 1 WHERE p = 0";
+        for (SimulatedNode node : replicas) {
+            script.execute(node, ALL, increment);
+        }
+        AtomicInteger early = new AtomicInteger();
+        for (int round = 0; round < 9; round++) {
+            SimulatedNode node = replicas.get(round % 3);
+            node.shutDown();
+            script.stop(node);
+            // Slow witnesses delay the confirmation of the start.
+            try (var _ = script.faults.stallDisk(coordinator);
+                    var _ = script.faults.stallDisk(replicas.get((round + 1) % 3));
+                    var _ =
+                            script.faults.drop(frame -> {
+                                if (frame.verb() == Verb.COUNTER && frame.to().equals(node.host)) {
+                                    early.incrementAndGet();
+                                }
+                                return false;
+                            })) {
+                node.start();
+                for (int i = 0; i < 16; i++) {
+                    var _ = script.send(coordinator, QUORUM, increment);
+                    script.sleep(SECOND / 20);
+                }
+            }
+            script.startAll();
+        }
+        assertThat(early).as("increments forwarded to a starting node").hasPositiveValue();
+        SimulatedNode first = replicas.getFirst();
+        assertThat(script.inside(first, () -> shards(script.table(first, "counts"))))
+                .as("the shards")
+                .isEqualTo(3);
+    }
+
+    @Test
+    void incrementsThatAreNotHeldAddShards() throws IOException {
+        Directed.assertExposes(
+                KnownBug.of(
+                        "a starting node leads increments at once",
+                        1,
+                        "counters",
+                        "replication/replica/RecoveryGate.java",
+                        "holdsIncrements = holds;",
+                        ""),
+                "the shards",
+                getClass(),
+                "restartsUnderLoadAddNoShards");
     }
 
     /// Of partition 0.
