@@ -22,7 +22,6 @@ import io.helenus.engine.replication.sync.ReplicaSync;
 import io.helenus.engine.replication.sync.ReplicaSyncException;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.maintenance.streaming.RowPuller;
-import io.helenus.engine.schema.SchemaNames;
 import java.util.Set;
 import io.helenus.engine.replication.sync.SyncSession;
 import io.helenus.engine.schema.TableSchema;
@@ -47,7 +46,7 @@ public final class RollbackCatchUp {
     private final RowPuller puller;
     private final ClusterMetadata cluster;
     private final Set<UUID> complete = ConcurrentHashMap.newKeySet(); // tables
-    private final Set<UUID> waiting = ConcurrentHashMap.newKeySet(); // tables
+    private volatile Set<UUID> waiting = Set.of(); // tables
     private volatile @Nullable Set<UUID> affected; // null before the first run
     private volatile String obstacle = "";
 
@@ -63,7 +62,7 @@ public final class RollbackCatchUp {
         return known != null && (!known.contains(table) || complete.contains(table));
     }
 
-    /// Whether a table cannot catch up at present, as when a replica is down.
+    /// Whether a table cannot catch up because a replica is down.
     public boolean isWaiting(UUID table) {
         return waiting.contains(table);
     }
@@ -75,26 +74,33 @@ public final class RollbackCatchUp {
 
     /// @return false if it has to be called again
     public boolean run() {
+        long peerEpoch = highestPeerEpoch();
+        if (cluster.epoch() < peerEpoch) {
+            // The old directory lacks the tables and ranges that the node has gained since.
+            obstacle = "the cluster metadata, which has yet to reach epoch " + peerEpoch;
+            return false;
+        }
         ClusterState state = cluster.state();
         Map<String, Plan> plans = new TreeMap<>();
         Set<UUID> tables = new HashSet<>();
-        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
-            if (!SchemaNames.isSystem(keyspace.name())
-                    && keyspace.replication().strategy() != ReplicationParams.Strategy.LOCAL) {
-                Plan plan = plan(state, keyspace);
-                if (!plan.bySources().isEmpty()) {
-                    plans.put(keyspace.name(), plan);
-                    tables.addAll(ids(keyspace));
-                }
+        Set<UUID> blocked = new HashSet<>();
+        for (KeyspaceSchema keyspace : state.placedKeyspaces()) {
+            Plan plan = plan(state, keyspace);
+            if (!plan.bySources().isEmpty()) {
+                plans.put(keyspace.name(), plan);
+                tables.addAll(ids(keyspace));
+            }
+            if (plan.down() != null) {
+                blocked.addAll(ids(keyspace));
             }
         }
+        waiting = blocked;
         affected = tables;
         List<String> errors = new ArrayList<>();
         plans.forEach((name, plan) -> {
             KeyspaceSchema keyspace = Objects.requireNonNull(state.schema().keyspace(name));
             String error = complete.containsAll(ids(keyspace)) ? null : catchUp(keyspace, plan);
             if (error != null) {
-                waiting.addAll(ids(keyspace));
                 errors.add("keyspace %s: %s".formatted(name, error));
             }
         });
@@ -103,6 +109,13 @@ public final class RollbackCatchUp {
             LOG.info("Catching up after the rollback is delayed by {}; retrying", obstacle);
         }
         return errors.isEmpty();
+    }
+
+    private long highestPeerEpoch() {
+        return cluster.state().nodes().values().stream()
+                .mapToLong(node -> transfers.messenger().epochOf(node.endpoint()))
+                .max()
+                .orElse(0);
     }
 
     private static List<UUID> ids(KeyspaceSchema keyspace) {
@@ -152,7 +165,6 @@ public final class RollbackCatchUp {
             return "replica %s is down; start, replace or remove it"
                     .formatted(plan.down().endpoint());
         }
-        ids(keyspace).forEach(waiting::remove);
         ReplicaSync sync = transfers.sync();
         Set<UUID> here = Set.of(cluster.hostId());
         try (Transfer transfer = transfers.track("Catch-up of keyspace " + keyspace.name())) {

@@ -66,6 +66,7 @@ public final class RangeFetch implements AutoCloseable {
     private final Transfers transfers;
     private final TransferEnvironment environment;
     private final Transfer transfer;
+    private final RolledBackSources rolledBack;
     private final Set<Key> paxosDone = new HashSet<>(); // never iterated
     private final Map<Key, TableFetch> fetches = new LinkedHashMap<>();
     private final Map<Key, TableFetch> completed = new HashMap<>(); // never iterated
@@ -74,6 +75,7 @@ public final class RangeFetch implements AutoCloseable {
         this.transfers = transfers;
         environment = transfers.environment();
         this.transfer = transfer;
+        rolledBack = new RolledBackSources(environment);
     }
 
     /// Returns when the ranges are durable on this node. May be called again after it has failed.
@@ -119,7 +121,9 @@ public final class RangeFetch implements AutoCloseable {
     /// @return null if it has succeeded
     private @Nullable TransferException attempt(Supplier<List<Part>> plan) {
         try {
-            fetch(plan.get());
+            do {
+                fetch(rolledBack.widen(plan.get()));
+            } while (rolledBack.refresh());
             return null;
         } catch (TransferException | ReplicaSyncException | RuntimeException e) {
             return classified(e);

@@ -6,6 +6,7 @@
 /// |---|---|
 /// | `Transfers` | the entry point: starts transfers, registers the verbs, reports progress |
 /// | `RangeFetch` | fetches ranges of keyspaces with their Paxos state, and retries |
+/// | `RolledBackSources` | adds the other replicas where a source is catching up after a rollback |
 /// | `FileSources`, `ParallelFetches` | choose the source of each range's SSTables, and run four sources at a time |
 /// | `TableFetch` | one table from one source: decides between files and rows for each segment |
 /// | `SSTableReceiver`, `SSTableSender` | the two sides of the protocol; `TransferMessages` has its payloads |

@@ -7,6 +7,7 @@ import java.io.IOException;
 import io.helenus.test.simulation.cluster.bugs.KnownBugs;
 import java.util.List;
 import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.cluster.directed.ScriptedFaults;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import io.helenus.test.simulation.cluster.directed.Directed;
 @Tag("ci")
 @ExtendWith(Directed.class)
 final class RollbackTest {
+    private static final int ROWS = 40;
     private static final String CLAIM = "INSERT INTO kv (k, v) VALUES (1, ?) IF NOT EXISTS";
 
     /// Nodes 0 and 1 decide an LWT that node 2 misses. Node 0 is then down, with its disk from before that.
@@ -134,6 +136,95 @@ final class RollbackTest {
         assertThat(script.value(script.node(0), ALL, "SELECT n FROM counts")).isEqualTo(copied + 4);
         assertThat(script.value(script.node(0), QUORUM, CLAIM, 8)).isEqualTo(false);
         script.define("ALTER TABLE kv ADD a int");
+    }
+
+    /// Nodes 0 and 1 acknowledge rows that node 2 misses. Node 0 is then down, with its disk from before `schema`.
+    private static void forgetRows(Script script, int nodes, String table, String... schema) {
+        script.disableHints();
+        script.start(nodes);
+        if (schema.length > 0) {
+            script.define("DROP TABLE kv");
+        }
+        SimulatedNode node = script.node(0);
+        Disk.Image copy = node.disk.image();
+        script.define(schema);
+        try (var _ = script.faults.rejectWrites(script.node(2))) {
+            for (int k = 0; k < ROWS; k++) {
+                script.execute(node, QUORUM, "INSERT INTO " + table + " (k, v) VALUES (?, 1)", k);
+            }
+            script.sleep(5 * SECOND);
+        }
+        script.stop(node);
+        node.disk.restore(copy, false);
+    }
+
+    private static ScriptedFaults.Fault failCatchUp(Script script) {
+        return script.faults.fail(frame ->
+                frame.from().equals(script.node(0).host)
+                        && (frame.verb() == Verb.READ || frame.verb() == Verb.READ_DIGEST));
+    }
+
+    private static void assertRowsWithoutNode1(Script script, String table) {
+        script.await("the catch-up", 30, () -> !isCatchingUp(script, script.node(0)));
+        script.stop(script.node(1));
+        assertThat(script.execute(script.node(2), QUORUM, "SELECT k FROM " + table)).hasSize(ROWS);
+    }
+
+    @Test
+    void aTableThatIsNewerThanTheCopyCatchesUp(Script script) {
+        forgetRows(script, 3, "later", "CREATE TABLE later (k int PRIMARY KEY, v int)");
+        try (var _ = script.faults.drop(Verb.METADATA)) {
+            start(script, script.node(0));
+            script.sleep(5 * SECOND);
+        }
+        script.startAll();
+        assertRowsWithoutNode1(script, "later");
+    }
+
+    @Test
+    void aNewNodeDoesNotStreamFromItAlone(Script script) {
+        forgetRows(script, 3, "kv");
+        try (var _ = failCatchUp(script)) {
+            script.startAll();
+            script.topology.beginBootstrap();
+            script.topology.awaitMovement();
+            assertThat(isCatchingUp(script, script.node(0))).isTrue();
+        }
+        assertRowsWithoutNode1(script, "kv");
+    }
+
+    @Test
+    void readsAvoidItWhileItsCatchUpFails(Script script) {
+        forgetRows(script, 4, "kv");
+        try (var _ = failCatchUp(script)) {
+            script.startAll();
+            assertThat(isCatchingUp(script, script.node(0))).isTrue();
+            for (SimulatedNode node : script.nodes().subList(1, 4)) {
+                for (int k = 0; k < ROWS; k++) {
+                    script.execute(node, ONE, Script.SELECT, k);
+                    assertThat(script.finds(node, QUORUM, k)).as("row %s", k).isTrue();
+                }
+                assertThat(script.execute(node, QUORUM, "SELECT k FROM kv")).hasSize(ROWS);
+            }
+            script.failure(script.node(2), ALL, "SELECT k FROM kv");
+        }
+    }
+
+    @Test
+    void aFullDiskIsNoRollback(Script script) {
+        script.start(3);
+        script.stop(script.node(2)); // so that a catch-up would not end
+        for (SimulatedNode full : List.of(script.node(0), script.node(1))) {
+            script.insert(script.node(0), QUORUM, 3);
+            try (var _ = script.faults.fillDisk(full)) {
+                script.sleep(5 * SECOND);
+                full.kill();
+            }
+            start(script, full);
+            script.sleep(5 * SECOND);
+            assertThat(isCatchingUp(script, script.node(0))).isFalse();
+            assertThat(isCatchingUp(script, script.node(1))).isFalse();
+        }
     }
 
     @Test
