@@ -1,12 +1,15 @@
 package io.helenus.engine.backup.archive;
 
 import io.helenus.engine.backup.archive.format.ArchiveEvent.FileSet;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.Parent;
 import io.helenus.engine.backup.archive.format.ArchiveStore;
 import io.helenus.engine.backup.archive.format.ArchiveStore.StoredChunk;
 import io.helenus.engine.backup.archive.format.Catalog;
 import io.helenus.engine.backup.archive.format.Head;
 import io.helenus.engine.backup.archive.format.TimelineId;
 import io.helenus.engine.backup.objects.SSTableObjects;
+import io.helenus.engine.storage.objectstore.ObjectNotFoundException;
+import io.helenus.engine.storage.objectstore.ObjectStoreException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -93,18 +96,43 @@ final class Cleaner {
 
     /// This node's earlier timelines, and those of removed or lost nodes. A member that is down may continue its own.
     private void deleteEndedTimelines(TimelineId current, long horizon) throws IOException {
-        for (TimelineId other : store.timelines(current.cluster())) {
+        List<TimelineId> all = store.timelines(current.cluster());
+        for (TimelineId other : all) {
             boolean hasEnded =
                     other.host().equals(current.host())
                             ? !other.equals(current)
                             : !recorder.isMember(other.host());
             if (hasEnded
                     && endOf(other) < horizon
+                    && !isForkEvidence(other, all)
                     && store.deleteHead(other)
                     && release(objects.references(other.prefix()))) {
                 store.deleteRemainder(other);
             }
         }
+    }
+
+    /// A timeline that began from a copy must outlast those that it may have abandoned, such as that of a member that has
+    /// been down since. Without it, readers would follow their later epochs and truncations.
+    private boolean isForkEvidence(TimelineId timeline, List<TimelineId> all) throws IOException {
+        Catalog catalog;
+        try {
+            catalog = store.catalog(timeline);
+        } catch (ObjectNotFoundException _) {
+            return false;
+        } catch (ObjectStoreException e) {
+            throw e;
+        } catch (IOException _) {
+            return false; // it is damaged, or only a removed node had its key
+        }
+        if (catalog.parent().filter(Parent::isRollback).isPresent()) {
+            for (TimelineId other : all) {
+                if (!other.host().equals(timeline.host()) && endOf(other) < catalog.startedAt()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private long endOf(TimelineId timeline) throws IOException {

@@ -123,11 +123,25 @@ final class Rollbacks {
                         host,
                         point,
                         since,
-                        members.contains(host) ? firstUp(host, since) : Long.MAX_VALUE);
+                        firstUp(host, firstMembership(host, group.keySet(), since)));
             }
         }
         forks.add(new Fork(point, since, "its data directories were replaced by older copies"));
         return group.values();
+    }
+
+    /// When the nodes that forked first list a host as a member; [Long#MAX_VALUE] for never. A node that joined after the
+    /// fork point becomes one again if the cluster returns to the history that it had abandoned.
+    private long firstMembership(UUID host, Set<UUID> forked, long since) {
+        return forked.stream()
+                .flatMap(each -> byHost.getOrDefault(each, List.of()).stream())
+                .filter(timeline -> timeline.start() >= since)
+                .filter(timeline ->
+                        timeline.catalog()
+                                .events(Members.class)
+                                .anyMatch(members -> members.hosts().contains(host)))
+                .mapToLong(StoredTimeline::start)
+                .reduce(Long.MAX_VALUE, Math::min);
     }
 
     /// Whether these nodes can change the metadata without the others. Below feature level 7 all nodes count as voters.

@@ -211,6 +211,64 @@ final class ArchiveHistoriesTest {
         assertThat(keysAt(insert(2))).containsExactly(1, 2);
     }
 
+    /// The added node continues its timeline, because it has lost nothing.
+    @Test
+    void aNodeThatJoinedInAnAbandonedHistoryReturnsWithIt(Script given) throws IOException {
+        start(given, 1);
+        insert(1);
+        ClusterCopy first = ClusterCopy.take(script.scenario);
+        script.cluster.add("dc1").start();
+        script.startAll();
+        script.await("the node joins", 60, script.cluster::isStable);
+        script.define("ALTER KEYSPACE ks" + SimulatedCluster.replicationClause(Map.of("dc1", 1)));
+        insert(2);
+        script.nodes().forEach(SimulatedNode::shutDown);
+        ClusterCopy second = ClusterCopy.ofStoppedNodes(script.scenario);
+        SimulatedNode founder = script.node(0);
+        founder.disk.restore(first.images().get(founder), false);
+        founder.start();
+        script.sleep(20 * SECOND);
+        second.putBack(false);
+
+        assertThat(keysAt(insert(3))).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void aMemberThatStaysDownStaysAbandonedAfterTheRetention(Script given) throws IOException {
+        given.settings.put("archive_retention", "60s");
+        given.settings.put("archive_base_interval", "20s");
+        start(given, 3);
+        insert(1);
+        ClusterCopy copy = ClusterCopy.take(script.scenario);
+        run("TRUNCATE kv");
+        script.node(2).retire();
+        copy.putBack(false);
+        // A gap ends the timelines that began with the fork.
+        for (String location : List.of("/other", "")) {
+            script.nodes().forEach(SimulatedNode::shutDown);
+            script.settings.put("backup_location", "file://" + store.path + location);
+            script.nodes().forEach(SimulatedNode::start);
+            script.sleep(20 * SECOND);
+        }
+        script.sleep(120 * SECOND);
+        insert(2);
+
+        assertThat(keysAfterLossOfAllNodes()).containsExactly(1, 2);
+    }
+
+    @Test
+    void aPowerLossAfterASchemaChangeIsNoFork(Script given) {
+        start(given, 3);
+        insert(1);
+        run("TRUNCATE kv");
+        script.define("ALTER TABLE kv ADD w int");
+        script.nodes().forEach(SimulatedNode::losePower);
+        script.startAll();
+
+        assertThat(keysAt(insert(2))).containsExactly(2);
+        assertThat(store.files()).filteredOn(file -> file.endsWith("catalog")).hasSize(3);
+    }
+
     private void start(Script given, int nodes) {
         script = given;
         store = script.world.newDisk("store");
