@@ -15,14 +15,14 @@ final class RecoveryBugs {
                             "1"),
                     KnownBug.of(
                             "a counter shard continues in a range that was lost",
-                            1,
-                            "counters lasting-full-disk full-node-leaves three-replicas",
+                            60824,
+                            "counters lasting-full-disk full-node-leaves three-replicas no-hints",
                             "storage/verification/TableVerification.java",
                             "losses = lost;",
                             ""),
                     KnownBug.of(
                             "a counter shard continues from an old directory",
-                            1,
+                            23850,
                             "counters vm-rollback stopped-vm three-replicas",
                             "replication/counter/OwnShards.java",
                             "tables.clear();",
@@ -35,11 +35,18 @@ final class RecoveryBugs {
                             "transfers.sync().live(sources);"),
                     KnownBug.of(
                             "a rollback goes unnoticed",
-                            1,
-                            "vm-rollback three-replicas",
+                            23850,
+                            "counters vm-rollback stopped-vm three-replicas",
                             "cluster/lineage/Lineage.java",
                             "seen.sequence() <= floor",
-                            "seen.sequence() >= 0"));
+                            "seen.sequence() >= 0"),
+                    KnownBug.of(
+                            "a second cluster keeps serving",
+                            2243,
+                            "wiped-seed three-replicas",
+                            "cluster/identity/AddressClaims.java",
+                            "if (!mustStop(own, from, claim))",
+                            "if (claim != null)"));
 
     private RecoveryBugs() {}
 }

@@ -130,7 +130,7 @@ abstract class FeedWorkload extends Workload {
     /// Whether a poll must find the event of a `TRUNCATE`, which is a write at `QUORUM`.
     final boolean promisesEvent(TableHistory.Wipe wipe, Access poll) {
         return scenario.losses.isEmpty()
-                && (poll.level == ConsistencyLevel.QUORUM
+                && (poll.level == ConsistencyLevel.QUORUM && !scenario.plan.has("sloppy-quorum")
                         || !scenario.health.had(
                                 wipe.begin,
                                 poll.end(),

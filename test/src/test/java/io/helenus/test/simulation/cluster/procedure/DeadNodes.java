@@ -129,10 +129,14 @@ final class DeadNodes implements Part {
                         .filter(node -> members.contains(node.hostId()))
                         .limit(members.size() / 2 + 1)
                         .toList();
-        step.log(lost + " are destroyed");
+        boolean hasSurvivingReplica = lost.size() < cluster.leastReplicas();
+if (!hasSurvivingReplica && scenario.plan.has("object-store")) {
+return; // the model knows no loss in a restored table
+}
+step.log(lost + " are destroyed");
         scenario.losses.hints();
         for (SimulatedNode node : lost) {
-            scenario.losses.writesSince(node, lost.size() < cluster.leastReplicas() ? repaired : 0);
+            scenario.losses.writesSince(node, hasSurvivingReplica ? repaired : 0);
             node.retire();
         }
         operator.letClientsWork(step);

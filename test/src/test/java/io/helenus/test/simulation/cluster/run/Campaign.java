@@ -126,17 +126,9 @@ public final class Campaign {
         int violations = 0;
         for (long seed : seeds(1, List.of())) {
             Scenario scenario = scenario(seed);
-            long start = System.nanoTime();
-            Violation violation = options.runsTwice ? runTwice(scenario) : scenario.run();
+            Violation violation = run(scenario);
             coverage.add(scenario);
-            if (options.printsEvents) {
-                System.out.printf(
-                        "events of seed %s, %s ms, %s steps of threads%n%s%n",
-                        seed,
-                        (System.nanoTime() - start) / MILLI,
-                        scenario.world.events(),
-                        scenario.events);
-            }
+            
             if (violation != null) {
                 violations++;
             }
@@ -165,7 +157,21 @@ public final class Campaign {
         return violations == 0;
     }
 
-    /// Runs a seed twice. The second run fails where it departs from the first.
+    private @Nullable Violation run(Scenario scenario) {
+long start = System.nanoTime();
+Violation violation = options.runsTwice ? runTwice(scenario) : scenario.run();
+if (options.printsEvents) {
+                System.out.printf(
+                        "events of seed %s, %s ms, %s steps of threads%n%s%n",
+                        scenario.plan.seed,
+                        (System.nanoTime() - start) / MILLI,
+                        scenario.world.events(),
+                        scenario.events);
+            }
+return violation;
+}
+
+/// Runs a seed twice. The second run fails where it departs from the first.
     private @Nullable Violation runTwice(Scenario first) {
         LongStream.Builder trace = LongStream.builder();
         first.world.observeTrace(trace);
@@ -192,10 +198,10 @@ public final class Campaign {
         bug.inject(compiled, true);
         for (long seed : seeds(bug.seed(), bug.needs())) {
             tried++;
-            Violation violation = scenario(seed).run();
+            Violation violation = run(scenario(seed));
             if (violation != null) {
                 bug.inject(compiled, false);
-                Violation without = scenario(seed).run();
+                Violation without = run(scenario(seed));
                 if (without == null) {
                     System.out.printf(
                             "found '%s' with seed %d, in scenario %d: %s%n",
