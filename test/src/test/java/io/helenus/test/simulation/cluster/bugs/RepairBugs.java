@@ -37,7 +37,7 @@ final class RepairBugs {
                             100035,
                             OLD_TOMBSTONES + " !final-read-repair",
                             "replication/sync/RowExchange.java",
-                            "GracePeriod.ENDLESS",
+                            "GracePeriod.OF_SYNC",
                             "new GracePeriod(calls.nowSeconds(), 6)"),
                     KnownBug.of(
                             "hashes ignore values",

@@ -130,10 +130,10 @@ final class DeadNodes implements Part {
                         .limit(members.size() / 2 + 1)
                         .toList();
         boolean hasSurvivingReplica = lost.size() < cluster.leastReplicas();
-if (!hasSurvivingReplica && scenario.plan.has("object-store")) {
-return; // the model knows no loss in a restored table
-}
-step.log(lost + " are destroyed");
+        if (!hasSurvivingReplica && scenario.plan.has("object-store")) {
+            return; // the model knows no loss in a restored table
+        }
+        step.log(lost + " are destroyed");
         scenario.losses.hints();
         for (SimulatedNode node : lost) {
             scenario.losses.writesSince(node, hasSurvivingReplica ? repaired : 0);

@@ -6,7 +6,7 @@
 /// | `DeadNodes` | nodes that stay dead: one, the first seed, or most metadata members |
 /// | `NodeCopies` | the return of a node to an earlier state |
 /// | `Restarts` | rolling restarts, a restart of the whole cluster, new addresses |
-/// | `RingChanges` | several ring changes in a row; automatic balancing |
+/// | `RingChanges` | several ring changes in a row; automatic balancing; cold rows that exceed the disks |
 /// | `DamagedFiles` | an SSTable that the operator puts back; a store without its marker |
 /// | `Procedures`, `Operator` | the entry point; the steps that procedures share |
 ///

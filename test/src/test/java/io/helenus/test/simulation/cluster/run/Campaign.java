@@ -128,7 +128,7 @@ public final class Campaign {
             Scenario scenario = scenario(seed);
             Violation violation = run(scenario);
             coverage.add(scenario);
-            
+
             if (violation != null) {
                 violations++;
             }
@@ -158,20 +158,20 @@ public final class Campaign {
     }
 
     private @Nullable Violation run(Scenario scenario) {
-long start = System.nanoTime();
-Violation violation = options.runsTwice ? runTwice(scenario) : scenario.run();
-if (options.printsEvents) {
-                System.out.printf(
-                        "events of seed %s, %s ms, %s steps of threads%n%s%n",
-                        scenario.plan.seed,
-                        (System.nanoTime() - start) / MILLI,
-                        scenario.world.events(),
-                        scenario.events);
-            }
-return violation;
-}
+        long start = System.nanoTime();
+        Violation violation = options.runsTwice ? runTwice(scenario) : scenario.run();
+        if (options.printsEvents) {
+            System.out.printf(
+                    "events of seed %s, %s ms, %s steps of threads%n%s%n",
+                    scenario.plan.seed,
+                    (System.nanoTime() - start) / MILLI,
+                    scenario.world.events(),
+                    scenario.events);
+        }
+        return violation;
+    }
 
-/// Runs a seed twice. The second run fails where it departs from the first.
+    /// Runs a seed twice. The second run fails where it departs from the first.
     private @Nullable Violation runTwice(Scenario first) {
         LongStream.Builder trace = LongStream.builder();
         first.world.observeTrace(trace);

@@ -1,6 +1,5 @@
 package io.helenus.test.simulation.cluster.directed.replica;
 
-import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,8 +8,6 @@ import io.helenus.engine.error.ErrorCode;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
-import java.util.EnumSet;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -31,20 +28,9 @@ final class PausedNodeTest {
     @Test
     void aSchemaChangeWithAnUnknownOutcomeIsAWriteTimeout(Script script) {
         script.start(3);
-        Set<ErrorCode> codes = EnumSet.noneOf(ErrorCode.class);
-        for (int millis = 1; millis < 20 && !codes.contains(ErrorCode.WRITE_TIMEOUT); millis++) {
-            var sent =
-                    script.send(
-                            script.node(0),
-                            ConsistencyLevel.ONE,
-                            "CREATE TYPE t" + millis + " (v int)");
-            script.sleep(millis * MILLI);
-            script.nodes().subList(1, 3).forEach(node -> node.process().pause(15 * SECOND));
-            script.sleep(20 * SECOND);
-            if (!sent.join().isOk()) {
-                codes.add(sent.join().failure().code());
-            }
-        }
-        assertThat(codes).containsExactly(ErrorCode.UNAVAILABLE, ErrorCode.WRITE_TIMEOUT);
+        script.nodes().subList(1, 3).forEach(node -> node.process().pause(15 * SECOND));
+        var failure = script.failure(script.node(0), ConsistencyLevel.ONE, "CREATE TYPE t (v int)");
+        assertThat(failure.code()).isEqualTo(ErrorCode.WRITE_TIMEOUT);
+        assertThat(failure.message()).contains("may be changed later");
     }
 }
