@@ -8,6 +8,7 @@ import io.helenus.engine.error.ErrorCode;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -18,10 +19,18 @@ final class PausedNodeTest {
     void aNodeThatIsPausedWhileItStartsDoesNotExit(Script script) {
         script.start(2);
         SimulatedNode node = script.node(1);
-        script.stop(node);
-        node.disk.setObserver(_ -> node.process().pause(20 * SECOND));
-        node.start();
-        script.await("the node serves", 3600, node::isServing);
+        // The starting thread waits for the seeds' response to the first message.
+        AtomicBoolean isFirst = new AtomicBoolean();
+        script.faults.observe(frame -> {
+            if (frame.from().equals(node.host) && isFirst.getAndSet(false)) {
+                node.process().pause(40 * SECOND);
+            }
+        });
+        for (int start = 0; start < 6; start++) {
+            script.stop(node);
+            isFirst.set(true);
+            script.startAll();
+        }
         assertThat(node.lastExit()).isEmpty();
     }
 
