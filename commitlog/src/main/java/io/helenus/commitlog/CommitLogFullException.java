@@ -5,7 +5,7 @@ package io.helenus.commitlog;
 public final class CommitLogFullException extends CommitLogException {
     CommitLogFullException(int recordBytes, Throwable cause) {
         super(
-                "No space for a record of %d bytes: %s".formatted(recordBytes, cause.getMessage()),
+                "No space for a record of %s bytes: %s".formatted(recordBytes, cause.getMessage()),
                 cause);
     }
 }

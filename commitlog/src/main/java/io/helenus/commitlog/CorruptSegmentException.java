@@ -8,7 +8,7 @@ public final class CorruptSegmentException extends CommitLogException {
     private final long offset;
 
     public CorruptSegmentException(Path file, long offset, String what) {
-        super("%s: corrupt at offset %d: %s".formatted(file, offset, what), null);
+        super("%s: corrupt at offset %s: %s".formatted(file, offset, what), null);
         this.file = file;
         this.offset = offset;
     }

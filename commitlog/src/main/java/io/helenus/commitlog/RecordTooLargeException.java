@@ -4,7 +4,7 @@ package io.helenus.commitlog;
 public final class RecordTooLargeException extends CommitLogException {
     RecordTooLargeException(long bytes, int bytesMax) {
         super(
-                "Commit log record is %d bytes, limit is %d (half a segment)"
+                "Commit log record is %s bytes, limit is %s (half a segment)"
                         .formatted(bytes, bytesMax),
                 null);
     }

@@ -64,7 +64,7 @@ record SegmentHeader(long segmentId, int segmentBytes, long createdAtMicros) {
             throw new CorruptSegmentException(
                     file,
                     SegmentFormat.SEGMENT_ID_AT,
-                    "segment id is %d, the file name says %d".formatted(segmentId, named));
+                    "segment id is %s, the file name says %s".formatted(segmentId, named));
         }
         return new SegmentHeader(
                 segmentId,

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 public final class SegmentVersionException extends CommitLogException {
     SegmentVersionException(Path file, int version) {
         super(
-                "%s is of a newer version %s, this build reads up to %d"
+                "%s is of a newer version %s, this build reads up to %s"
                         .formatted(file, Integer.toUnsignedString(version), SegmentFormat.VERSION),
                 null);
     }

@@ -97,7 +97,7 @@ public final class EmbeddedResult {
     public Row one() {
         if (rows.size() != 1) {
             throw new NoSuchElementException(
-                    "The result has %d rows, not one".formatted(rows.size()));
+                    "The result has %s rows, not one".formatted(rows.size()));
         }
         return rows.getFirst();
     }

@@ -75,7 +75,7 @@ public final class EmbeddedSession {
         List<EmbeddedResult.Column> markers = EmbeddedResult.markers(body);
         if (markers.size() != values.length) {
             throw CqlException.invalid(
-                    "The statement has %d bind markers, %d values were given"
+                    "The statement has %s bind markers, %s values were given"
                             .formatted(markers.size(), values.length));
         }
         ByteWriter bytes = new ByteWriter(256);

@@ -38,20 +38,20 @@ public abstract class CheckedInput {
     private void need(int bytes, String what) {
         if (buffer.remaining() < bytes) {
             throw wrong(
-                    "%s needs %d bytes, %d are left".formatted(what, bytes, buffer.remaining()));
+                    "%s needs %s bytes, %s are left".formatted(what, bytes, buffer.remaining()));
         }
     }
 
     /// Refuses a message that is longer than any may be. To be asked first.
     public final void expectAtMost(int bytesMax) {
         if (buffer.remaining() > bytesMax) {
-            throw wrong("begin %d bytes, the limit is %d".formatted(buffer.remaining(), bytesMax));
+            throw wrong("begin %s bytes, the limit is %s".formatted(buffer.remaining(), bytesMax));
         }
     }
 
     public final void expectEnd() {
         if (buffer.hasRemaining()) {
-            throw wrong("it should end, %d bytes are left".formatted(buffer.remaining()));
+            throw wrong("it should end, %s bytes are left".formatted(buffer.remaining()));
         }
     }
 
@@ -63,7 +63,7 @@ public abstract class CheckedInput {
     public final boolean flag(String what) {
         int value = u8(what);
         if (value > 1) {
-            throw wrong("ends a flag, %s, that is %d".formatted(what, value));
+            throw wrong("ends a flag, %s, that is %s".formatted(what, value));
         }
         return value == 1;
     }
@@ -105,7 +105,7 @@ public abstract class CheckedInput {
 
     private void requireLength(String what, int length, int bytesMax) {
         if (length < 0 || length > bytesMax) {
-            throw wrong("begins %s of %d bytes, the limit is %d".formatted(what, length, bytesMax));
+            throw wrong("begins %s of %s bytes, the limit is %s".formatted(what, length, bytesMax));
         }
         need(length, what);
     }
@@ -118,7 +118,7 @@ public abstract class CheckedInput {
         need(Integer.BYTES, what);
         int count = buffer.getInt();
         if (count < 0 || count > max) {
-            throw wrong("begin %d %s, the limit is %d".formatted(count, what, max));
+            throw wrong("begin %s %s, the limit is %s".formatted(count, what, max));
         }
         need(Math.toIntExact(Math.min((long) count * itemBytesMin, Integer.MAX_VALUE)), what);
         List<T> items = new ArrayList<>(count);
@@ -145,7 +145,7 @@ public abstract class CheckedInput {
             }
             default ->
                     throw wrong(
-                            "begins %s of %d bytes, known are %d and %d"
+                            "begins %s of %s bytes, known are %s and %s"
                                     .formatted(
                                             what,
                                             length,

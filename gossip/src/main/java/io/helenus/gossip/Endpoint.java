@@ -20,7 +20,7 @@ public final class Endpoint implements Comparable<Endpoint> {
     private Endpoint(boolean ipv6, long high, long low, int port) {
         if (port < 0 || port > PORT_MAX) {
             throw new IllegalArgumentException(
-                    "Port is %d, must be in 0..%d".formatted(port, PORT_MAX));
+                    "Port is %s, must be in 0..%s".formatted(port, PORT_MAX));
         }
         this.ipv6 = ipv6;
         this.high = high;
@@ -36,7 +36,7 @@ public final class Endpoint implements Comparable<Endpoint> {
             case IPV6_BYTES -> ipv6(bytes.getLong(), bytes.getLong(), port);
             default ->
                     throw new IllegalArgumentException(
-                            "An IP address of %d bytes, must be %d or %d"
+                            "An IP address of %s bytes, must be %s or %s"
                                     .formatted(address.length, IPV4_BYTES, IPV6_BYTES));
         };
     }

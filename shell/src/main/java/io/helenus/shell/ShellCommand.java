@@ -238,7 +238,7 @@ public final class ShellCommand implements Callable<Integer> {
         if (debug) {
             warn(
                     options.encoding(),
-                    "Using connect timeout: %d seconds"
+                    "Using connect timeout: %s seconds"
                             .formatted(options.connectTimeout().toSeconds()),
                     "Using '%s' encoding".formatted(options.encoding().name()),
                     "Using ssl: " + (options.tls() != null ? "True" : "False"));

@@ -44,6 +44,17 @@ class ForeignHostTest {
                 "-Dos.name=Windows 11");
     }
 
+    /// Turkish letter case with Persian digits.
+    @Test
+    void worksInAnUnusualLocaleCharsetAndTimeZone() throws Exception {
+        run(
+                "-Duser.language=tr",
+                "-Duser.language.format=fa",
+                "-Duser.country.format=IR",
+                "-Dfile.encoding=ISO-8859-9",
+                "-Duser.timezone=Pacific/Chatham");
+    }
+
     /// Without the flags of `conf/jvm.options`, as in an application.
     private void run(String... flags) throws Exception {
         List<String> command = new ArrayList<>();

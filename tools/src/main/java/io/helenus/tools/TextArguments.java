@@ -58,7 +58,7 @@ final class TextArguments {
             } catch (CharacterCodingException e) {
                 // Not what stands there: it may be a password.
                 throw new UsageException(
-                        "%s is not text in UTF-8: its byte %d is 0x%02x"
+                        "%s is not text in UTF-8: its byte %s is 0x%02x"
                                 .formatted(
                                         name(arguments),
                                         left.position() - start + 1,
@@ -90,7 +90,7 @@ final class TextArguments {
         for (String argument : decoded) {
             if (argument.indexOf(REPLACEMENT) >= 0) {
                 throw new UsageException(
-                        "%s is not text in UTF-8, at its character %d"
+                        "%s is not text in UTF-8, at its character %s"
                                 .formatted(name(arguments), argument.indexOf(REPLACEMENT) + 1));
             }
             arguments.add(argument);

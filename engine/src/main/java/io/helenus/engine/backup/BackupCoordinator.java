@@ -46,7 +46,7 @@ final class BackupCoordinator {
         ClusterState state = environment.cluster().state();
         if (state.featureLevel() < FeatureLevel.FOUR) {
             throw new BackupException(
-                    "Backups need feature level %d, but the cluster is at level %d: upgrade all nodes first"
+                    "Backups need feature level %s, but the cluster is at level %s: upgrade all nodes first"
                             .formatted(FeatureLevel.FOUR, state.featureLevel()));
         }
         Instant takenAt = environment.now();

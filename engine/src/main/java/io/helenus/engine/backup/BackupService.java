@@ -131,7 +131,7 @@ public final class BackupService implements MetricSource {
             if (operations.size() >= OPERATIONS_MAX) {
                 return CompletableFuture.failedStage(
                         new BackupException(
-                                "The node is running %d backup operations, which is the limit"
+                                "The node is running %s backup operations, which is the limit"
                                         .formatted(OPERATIONS_MAX)));
             }
             Operation started = new Operation(progress, new CompletableFuture<>());

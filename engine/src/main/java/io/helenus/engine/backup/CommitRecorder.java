@@ -94,7 +94,7 @@ final class CommitRecorder implements AutoCloseable {
         close();
         if (hasOverflowed) {
             throw new BackupException(
-                    "it committed more than %d MiB of transactions while the nodes flushed their tables; retry under less load"
+                    "it committed more than %s MiB of transactions while the nodes flushed their tables; retry under less load"
                             .formatted(BYTES_MAX >> 20));
         }
         return recording.toArray();

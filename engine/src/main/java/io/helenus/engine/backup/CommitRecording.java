@@ -42,7 +42,7 @@ public final class CommitRecording {
         int version = in.get();
         if (version != VERSION) {
             throw new BackupException(
-                    "The backup's recorded transactions have version %d, but this release reads version %d"
+                    "The backup's recorded transactions have version %s, but this release reads version %s"
                             .formatted(version, VERSION));
         }
         while (in.hasRemaining()) {

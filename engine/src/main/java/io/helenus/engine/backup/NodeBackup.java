@@ -179,7 +179,7 @@ final class NodeBackup implements Runnable, TransferListener {
             long silentNanos = environment.nanoTime().getAsLong() - allowedNanos;
             if (TimeUnit.NANOSECONDS.toSeconds(silentNanos) >= SILENCE_SECONDS) {
                 throw new BackupException(
-                        "its coordinator has been silent for %d s".formatted(SILENCE_SECONDS));
+                        "its coordinator has been silent for %s s".formatted(SILENCE_SECONDS));
             }
             environment.sleeper().sleep(PHASE_POLL);
         }

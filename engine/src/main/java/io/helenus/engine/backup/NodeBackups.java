@@ -70,7 +70,7 @@ final class NodeBackups {
         }
         if (others >= RUNNING_MAX) {
             return NodeProgress.STARTING.failed(
-                    "it is running %d other backups, which is the limit".formatted(others));
+                    "it is running %s other backups, which is the limit".formatted(others));
         }
         NodeBackup started = new NodeBackup(environment, metrics, attempt, epoch);
         started.allow(allowed);

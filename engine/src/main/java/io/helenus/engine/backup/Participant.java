@@ -89,7 +89,7 @@ final class Participant implements ResponseHandler {
         } else if (TimeUnit.NANOSECONDS.toSeconds(silentNanos) >= SILENCE_SECONDS) {
             update(
                     progress.failed(
-                            "it has not responded for %d s (%s)"
+                            "it has not responded for %s s (%s)"
                                     .formatted(SILENCE_SECONDS, failure.text())));
         }
     }

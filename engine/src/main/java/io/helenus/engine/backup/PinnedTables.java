@@ -163,7 +163,7 @@ final class PinnedTables implements AutoCloseable {
         }
         if (failure == null) {
             throw new BackupException(
-                    "%s timed out after %d min".formatted(action, FLUSH_TIMEOUT.toMinutes()));
+                    "%s timed out after %s min".formatted(action, FLUSH_TIMEOUT.toMinutes()));
         }
         if (failure.isPresent()) {
             throw new BackupException(

@@ -99,7 +99,7 @@ public final class BulkAppender {
 
     private static CqlException wrongCount(int markers, int values) {
         return CqlException.invalid(
-                "The statement has %d bind markers, %d values were given"
+                "The statement has %s bind markers, %s values were given"
                         .formatted(markers, values));
     }
 

@@ -97,7 +97,7 @@ final class BulkOutput implements AutoCloseable {
     }
 
     private SSTableWriter begin() throws IOException {
-        Path begun = directory.file("%d-%d.sst.tmp".formatted(number, written.size()));
+        Path begun = directory.file("%s-%s.sst.tmp".formatted(number, written.size()));
         SSTableWriter opened = new SSTableWriter(files.create(begun), options, schemaHeader);
         path = begun;
         writer = opened;

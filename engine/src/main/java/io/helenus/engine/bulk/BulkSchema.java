@@ -181,7 +181,7 @@ public final class BulkSchema {
         }
         if (columns.size() != table.columns().size()) {
             throw CqlException.invalid(
-                    "Table %s has %d columns, and the schema %d"
+                    "Table %s has %s columns, and the schema %s"
                             .formatted(table, columns.size(), table.columns().size()));
         }
         Schema dropped =

@@ -106,7 +106,7 @@ public final class SSTableBulkWriter implements AutoCloseable {
         }
         if (appenders.size() == options.appenders) {
             throw new IllegalStateException(
-                    "The writer was made for %d appenders".formatted(options.appenders));
+                    "The writer was made for %s appenders".formatted(options.appenders));
         }
         BulkAppender appender =
                 new BulkAppender(
@@ -255,7 +255,7 @@ public final class SSTableBulkWriter implements AutoCloseable {
         public Builder memoryBytes(long bytes) {
             if (bytes < MEMORY_MIN) {
                 throw new IllegalArgumentException(
-                        "memoryBytes is %d, must be at least %d".formatted(bytes, MEMORY_MIN));
+                        "memoryBytes is %s, must be at least %s".formatted(bytes, MEMORY_MIN));
             }
             memoryBytes = bytes;
             return this;
@@ -264,7 +264,7 @@ public final class SSTableBulkWriter implements AutoCloseable {
         /// Size at which one SSTable is ended and the next begins; a partition is never divided.
         public Builder fileBytes(long bytes) {
             if (bytes < 1) {
-                throw new IllegalArgumentException("fileBytes is %d".formatted(bytes));
+                throw new IllegalArgumentException("fileBytes is %s".formatted(bytes));
             }
             fileBytes = bytes;
             return this;
@@ -273,7 +273,7 @@ public final class SSTableBulkWriter implements AutoCloseable {
         /// How many threads add rows. With sorted input it is one.
         public Builder appenders(int count) {
             if (count < 1) {
-                throw new IllegalArgumentException("appenders is %d".formatted(count));
+                throw new IllegalArgumentException("appenders is %s".formatted(count));
             }
             appenders = count;
             return this;

@@ -127,7 +127,7 @@ final class Spill {
 
         private IOException damaged(long offset) {
             return new IOException(
-                    "temporary file %s is corrupt: block at %d".formatted(path, offset));
+                    "temporary file %s is corrupt: block at %s".formatted(path, offset));
         }
 
         private void readEntry() {

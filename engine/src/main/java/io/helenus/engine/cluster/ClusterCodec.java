@@ -60,7 +60,7 @@ public final class ClusterCodec {
         int bytes = text.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > NAME_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "The name of a %s has %d bytes, the limit is %d: %s"
+                    "The name of a %s has %s bytes, the limit is %s: %s"
                             .formatted(what, bytes, NAME_BYTES_MAX, text));
         }
     }
@@ -175,7 +175,7 @@ public final class ClusterCodec {
     private static int format(ClusterInput in, int latest) {
         int format = in.u8("the format");
         if (format < 1 || format > latest) {
-            throw in.wrong("ends format %d, known here is %d".formatted(format, latest));
+            throw in.wrong("ends format %s, known here is %s".formatted(format, latest));
         }
         return format;
     }
@@ -238,7 +238,7 @@ public final class ClusterCodec {
                 && format != stateFormat(featureLevel)
                 && !lacksAutomation) {
             throw in.wrong(
-                    "ends feature level %d, which format %d cannot hold"
+                    "ends feature level %s, which format %s cannot hold"
                             .formatted(featureLevel, format));
         }
         UUID clusterId = in.uuid("a cluster's id");

@@ -147,7 +147,7 @@ final class ClusterEdit {
     private void requireLevel(int level) {
         if (level > featureLevel) {
             throw new InvalidTransformationException(
-                    "This change requires feature level %d, but the cluster is at level %d: upgrade all nodes first"
+                    "This change requires feature level %s, but the cluster is at level %s: upgrade all nodes first"
                             .formatted(level, featureLevel));
         }
     }
@@ -161,7 +161,7 @@ final class ClusterEdit {
     private void raiseFeatureLevel(int level) {
         if (level <= featureLevel || level > FeatureLevel.CURRENT) {
             throw new InvalidTransformationException(
-                    "The feature level cannot change from %d to %d; this release supports levels up to %d"
+                    "The feature level cannot change from %s to %s; this release supports levels up to %s"
                             .formatted(featureLevel, level, FeatureLevel.CURRENT));
         }
         nodes.values().forEach(node -> requireSupport(node, level));
@@ -172,7 +172,7 @@ final class ClusterEdit {
         int supported = Release.of(node).featureLevel();
         if (supported < level) {
             throw new InvalidTransformationException(
-                    "The Helenus release of node %s supports feature level %d, but the cluster requires level %d: upgrade that node"
+                    "The Helenus release of node %s supports feature level %s, but the cluster requires level %s: upgrade that node"
                             .formatted(node, supported, level));
         }
     }
@@ -263,7 +263,7 @@ final class ClusterEdit {
         }
         if (nodes.size() == ClusterCodec.NODES_MAX) {
             throw new InvalidTransformationException(
-                    "The cluster has %d nodes, that is the limit".formatted(nodes.size()));
+                    "The cluster has %s nodes, that is the limit".formatted(nodes.size()));
         }
         requireSupport(node, featureLevel);
         requireFree(node.endpoint(), node.hostId());
@@ -275,7 +275,7 @@ final class ClusterEdit {
         for (long token : wanted) {
             if (topology.reserves(token)) {
                 throw new InvalidTransformationException(
-                        "Token %d is reserved for a node that is moving".formatted(token));
+                        "Token %s is reserved for a node that is moving".formatted(token));
             }
         }
         int count = wanted.size();
@@ -284,13 +284,13 @@ final class ClusterEdit {
             for (long token : other.tokens()) {
                 if (wanted.contains(token)) {
                     throw new InvalidTransformationException(
-                            "Token %d already belongs to %s".formatted(token, other));
+                            "Token %s already belongs to %s".formatted(token, other));
                 }
             }
         }
         if (count > ClusterCodec.TOKENS_MAX) {
             throw new InvalidTransformationException(
-                    "The nodes would have %d tokens, the limit is %d"
+                    "The nodes would have %s tokens, the limit is %s"
                             .formatted(count, ClusterCodec.TOKENS_MAX));
         }
         nodes.put(node.hostId(), node);
@@ -346,7 +346,7 @@ final class ClusterEdit {
         topology.requireEligibleMember(node);
         if (members.size() == ClusterCodec.MEMBERS_MAX) {
             throw new InvalidTransformationException(
-                    "There are %d metadata members, that is the limit".formatted(members.size()));
+                    "There are %s metadata members, that is the limit".formatted(members.size()));
         }
         if (!members.add(hostId)) {
             throw new InvalidTransformationException(

@@ -25,7 +25,7 @@ public record ClusterNode(
         tokens = tokens.stream().sorted().distinct().toList();
         if (tokens.isEmpty() || tokens.size() > TokenAllocator.TOKENS_MAX) {
             throw new IllegalArgumentException(
-                    "Node %s has %d tokens, must have 1 to %d"
+                    "Node %s has %s tokens, must have 1 to %s"
                             .formatted(hostId, tokens.size(), TokenAllocator.TOKENS_MAX));
         }
         ClusterCodec.requireShort("data centre", location.dataCenter());

@@ -406,7 +406,7 @@ public final class ClusterState {
     private ClusterEdit edit(LogEntry entry) {
         if (entry.epoch() != epoch + 1) {
             throw new InvalidTransformationException(
-                    "entry %d does not follow epoch %d".formatted(entry.epoch(), epoch));
+                    "entry %s does not follow epoch %s".formatted(entry.epoch(), epoch));
         }
         if (recentProposals.containsKey(entry.proposalId())) {
             throw new InvalidTransformationException(
@@ -440,7 +440,7 @@ public final class ClusterState {
 
     @Override
     public String toString() {
-        return "cluster %s at epoch %d, %d nodes, %d members"
+        return "cluster %s at epoch %s, %s nodes, %s members"
                 .formatted(name, epoch, nodes.size(), members.size());
     }
 

@@ -38,14 +38,14 @@ record GroupEdit(ClusterState before, ClusterEdit edit, SortedMap<UUID, NodeOper
             ClusterNode node = edit.require(hostId);
             if (next.size() != node.tokens().size()) {
                 throw new InvalidTransformationException(
-                        "Node %s has %d tokens, and cannot shift to %d"
+                        "Node %s has %s tokens, and cannot shift to %s"
                                 .formatted(node, node.tokens().size(), next.size()));
             }
             for (long token : next) {
                 if (!node.tokens().contains(token)
                         && (before.ring().hasToken(token) || !taken.add(token))) {
                     throw new InvalidTransformationException(
-                            "Node %s cannot shift to token %d, which is in use"
+                            "Node %s cannot shift to token %s, which is in use"
                                     .formatted(node, token));
                 }
             }

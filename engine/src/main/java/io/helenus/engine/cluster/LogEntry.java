@@ -17,7 +17,7 @@ public record LogEntry(long epoch, UUID proposalId, UUID proposer, ByteBuffer tr
         }
         if (transformation.remaining() > ClusterCodec.TRANSFORMATION_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "A transformation of %d bytes, the limit is %d"
+                    "A transformation of %s bytes, the limit is %s"
                             .formatted(
                                     transformation.remaining(),
                                     ClusterCodec.TRANSFORMATION_BYTES_MAX));
@@ -33,7 +33,7 @@ public record LogEntry(long epoch, UUID proposalId, UUID proposer, ByteBuffer tr
 
     @Override
     public String toString() {
-        return "entry %d (proposal %s, %d bytes)"
+        return "entry %s (proposal %s, %s bytes)"
                 .formatted(epoch, proposalId, transformation.remaining());
     }
 }

@@ -39,7 +39,7 @@ public final class MoveChange implements StagedChange {
         ClusterNode node = state.require(hostId);
         if (state.operations().isAbortedSince(hostId, beginEpoch)) {
             throw new InvalidTransformationException(
-                    "The move of %s was aborted; it keeps token %d"
+                    "The move of %s was aborted; it keeps token %s"
                             .formatted(node, node.tokens().getFirst()));
         }
         if (!(state.operations().of(hostId) instanceof NodeOperation.Move move)) {

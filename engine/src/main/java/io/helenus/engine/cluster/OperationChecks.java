@@ -23,7 +23,7 @@ public final class OperationChecks {
                     case NodeOperation.InGroup _ ->
                             node.state() == NodeState.NORMAL
                                     ? "shifting tokens"
-                                    : "%s in a group of %d"
+                                    : "%s in a group of %s"
                                             .formatted(node.state(), state.group().size());
                     case null ->
                             replacement == null
@@ -41,7 +41,7 @@ public final class OperationChecks {
     public static void requireLevel(ClusterState state, int level, String feature) {
         if (state.featureLevel() < level) {
             throw new InvalidTransformationException(
-                    "%s requires feature level %d, but the cluster is at level %d: upgrade all nodes first"
+                    "%s requires feature level %s, but the cluster is at level %s: upgrade all nodes first"
                             .formatted(feature, level, state.featureLevel()));
         }
     }
@@ -72,7 +72,7 @@ public final class OperationChecks {
     public static void requireSingleToken(ClusterNode node) {
         if (node.tokens().size() > 1) {
             throw new InvalidTransformationException(
-                    "This node has more than one token and cannot be moved thusly. It has %d; only a node with num_tokens: 1 can move"
+                    "This node has more than one token and cannot be moved thusly. It has %s; only a node with num_tokens: 1 can move"
                             .formatted(node.tokens().size()));
         }
     }

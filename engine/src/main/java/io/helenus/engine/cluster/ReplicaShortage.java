@@ -42,7 +42,7 @@ public record ReplicaShortage(String keyspace, int factor, int nodes) {
     /// In the words of Cassandra, which operators search for.
     @Override
     public String toString() {
-        return ("Not enough live nodes to maintain replication factor in keyspace %s (RF = %d, N = %d)."
+        return ("Not enough live nodes to maintain replication factor in keyspace %s (RF = %s, N = %s)."
                         + " Perform a forceful decommission to ignore.")
                 .formatted(keyspace, factor, nodes);
     }

@@ -87,7 +87,7 @@ public final class ReplicationChecks {
             int left = Placement.of(after, strategy).naturalOfRange(0).size();
             if (left < had) {
                 throw new InvalidTransformationException(
-                        "Not enough live nodes to maintain replication factor in keyspace %s: %d of its %d replicas would remain. Name fewer nodes, or lower the replication factor first"
+                        "Not enough live nodes to maintain replication factor in keyspace %s: %s of its %s replicas would remain. Name fewer nodes, or lower the replication factor first"
                                 .formatted(keyspace.name(), left, had));
             }
         }

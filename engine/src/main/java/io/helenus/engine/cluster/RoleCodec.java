@@ -137,7 +137,7 @@ public final class RoleCodec {
             case 12 -> new RoleChange.DropServiceLevel(text(in));
             case 13 -> new RoleChange.AttachServiceLevel(text(in), text(in));
             case 14 -> new RoleChange.DetachServiceLevel(text(in));
-            default -> throw in.wrong("ends role change %d, known are 1 to 14".formatted(kind));
+            default -> throw in.wrong("ends role change %s, known are 1 to 14".formatted(kind));
         };
     }
 
@@ -253,7 +253,7 @@ public final class RoleCodec {
     private static int option(ClusterInput in, String what) {
         long value = in.i64(what);
         if (value < 0 || value > Integer.MAX_VALUE) {
-            throw in.wrong("ends %s of %d".formatted(what, value));
+            throw in.wrong("ends %s of %s".formatted(what, value));
         }
         return (int) value;
     }

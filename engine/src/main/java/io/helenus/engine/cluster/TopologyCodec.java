@@ -108,7 +108,7 @@ final class TopologyCodec {
             case CONFIRM_HANDOVER -> new ConfirmHandover(in.uuid("a host id"));
             case SET_STOP_PERMIT -> new SetStopPermit(in.uuid("a host id"), in.flag("a permit"));
             case PAUSE_AUTOMATION -> new PauseAutomation(in.flag("a pause"));
-            default -> throw in.wrong("ends kind %d, which is unknown".formatted(kind));
+            default -> throw in.wrong("ends kind %s, which is unknown".formatted(kind));
         };
     }
 
@@ -143,7 +143,7 @@ final class TopologyCodec {
             case 2 -> new NodeOperation.Removal(in.uuid("a coordinator"));
             case 3 -> new NodeOperation.Move(in.i64("a token"), in.u8("a phase") != 0);
             case 4 -> new NodeOperation.InGroup(in.i64("an epoch"), phase(in), tokens(in));
-            default -> throw in.wrong("ends operation %d, known are 1 to 4".formatted(kind));
+            default -> throw in.wrong("ends operation %s, known are 1 to 4".formatted(kind));
         };
     }
 
@@ -151,7 +151,7 @@ final class TopologyCodec {
         int number = in.u8("a phase");
         NodeOperation.Phase[] phases = NodeOperation.Phase.values();
         if (number >= phases.length) {
-            throw in.wrong("ends phase %d, known are 0 to %d".formatted(number, phases.length - 1));
+            throw in.wrong("ends phase %s, known are 0 to %s".formatted(number, phases.length - 1));
         }
         return phases[number];
     }

@@ -74,14 +74,14 @@ final class TopologyEdit {
         OperationChecks.requireSingleToken(node);
         if (token == Murmur3Token.MIN) {
             throw new InvalidTransformationException(
-                    "Token %d marks the start of the ring; the smallest token of a node is %d"
+                    "Token %s marks the start of the ring; the smallest token of a node is %s"
                             .formatted(token, token + 1));
         }
         OperationChecks.requireNoOperation(before, "move a token");
         for (ClusterNode owner : before.nodes().values()) {
             if (owner.tokens().contains(token)) {
                 throw new InvalidTransformationException(
-                        "target token %d is already owned by another node: %s"
+                        "target token %s is already owned by another node: %s"
                                 .formatted(token, owner));
             }
         }
@@ -130,7 +130,7 @@ final class TopologyEdit {
         lost.add(edit.require(hostId).hostId());
         if (lost.size() > TopologyCodec.LOST_MAX) {
             throw new InvalidTransformationException(
-                    "More than %d nodes would be recorded as lost"
+                    "More than %s nodes would be recorded as lost"
                             .formatted(TopologyCodec.LOST_MAX));
         }
     }

@@ -555,7 +555,7 @@ public final class CompactionManager implements Compactions {
     @Override
     public void setConcurrency(int compactions) {
         if (compactions < 1) {
-            throw new IllegalArgumentException("%d compactions at a time".formatted(compactions));
+            throw new IllegalArgumentException("%s compactions at a time".formatted(compactions));
         }
         synchronized (this) {
             concurrency = compactions;

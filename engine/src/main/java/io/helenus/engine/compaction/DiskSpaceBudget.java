@@ -88,8 +88,8 @@ final class DiskSpaceBudget {
             listener.onNoRoom(job.table(), needed, usable);
             job.refuse(
                     new IOException(
-                            ("Not enough space for compaction of %s: it may need %d bytes of"
-                                            + " disk, and %d are free")
+                            ("Not enough space for compaction of %s: it may need %s bytes of"
+                                            + " disk, and %s are free")
                                     .formatted(job.table(), needed, usable)));
         }
     }

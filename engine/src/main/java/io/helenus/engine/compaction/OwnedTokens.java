@@ -15,7 +15,7 @@ public interface OwnedTokens {
 
         public Range {
             if (start >= end) {
-                throw new IllegalArgumentException("range (%d, %d]".formatted(start, end));
+                throw new IllegalArgumentException("range (%s, %s]".formatted(start, end));
             }
         }
     }

@@ -29,7 +29,7 @@ public sealed interface StrategyOptions {
         public SizeTiered {
             if (minThreshold < 2 || maxThreshold < minThreshold) {
                 throw new IllegalArgumentException(
-                        "thresholds are %d and %d".formatted(minThreshold, maxThreshold));
+                        "thresholds are %s and %s".formatted(minThreshold, maxThreshold));
             }
         }
     }
@@ -47,7 +47,7 @@ public sealed interface StrategyOptions {
         public Leveled {
             if (fileBytes < 1 || fanout < 2) {
                 throw new IllegalArgumentException(
-                        "files of %d bytes, a fan-out of %d".formatted(fileBytes, fanout));
+                        "files of %s bytes, a fan-out of %s".formatted(fileBytes, fanout));
             }
         }
 
@@ -84,7 +84,7 @@ public sealed interface StrategyOptions {
         public TimeWindow {
             if (windowMillis < 1 || timestampNanos < 1) {
                 throw new IllegalArgumentException(
-                        "window of %d ms, timestamps of %d ns"
+                        "window of %s ms, timestamps of %s ns"
                                 .formatted(windowMillis, timestampNanos));
             }
         }
@@ -128,7 +128,7 @@ public sealed interface StrategyOptions {
             scaling = List.copyOf(scaling);
             if (scaling.isEmpty() || baseShards < 1 || targetBytes < 1 || maxFiles < 2) {
                 throw new IllegalArgumentException(
-                        "scaling %s, %d shards, files of %d bytes, %d of them"
+                        "scaling %s, %s shards, files of %s bytes, %s of them"
                                 .formatted(scaling, baseShards, targetBytes, maxFiles));
             }
         }

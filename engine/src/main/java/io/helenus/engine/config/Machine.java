@@ -11,7 +11,7 @@ public record Machine(long heapBytesMax, int processors, Path home) {
     public Machine {
         if (heapBytesMax < 1 || processors < 1) {
             throw new IllegalArgumentException(
-                    "heapBytesMax is %d and processors is %d, both must be at least 1"
+                    "heapBytesMax is %s and processors is %s, both must be at least 1"
                             .formatted(heapBytesMax, processors));
         }
     }

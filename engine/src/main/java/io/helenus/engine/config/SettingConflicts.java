@@ -47,7 +47,7 @@ final class SettingConflicts {
         // Some collectors report up to an eighth less than -Xmx.
         require(
                 total <= MemoryBudget.processBytes(heap + heap / 7),
-                "memory_total is %s, but the heap of the JVM (-Xmx), %s, allows for %dMiB; raise or remove -Xmx"
+                "memory_total is %s, but the heap of the JVM (-Xmx), %s, allows for %sMiB; raise or remove -Xmx"
                         .formatted(
                                 ValueKind.sizeText(total),
                                 ValueKind.sizeText(heap),
@@ -87,7 +87,7 @@ final class SettingConflicts {
         int wanted = values.get(Setting.NUM_TOKENS);
         require(
                 tokens == 0 || tokens == wanted,
-                "initial_token has %d tokens, must have as many as num_tokens says, %d"
+                "initial_token has %s tokens, must have as many as num_tokens says, %s"
                         .formatted(tokens, wanted));
     }
 

@@ -197,7 +197,7 @@ final class SettingsFile {
     }
 
     private String origin(Optional<Mark> mark) {
-        return mark.map(at -> "%s, line %d".formatted(file, at.getLine() + 1))
+        return mark.map(at -> "%s, line %s".formatted(file, at.getLine() + 1))
                 .orElseGet(file::toString);
     }
 }

@@ -135,7 +135,7 @@ public record ValueKind<T>(
     }
 
     public static ValueKind<Integer> integers(int min, int max) {
-        String wanted = "a whole number from %d to %d".formatted(min, max);
+        String wanted = "a whole number from %s to %s".formatted(min, max);
         return new ValueKind<>(
                 (text, _) -> {
                     int value;
@@ -506,7 +506,7 @@ public record ValueKind<T>(
     /// Tokens of the ring; none is an empty text.
     static ValueKind<List<Long>> tokens() {
         String wanted =
-                "different whole numbers from %d to %d, separated by commas"
+                "different whole numbers from %s to %s, separated by commas"
                         .formatted(Long.MIN_VALUE + 1, Long.MAX_VALUE);
         return new ValueKind<>(
                 (text, _) -> {

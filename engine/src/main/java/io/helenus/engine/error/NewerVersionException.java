@@ -11,7 +11,7 @@ public final class NewerVersionException extends RuntimeException {
     /// @param what a file, or what in a file
     public NewerVersionException(String what, int version, int versionMax) {
         super(
-                "%s is of a newer version %s, this build reads up to %d"
+                "%s is of a newer version %s, this build reads up to %s"
                         .formatted(what, Integer.toUnsignedString(version), versionMax));
         this.version = version;
         this.versionMax = versionMax;

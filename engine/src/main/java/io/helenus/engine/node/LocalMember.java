@@ -90,7 +90,7 @@ final class LocalMember {
         } else if (state.operations().isWrittenOff(identity.hostId())) {
             return "This node is being replaced, or was declared lost, and serves no data";
         } else if (!state.hasRowsPlaced() && state.nodes().size() > 1 && state.hasUserTables()) {
-            return ("This cluster of %d nodes was created by a release that did not replicate: its rows"
+            return ("This cluster of %s nodes was created by a release that did not replicate: its rows"
                             + " are not on their replicas, so user tables can be neither read nor written."
                             + " When all nodes are up and run this release, run 'helenus node repair' on one of them")
                     .formatted(state.nodes().size());

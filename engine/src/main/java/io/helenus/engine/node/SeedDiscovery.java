@@ -227,7 +227,7 @@ final class SeedDiscovery {
             }
         } else if (elapsedNanos() >= UNRESOLVED_FACTOR * settings.discoveryNanos()) {
             throw new IOException(
-                    "Seed names %s did not resolve within %d s. %s"
+                    "Seed names %s did not resolve within %s s. %s"
                             .formatted(
                                     seeds.unresolved(),
                                     TimeUnit.NANOSECONDS.toSeconds(elapsedNanos()),
@@ -237,7 +237,7 @@ final class SeedDiscovery {
 
     private String describe(DiscoveryOutcome.TimedOut late) {
         GossipSettings waited = known == null ? settings : ofOneRound(settings);
-        return "No seed of the cluster answered within %d s: %s%s"
+        return "No seed of the cluster answered within %s s: %s%s"
                 .formatted(
                         TimeUnit.NANOSECONDS.toSeconds(waited.discoveryNanos()),
                         late.silent().stream()

@@ -127,7 +127,7 @@ public final class StartupCheck {
                         || otherAddress.isAnyLocalAddress();
         if (overlaps && port != 0 && port == settings.get(other.port())) {
             errors.add(
-                    "%s and %s are both %d, must differ"
+                    "%s and %s are both %s, must differ"
                             .formatted(one.port().name(), other.port().name(), port));
         }
     }

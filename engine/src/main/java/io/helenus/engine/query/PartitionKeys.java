@@ -34,7 +34,7 @@ public final class PartitionKeys {
     public static void checkLength(int length) {
         if (length > RowKeys.PARTITION_KEY_BYTES_MAX) {
             throw CqlException.invalid(
-                    "Key length of %d is longer than maximum of %d"
+                    "Key length of %s is longer than maximum of %s"
                             .formatted(length, RowKeys.PARTITION_KEY_BYTES_MAX));
         }
     }

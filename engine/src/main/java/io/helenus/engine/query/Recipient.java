@@ -26,7 +26,7 @@ public interface Recipient {
                 public long room(long bytes, int rows, boolean canEnd) {
                     if (bytes > ANSWER_BYTES_MAX) {
                         throw CqlException.invalid(
-                                "The result is larger than %d bytes: page it or limit it"
+                                "The result is larger than %s bytes: page it or limit it"
                                         .formatted(ANSWER_BYTES_MAX));
                     }
                     return ANSWER_BYTES_MAX;

@@ -142,7 +142,7 @@ public final class CursorWriter {
         void await(String what, long minutes) throws IOException {
             try {
                 if (!ended.await(minutes, TimeUnit.MINUTES)) {
-                    throw new IOException("%s timed out after %d min".formatted(what, minutes));
+                    throw new IOException("%s timed out after %s min".formatted(what, minutes));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -26,7 +26,7 @@ public record FunctionSchema(
         argumentTypes = List.copyOf(argumentTypes);
         if (argumentNames.size() != argumentTypes.size()) {
             throw new IllegalArgumentException(
-                    "function %s.%s has %d arguments and %d types"
+                    "function %s.%s has %s arguments and %s types"
                             .formatted(keyspace, name, argumentNames.size(), argumentTypes.size()));
         }
     }

@@ -329,7 +329,7 @@ public final class SchemaCodec {
         }
         if (format < FORMAT_1 || format > FORMAT) {
             throw new InvalidSchemaBytesException(
-                    "schema format %d, this release knows up to %d".formatted(format, FORMAT));
+                    "schema format %s, this release knows up to %s".formatted(format, FORMAT));
         }
         return format != FORMAT_1;
     }

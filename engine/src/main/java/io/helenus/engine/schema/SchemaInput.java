@@ -47,7 +47,7 @@ final class SchemaInput {
     private ByteBuffer take(int bytes) {
         if (bytes < 0 || bytes > in.remaining()) {
             throw new InvalidSchemaBytesException(
-                    "%d bytes needed, %d left".formatted(bytes, in.remaining()));
+                    "%s bytes needed, %s left".formatted(bytes, in.remaining()));
         }
         ByteBuffer part = in.slice(in.position(), bytes);
         in.position(in.position() + bytes);

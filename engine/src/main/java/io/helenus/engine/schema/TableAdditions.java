@@ -222,7 +222,7 @@ final class TableAdditions {
         String name = in.string();
         int kind = in.u8();
         if (kind >= IndexSchema.Kind.values().length) {
-            throw new InvalidSchemaBytesException("index %s of kind %d".formatted(name, kind));
+            throw new InvalidSchemaBytesException("index %s of kind %s".formatted(name, kind));
         }
         String target = in.string();
         Map<String, String> options = in.map();

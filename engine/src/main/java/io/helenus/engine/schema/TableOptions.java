@@ -209,19 +209,19 @@ public record TableOptions(
         requireNotNegative(TableOption.DEFAULT_TIME_TO_LIVE.name(), defaultTimeToLive);
         if (defaultTimeToLive > TTL_SECONDS_MAX) {
             throw CqlException.config(
-                    "default_time_to_live must be less than or equal to %d (got %d)"
+                    "default_time_to_live must be less than or equal to %s (got %s)"
                             .formatted(TTL_SECONDS_MAX, defaultTimeToLive));
         }
         requireNotNegative(TableOption.GC_GRACE_SECONDS.name(), gcGraceSeconds);
         if (minIndexInterval < 1) {
             throw CqlException.config(
-                    "min_index_interval must be greater than or equal to 1 (got %d)"
+                    "min_index_interval must be greater than or equal to 1 (got %s)"
                             .formatted(minIndexInterval));
         }
         if (maxIndexInterval < minIndexInterval) {
             throw CqlException.config(
-                    ("max_index_interval must be greater than or equal to min_index_interval (%d)"
-                                    + " (got %d)")
+                    ("max_index_interval must be greater than or equal to min_index_interval (%s)"
+                                    + " (got %s)")
                             .formatted(minIndexInterval, maxIndexInterval));
         }
         requireNotNegative(TableOption.MEMTABLE_FLUSH_PERIOD.name(), memtableFlushPeriodMillis);
@@ -231,7 +231,7 @@ public record TableOptions(
     private static void requireNotNegative(String name, int value) {
         if (value < 0) {
             throw CqlException.config(
-                    "%s must be greater than or equal to 0 (got %d)".formatted(name, value));
+                    "%s must be greater than or equal to 0 (got %s)".formatted(name, value));
         }
     }
 

@@ -218,7 +218,7 @@ public record TableRestore(
 
     private static <T> T constant(T[] all, int ordinal, String what) {
         if (ordinal >= all.length) {
-            throw new InvalidSchemaBytesException("restore with %s %d".formatted(what, ordinal));
+            throw new InvalidSchemaBytesException("restore with %s %s".formatted(what, ordinal));
         }
         return all[ordinal];
     }

@@ -560,7 +560,7 @@ public final class TableSchema {
             ColumnSchema removed = columns.remove(column.name());
             if (removed == null || removed.id() != column.id()) {
                 throw new IllegalStateException(
-                        "%s.%s has no column %s with id %d"
+                        "%s.%s has no column %s with id %s"
                                 .formatted(keyspace, name, column.name(), column.id()));
             }
             return dropped(column);

@@ -82,7 +82,7 @@ final class LogReplay {
             Executor executor) {
         if (laneCount < 1 || laneCount > 1 << Memtable.STRIPE_BITS) {
             throw new IllegalArgumentException(
-                    "A replay has %d lanes, must have 1 to %d"
+                    "A replay has %s lanes, must have 1 to %s"
                             .formatted(laneCount, 1 << Memtable.STRIPE_BITS));
         }
         this.engine = engine;
@@ -145,7 +145,7 @@ final class LogReplay {
                         replayed.array(), replayed.offset(part), replayed.length(part));
         if (epoch > known.schemaEpoch()) {
             throw new IllegalStateException(
-                    "Commit log record at %s was written with the schema of epoch %d, but this node's metadata log ends at epoch %d: the metadata are older than the commit log, or from another node. Restore the metadata and commit log that belong together"
+                    "Commit log record at %s was written with the schema of epoch %s, but this node's metadata log ends at epoch %s: the metadata are older than the commit log, or from another node. Restore the metadata and commit log that belong together"
                             .formatted(
                                     LogPosition.text(replayed.position()),
                                     epoch,

@@ -39,10 +39,10 @@ public final class SnapshotWriter {
         Instant now = table.engine().resources().now();
         SnapshotFiles snapshots = new SnapshotFiles(files);
         long millis = now.toEpochMilli();
-        String tag = "%s-%d-%s".formatted(prefix, millis, table.name().table());
+        String tag = "%s-%s-%s".formatted(prefix, millis, table.name().table());
         while (snapshots.exists(table.directory(), tag)) { // two within a millisecond
             millis++;
-            tag = "%s-%d-%s".formatted(prefix, millis, table.name().table());
+            tag = "%s-%s-%s".formatted(prefix, millis, table.name().table());
         }
         List<ManifestFile> linked = of.stream().map(SSTable::file).toList();
         Duration timeToLive = table.settings().backup().removedTimeToLive();

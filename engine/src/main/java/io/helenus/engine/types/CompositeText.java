@@ -43,7 +43,7 @@ public final class CompositeText {
                 type = composite.types().get(i);
             } else {
                 throw new InvalidValueException(
-                        "%s has more than %d components".formatted(text, composite.types().size()));
+                        "%s has more than %s components".formatted(text, composite.types().size()));
             }
             write(type, component, clockMillis, out);
         }
@@ -72,7 +72,7 @@ public final class CompositeText {
                 plain.isEmpty() ? new byte[0] : TupleText.component(type, plain, clockMillis);
         if (value.length > 0xffff) {
             throw new InvalidValueException(
-                    "A component has %d bytes, at most 65535 are possible".formatted(value.length));
+                    "A component has %s bytes, at most 65535 are possible".formatted(value.length));
         }
         out.writeShort(value.length).writeBytes(value).writeByte(0);
     }

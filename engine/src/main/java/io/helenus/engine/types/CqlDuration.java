@@ -37,7 +37,7 @@ public record CqlDuration(int months, int days, long nanos) {
         if (anyNegative && anyPositive) {
             throw new InvalidValueException(
                     ("The duration months, days and nanoseconds must be all of the same sign"
-                                    + " (%d, %d, %d)")
+                                    + " (%s, %s, %s)")
                             .formatted(months, days, nanos));
         }
     }
@@ -233,7 +233,7 @@ public record CqlDuration(int months, int days, long nanos) {
         private static long sum(String what, long sum, long amount, long each, long max) {
             if (amount > (max - sum) / each) {
                 throw new InvalidValueException(
-                        "Invalid duration. The total number of %s must be less or equal to %d"
+                        "Invalid duration. The total number of %s must be less or equal to %s"
                                 .formatted(what, Integer.MAX_VALUE));
             }
             return sum + amount * each;

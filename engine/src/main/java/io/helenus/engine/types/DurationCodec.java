@@ -33,7 +33,7 @@ final class DurationCodec extends BytesCodec {
     private static void checkInt(String what, long value) {
         if (value != (int) value) {
             throw new InvalidValueException(
-                    "The duration %s must be a 32 bits integer but was: %d".formatted(what, value));
+                    "The duration %s must be a 32 bits integer but was: %s".formatted(what, value));
         }
     }
 

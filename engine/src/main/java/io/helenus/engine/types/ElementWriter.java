@@ -46,7 +46,7 @@ public final class ElementWriter {
             VInts.writeUnsigned(out, length);
         } else if (length != type.elementLength()) {
             throw new InvalidValueException(
-                    "Expected %d bytes of a %s in a vector, got %d"
+                    "Expected %s bytes of a %s in a vector, got %s"
                             .formatted(type.elementLength(), type.element(), length));
         }
         out.writeBytes(value, offset, length);

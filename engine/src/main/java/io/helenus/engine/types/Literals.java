@@ -139,7 +139,7 @@ public final class Literals {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) > Byte.MAX_VALUE) {
                 throw new InvalidValueException(
-                        "Invalid ASCII character in string literal: U+%04X at position %d"
+                        "Invalid ASCII character in string literal: U+%04X at position %s"
                                 .formatted((int) text.charAt(i), i));
             }
         }

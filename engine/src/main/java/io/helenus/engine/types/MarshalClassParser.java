@@ -214,6 +214,6 @@ public final class MarshalClassParser {
 
     private InvalidValueException error() {
         return new InvalidValueException(
-                "Cannot parse class name '%s' at position %d".formatted(text, at));
+                "Cannot parse class name '%s' at position %s".formatted(text, at));
     }
 }

@@ -165,7 +165,7 @@ class TupleCodec extends ValueCodec {
                 super.validateComponent(component, value, offset, length);
             } catch (InvalidValueException e) {
                 throw new InvalidValueException(
-                        "Failure validating the %dth %s; %s"
+                        "Failure validating the %sth %s; %s"
                                 .formatted(component, name(component), e.getMessage()),
                         e);
             }

@@ -18,7 +18,7 @@ public final class TupleText {
         List<CqlType> components = type.components();
         if (parts.size() > components.size()) {
             throw new InvalidValueException(
-                    "Invalid tuple literal: too many elements. Type %s expects %d but got %d"
+                    "Invalid tuple literal: too many elements. Type %s expects %s but got %s"
                             .formatted(type.cqlName(), components.size(), parts.size()));
         }
         ByteWriter out = new ByteWriter();

@@ -25,7 +25,7 @@ public final class UserType implements CqlType {
             boolean frozen) {
         if (fieldNames.size() != fieldTypes.size()) {
             throw new IllegalArgumentException(
-                    "%s.%s has %d field names and %d field types"
+                    "%s.%s has %s field names and %s field types"
                             .formatted(keyspace, name, fieldNames.size(), fieldTypes.size()));
         }
         this.keyspace = keyspace;

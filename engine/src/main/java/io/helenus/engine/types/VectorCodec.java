@@ -39,7 +39,7 @@ final class VectorCodec extends ValueCodec {
         }
         if (at != end) {
             throw new InvalidValueException(
-                    "Unexpected %d extraneous bytes after %s value".formatted(end - at, name()));
+                    "Unexpected %s extraneous bytes after %s value".formatted(end - at, name()));
         }
     }
 

@@ -58,7 +58,7 @@ public final class VectorType implements CqlType {
 
     @Override
     public String className(boolean ignoreFreezing) {
-        return "%sVectorType(%s , %d)"
+        return "%sVectorType(%s , %s)"
                 .formatted(NativeType.PACKAGE, declared.className(ignoreFreezing), dimension);
     }
 

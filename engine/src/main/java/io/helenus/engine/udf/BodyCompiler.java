@@ -50,7 +50,7 @@ final class BodyCompiler {
     static void requireCompilable(String body) {
         if (body.length() > CHARACTERS_MAX) {
             throw CqlException.invalid(
-                    "%sIt has %d characters, at most %d are possible\n"
+                    "%sIt has %s characters, at most %s are possible\n"
                             .formatted(FAILED, body.length(), CHARACTERS_MAX));
         }
         int open = 0;
@@ -59,7 +59,7 @@ final class BodyCompiler {
             open += c == '{' ? 1 : c == '}' ? -1 : 0;
             if (open > BLOCKS_MAX) {
                 throw CqlException.invalid(
-                        "%sIt has more than %d nested blocks\n".formatted(FAILED, BLOCKS_MAX));
+                        "%sIt has more than %s nested blocks\n".formatted(FAILED, BLOCKS_MAX));
             }
         }
     }
@@ -92,7 +92,7 @@ final class BodyCompiler {
             }
         }
         if (count > PROBLEMS_MAX) {
-            problems.append("and %d more\n".formatted(count - PROBLEMS_MAX));
+            problems.append("and %s more\n".formatted(count - PROBLEMS_MAX));
         }
         if (!problems.isEmpty()) {
             throw CqlException.invalid(FAILED + problems);

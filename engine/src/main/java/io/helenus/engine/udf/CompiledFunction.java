@@ -145,7 +145,7 @@ public final class CompiledFunction {
     private Budget begin(RequestCalls others) {
         if (others.nanos() > REQUEST_TIMES * limits.fail().toNanos()) {
             throw failure(
-                    "User defined functions of one request ran longer than %dms"
+                    "User defined functions of one request ran longer than %sms"
                             .formatted(REQUEST_TIMES * limits.fail().toMillis()));
         }
         Budget budget = Budget.current();
@@ -184,7 +184,7 @@ public final class CompiledFunction {
         others.add(nanos);
         if (isSlow(nanos)) {
             String text =
-                    "User defined function %s ran longer than %dms"
+                    "User defined function %s ran longer than %sms"
                             .formatted(signature(), limits.warn().toMillis());
             LOG.warn("{}", text);
             others.warn(text);

@@ -33,7 +33,7 @@ public record DetectorSettings(
     private static void checkInterval(String name, long nanos) {
         if (nanos < 1_000 || nanos > 1_000_000 * (long) Integer.MAX_VALUE / 1_000) {
             throw new IllegalArgumentException(
-                    "%s is %d, must be in 1 µs..35 min".formatted(name, nanos));
+                    "%s is %s, must be in 1 µs..35 min".formatted(name, nanos));
         }
     }
 

@@ -83,7 +83,7 @@ record DeltaMerger(
         call.warn(
                 delta.endpoint(),
                 GossipEffect.Warning.GENERATION_TOO_NEW,
-                "Generation %d of %s is refused: it is more than %d s after this node's clock"
+                "Generation %s of %s is refused: it is more than %s s after this node's clock"
                         .formatted(
                                 delta.generation(),
                                 delta.endpoint(),
@@ -99,7 +99,7 @@ record DeltaMerger(
             call.warn(
                     delta.endpoint(),
                     GossipEffect.Warning.TOO_MANY_NODES,
-                    "%s is not accepted: %d nodes are known, the limit is %d"
+                    "%s is not accepted: %s nodes are known, the limit is %s"
                             .formatted(delta.endpoint(), known.size(), settings.nodesMax()));
             return null;
         }

@@ -128,7 +128,7 @@ public final class GossipCodec {
         GossipInput in = new GossipInput(buffer);
         int version = in.u8("the version");
         if (version != VERSION) {
-            throw in.wrong("is version %d, known here is %d".formatted(version, VERSION));
+            throw in.wrong("is version %s, known here is %s".formatted(version, VERSION));
         }
         int kind = in.u8("the kind");
         GossipMessage message =
@@ -153,7 +153,7 @@ public final class GossipCodec {
                     case REFUSED ->
                             new GossipMessage.Refused(in.text("a reason", REASON_BYTES_MAX));
                     case SHUTDOWN -> new GossipMessage.Shutdown(in.number("a generation"));
-                    default -> throw in.wrong("is kind %d, known are 1 to 9".formatted(kind));
+                    default -> throw in.wrong("is kind %s, known are 1 to 9".formatted(kind));
                 };
         in.expectEnd();
         return message;

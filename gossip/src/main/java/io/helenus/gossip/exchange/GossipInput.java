@@ -43,10 +43,10 @@ final class GossipInput extends CheckedInput {
     int count(String what, int max) {
         long count = number("the number of " + what);
         if (count > max) {
-            throw wrong("begin %d %s, the limit is %d".formatted(count, what, max));
+            throw wrong("begin %s %s, the limit is %s".formatted(count, what, max));
         }
         if (count > remaining()) {
-            throw wrong("begin %d %s in %d bytes".formatted(count, what, remaining()));
+            throw wrong("begin %s %s in %s bytes".formatted(count, what, remaining()));
         }
         return (int) count;
     }
@@ -71,10 +71,10 @@ final class GossipInput extends CheckedInput {
             int key = u8("a key");
             long version = number("a version");
             if (version <= last) {
-                throw wrong("ends version %d, it comes after %d".formatted(version, last));
+                throw wrong("ends version %s, it comes after %s".formatted(version, last));
             }
             if (seen[key]) {
-                throw wrong("key %d is there twice".formatted(key));
+                throw wrong("key %s is there twice".formatted(key));
             }
             seen[key] = true;
             last = version;

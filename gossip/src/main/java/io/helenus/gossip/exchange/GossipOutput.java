@@ -22,7 +22,7 @@ final class GossipOutput {
             int capacity = Math.max(2 * buffer.capacity(), buffer.position() + bytes);
             if (buffer.position() + bytes > GossipCodec.MESSAGE_BYTES_MAX) {
                 throw new IllegalArgumentException(
-                        "A gossip message has over %d bytes"
+                        "A gossip message has over %s bytes"
                                 .formatted(GossipCodec.MESSAGE_BYTES_MAX));
             }
             ByteBuffer larger = ByteBuffer.allocate(capacity);
@@ -60,7 +60,7 @@ final class GossipOutput {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > bytesMax) {
             throw new IllegalArgumentException(
-                    "A text in a gossip message has %d bytes, the limit is %d"
+                    "A text in a gossip message has %s bytes, the limit is %s"
                             .formatted(bytes.length, bytesMax));
         }
         room(Short.BYTES + bytes.length).putShort((short) bytes.length).put(bytes);

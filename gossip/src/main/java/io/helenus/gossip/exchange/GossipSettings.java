@@ -58,14 +58,14 @@ public record GossipSettings(
     private static void atLeast(String name, long value, long min) {
         if (value < min) {
             throw new IllegalArgumentException(
-                    "%s is %d, must be at least %d".formatted(name, value, min));
+                    "%s is %s, must be at least %s".formatted(name, value, min));
         }
     }
 
     private static void atMost(String name, long value, long max) {
         if (value > max) {
             throw new IllegalArgumentException(
-                    "%s is %d, must be at most %d".formatted(name, value, max));
+                    "%s is %s, must be at most %s".formatted(name, value, max));
         }
     }
 

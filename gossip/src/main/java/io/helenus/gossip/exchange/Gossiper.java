@@ -89,7 +89,7 @@ public final class Gossiper {
         int bytes = value.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > GossipCodec.VALUE_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "%s has %d bytes, at most %d are allowed"
+                    "%s has %s bytes, at most %s are allowed"
                             .formatted(key, bytes, GossipCodec.VALUE_BYTES_MAX));
         }
         if (!value.equals(own.value(key))) {
@@ -154,7 +154,7 @@ public final class Gossiper {
         }
         if (generation <= own.generation) {
             throw new IllegalArgumentException(
-                    "Generation is %d, must be over %d".formatted(generation, own.generation));
+                    "Generation is %s, must be over %s".formatted(generation, own.generation));
         }
         own.generation = generation;
         phase = Phase.MEMBER;
@@ -311,7 +311,7 @@ public final class Gossiper {
                 call.warn(
                         own.endpoint,
                         GossipEffect.Warning.LOCAL_PAUSE,
-                        "Local pause of %d ms detected; temporarily not marking nodes down"
+                        "Local pause of %s ms detected; temporarily not marking nodes down"
                                 .formatted(pause / 1_000_000));
             }
             own.heartbeat = ++lastVersion;
@@ -503,7 +503,7 @@ public final class Gossiper {
             call.warn(
                     from,
                     GossipEffect.Warning.CLOCK_SKEW,
-                    "The clock of %s is %d s %s this node's: write timestamps and TTLs depend on synchronized clocks"
+                    "The clock of %s is %s s %s this node's: write timestamps and TTLs depend on synchronized clocks"
                             .formatted(
                                     from,
                                     Math.abs(ahead) / MICROS_PER_SECOND,

@@ -9,7 +9,7 @@ public record StateEntry(int key, long version, String value) {
     public StateEntry {
         if (key < 0 || key > KEY_MAX) {
             throw new IllegalArgumentException(
-                    "A key is %d, must be in 0..%d".formatted(key, KEY_MAX));
+                    "A key is %s, must be in 0..%s".formatted(key, KEY_MAX));
         }
     }
 }

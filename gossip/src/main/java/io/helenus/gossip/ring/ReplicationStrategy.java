@@ -26,7 +26,7 @@ public sealed interface ReplicationStrategy {
             factors.forEach((dataCenter, factor) -> {
                 if (factor < 0) {
                     throw new IllegalArgumentException(
-                            "Replication factor of data centre %s is %d, must not be negative"
+                            "Replication factor of data centre %s is %s, must not be negative"
                                     .formatted(dataCenter, factor));
                 }
             });

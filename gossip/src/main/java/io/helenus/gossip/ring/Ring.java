@@ -31,7 +31,7 @@ public final class Ring {
                 Integer other = sorted.put(token, i);
                 if (other != null) {
                     throw new IllegalArgumentException(
-                            "Token %d is owned by both %s and %s"
+                            "Token %s is owned by both %s and %s"
                                     .formatted(token, members.get(other), members.get(i)));
                 }
             }

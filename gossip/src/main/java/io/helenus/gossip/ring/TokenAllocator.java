@@ -82,11 +82,11 @@ public final class TokenAllocator {
             RandomGenerator random) {
         if (count < 1 || count > TOKENS_MAX) {
             throw new IllegalArgumentException(
-                    "num_tokens is %d, must be in 1..%d".formatted(count, TOKENS_MAX));
+                    "num_tokens is %s, must be in 1..%s".formatted(count, TOKENS_MAX));
         }
         if (factor < 1) {
             throw new IllegalArgumentException(
-                    "Replication factor to allocate tokens for is %d, must be at least 1"
+                    "Replication factor to allocate tokens for is %s, must be at least 1"
                             .formatted(factor));
         }
         return new TokenAllocator(ring, joining, count, factor, weight, random).allocate();

@@ -29,7 +29,7 @@ public record RackDcProperties(Location location, boolean preferLocal) {
     /// The file makes no sense; the message names it and the line.
     public static final class InvalidException extends RuntimeException {
         InvalidException(String file, int line, String what) {
-            super("%s, line %d: %s".formatted(file, line, what));
+            super("%s, line %s: %s".formatted(file, line, what));
         }
 
         InvalidException(String file, String what) {

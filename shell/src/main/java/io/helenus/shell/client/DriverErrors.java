@@ -90,7 +90,7 @@ public final class DriverErrors {
         return switch (root) {
             case InvalidKeyspaceException _ -> "there is no keyspace '" + target.keyspace() + "'";
             case DriverTimeoutException _ ->
-                    "no response within %d s (--connect-timeout)"
+                    "no response within %s s (--connect-timeout)"
                             .formatted(target.connectTimeout().toSeconds());
             case UnsupportedProtocolVersionException _ -> "no protocol version in common: " + text;
             case SocketException _ -> reachable(text);
@@ -144,7 +144,7 @@ public final class DriverErrors {
                                     0x1000,
                                     "Unavailable exception",
                                     "Cannot achieve consistency level " + e.getConsistencyLevel(),
-                                    "'consistency': '%s', 'required_replicas': %d, 'alive_replicas': %d"
+                                    "'consistency': '%s', 'required_replicas': %s, 'alive_replicas': %s"
                                             .formatted(
                                                     e.getConsistencyLevel(),
                                                     e.getRequired(),
@@ -178,7 +178,7 @@ public final class DriverErrors {
                     case ServerError _ -> "ServerError: " + message;
                     case ProtocolError _ -> "ProtocolException: " + message;
                     case DriverTimeoutException _ ->
-                            "OperationTimedOut: no response from %s within %d s (--request-timeout)"
+                            "OperationTimedOut: no response from %s within %s s (--request-timeout)"
                                     .formatted(target, target.requestTimeout().toSeconds());
                     case NoNodeAvailableException _ -> "NoHostAvailable: lost " + target;
                     case AllNodesFailedException e -> {
@@ -204,7 +204,7 @@ public final class DriverErrors {
 
     private static String consistency(QueryConsistencyException error, String message) {
         String info =
-                "'consistency': '%s', 'required_responses': %d, 'received_responses': %d"
+                "'consistency': '%s', 'required_responses': %s, 'received_responses': %s"
                         .formatted(
                                 error.getConsistencyLevel(),
                                 error.getBlockFor(),

@@ -228,7 +228,7 @@ public final class CommandRunner {
 
     private void showVersion(ServerInfo info) {
         output.say(
-                "[cqlsh helenus-%s | Cassandra %s | CQL spec %s | Native protocol v%d]"
+                "[cqlsh helenus-%s | Cassandra %s | CQL spec %s | Native protocol v%s]"
                         .formatted(
                                 ShellVersion.get(),
                                 info.releaseVersion(),

@@ -88,7 +88,7 @@ final class Traces {
             if (nanoTime.getAsLong() - start >= waitMax.toNanos()) {
                 output.result(
                         output.paint(
-                                "Statement trace did not complete within %d seconds; trace data may be incomplete."
+                                "Statement trace did not complete within %s seconds; trace data may be incomplete."
                                         .formatted(waitMax.toSeconds()),
                                 Paint.ERROR));
                 return page;

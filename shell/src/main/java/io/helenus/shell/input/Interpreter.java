@@ -57,7 +57,7 @@ public final class Interpreter {
     private void source(Path file) throws InterruptedException {
         if (sourceDepth == SOURCE_DEPTH_MAX) {
             output.error(
-                    "SOURCE '%s' is %d files deep: do they source each other?"
+                    "SOURCE '%s' is %s files deep: do they source each other?"
                             .formatted(file, SOURCE_DEPTH_MAX));
             return;
         }

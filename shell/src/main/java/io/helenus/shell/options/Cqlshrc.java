@@ -49,7 +49,7 @@ public final class Cqlshrc {
             int at = equals < 0 || colon >= 0 && colon < equals ? colon : equals;
             if (section == null || at <= 0) {
                 throw new IOException(
-                        "line %d is neither a [section] nor name = value".formatted(number));
+                        "line %s is neither a [section] nor name = value".formatted(number));
             }
             name = text.substring(0, at).strip().toLowerCase(Locale.ROOT);
             section.put(name, text.substring(at + 1).strip());

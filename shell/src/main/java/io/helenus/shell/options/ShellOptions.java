@@ -73,7 +73,7 @@ public record ShellOptions(
                 protocolVersion == null
                         || (protocolVersion >= PROTOCOL_VERSION_MIN
                                 && protocolVersion <= PROTOCOL_VERSION_MAX),
-                "--protocol-version is %s, must be %d to %d"
+                "--protocol-version is %s, must be %s to %s"
                         .formatted(protocolVersion, PROTOCOL_VERSION_MIN, PROTOCOL_VERSION_MAX));
         var _ = style(configuration, ZoneOffset.UTC); // says what is wrong before anything is done
         var _ = traceWait(configuration);

@@ -82,7 +82,7 @@ final class StrictReader extends Reader {
             hex.append("%02x".formatted(bytes.get(bytes.position() + i)));
         }
         return new UndecodableTextException(
-                "%d:%d: %s (byte %d) is not text in %s; set the encoding with --input-encoding"
+                "%s:%s: %s (byte %s) is not text in %s; set the encoding with --input-encoding"
                         .formatted(line, column, hex, bytesBefore + bytes.position() + 1, charset));
     }
 

@@ -56,7 +56,7 @@ public final class BlockCache {
     /// @param bytesMax 0 caches nothing; the index takes another 0.8 %
     public BlockCache(long bytesMax) {
         if (bytesMax < 0) {
-            throw new IllegalArgumentException("Block cache of %d bytes".formatted(bytesMax));
+            throw new IllegalArgumentException("Block cache of %s bytes".formatted(bytesMax));
         }
         initialBytesMax = bytesMax;
         this.bytesMax = bytesMax;

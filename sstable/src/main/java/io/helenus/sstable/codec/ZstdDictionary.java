@@ -19,7 +19,7 @@ public final class ZstdDictionary implements AutoCloseable {
     public ZstdDictionary(byte[] stored, int length, DictionaryCache cache) {
         if (!isWithinLimit(stored.length, length)) {
             throw new IllegalArgumentException(
-                    "A compression dictionary has %d bytes (%d stored), limit is %d"
+                    "A compression dictionary has %s bytes (%s stored), limit is %s"
                             .formatted(length, stored.length, BYTES_MAX));
         }
         this.stored = stored;

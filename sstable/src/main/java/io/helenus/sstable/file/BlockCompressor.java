@@ -58,7 +58,7 @@ final class BlockCompressor implements AutoCloseable {
     private int lz4(byte[] raw, int rawLength) {
         LZ4Compressor compressor = isHardlySmaller ? quick : thorough;
         if (compressor == null) {
-            throw new IllegalStateException("No codec %d".formatted(compression.codec()));
+            throw new IllegalStateException("No codec %s".formatted(compression.codec()));
         }
         ensure(compressor.maxCompressedLength(rawLength));
         return compressor.compress(raw, 0, rawLength, compressed, 0, compressed.length);
@@ -98,7 +98,7 @@ final class BlockCompressor implements AutoCloseable {
                         false);
         if (Zstd.isError(length)) {
             throw new IllegalStateException(
-                    "Zstandard cannot compress %d bytes: %s"
+                    "Zstandard cannot compress %s bytes: %s"
                             .formatted(rawLength, Zstd.getErrorName(length)));
         }
         return (int) length;

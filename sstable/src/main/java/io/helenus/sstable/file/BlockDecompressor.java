@@ -83,7 +83,7 @@ final class BlockDecompressor {
             }
             default ->
                     throw new CorruptSSTableException(
-                            reader.path(), offset, "codec %d is unknown".formatted(codec));
+                            reader.path(), offset, "codec %s is unknown".formatted(codec));
         }
         if (got != rawLength) {
             throw new CorruptSSTableException(

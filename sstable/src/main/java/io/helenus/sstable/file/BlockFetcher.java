@@ -220,7 +220,7 @@ final class BlockFetcher {
             throw new CorruptSSTableException(
                     reader.path(),
                     offset,
-                    "block of %d bytes in a file of %d".formatted(fileLength, reader.fileBytes()));
+                    "block of %s bytes in a file of %s".formatted(fileLength, reader.fileBytes()));
         }
     }
 
@@ -256,7 +256,7 @@ final class BlockFetcher {
             throw new CorruptSSTableException(
                     reader.path(),
                     offset,
-                    "%d bytes before compression, %d after, codec %d"
+                    "%s bytes before compression, %s after, codec %s"
                             .formatted(rawLength, payload, codec));
         }
         reader.blockListener.accept(rawLength);
@@ -329,7 +329,7 @@ final class BlockFetcher {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "%s: reading %d bytes at %d: %s"
+                    "%s: reading %s bytes at %s: %s"
                             .formatted(reader.path(), wanted, offset, e.getMessage()),
                     e);
         }

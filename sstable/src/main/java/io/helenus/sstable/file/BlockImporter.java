@@ -34,7 +34,7 @@ public final class BlockImporter {
             int payload = end - at < FRAME_BYTES ? -1 : ByteWriter.getInt(blocks, at);
             if (payload < 0 || payload > end - at - FRAME_BYTES) {
                 throw new IllegalArgumentException(
-                        "An imported block is truncated: %d bytes remain".formatted(end - at));
+                        "An imported block is truncated: %s bytes remain".formatted(end - at));
             }
             int payloadAt = at + Integer.BYTES;
             int rawLength = ByteWriter.getInt(blocks, payloadAt + payload);
@@ -100,7 +100,7 @@ public final class BlockImporter {
 
     private static IllegalArgumentException malformed(int codec, int length, int rawLength) {
         return new IllegalArgumentException(
-                "An imported block of %d bytes and codec %d does not decode to %d bytes"
+                "An imported block of %s bytes and codec %s does not decode to %s bytes"
                         .formatted(length, codec, rawLength));
     }
 }

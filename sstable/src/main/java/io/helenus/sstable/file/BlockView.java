@@ -66,7 +66,7 @@ final class BlockView {
         long tables = prefixLength + restartBytes * restartCount + TAIL_BYTES;
         if (restartCount == 0 || tables >= length) {
             this.reader = null;
-            String what = "%d restarts in a block of %d bytes".formatted(restartCount, length);
+            String what = "%s restarts in a block of %s bytes".formatted(restartCount, length);
             throw reader == null
                     ? new IllegalArgumentException("An imported block is malformed: " + what)
                     : new CorruptSSTableException(reader.path(), offset, what);
@@ -155,6 +155,6 @@ final class BlockView {
             throw new IllegalArgumentException("A block has a malformed item at " + itemOffset);
         }
         return new CorruptSSTableException(
-                known.path(), offset, "item at %d of the block".formatted(itemOffset));
+                known.path(), offset, "item at %s of the block".formatted(itemOffset));
     }
 }

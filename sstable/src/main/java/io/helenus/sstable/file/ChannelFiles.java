@@ -101,7 +101,7 @@ public final class ChannelFiles implements SSTableFiles {
                 } catch (ClosedByInterruptException e) {
                     InterruptedIOException interrupted =
                             new InterruptedIOException(
-                                    "%s: interrupted while reading at %d"
+                                    "%s: interrupted while reading at %s"
                                             .formatted(path, position));
                     interrupted.initCause(e);
                     throw interrupted;

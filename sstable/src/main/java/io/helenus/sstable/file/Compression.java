@@ -73,7 +73,7 @@ public final class Compression {
     public static Compression lz4High(int level) {
         if (level < LZ4_HIGH_LEVEL_MIN || level > LZ4_HIGH_LEVEL_MAX) {
             throw new IllegalArgumentException(
-                    "LZ4 level is %d, must be from %d to %d"
+                    "LZ4 level is %s, must be from %s to %s"
                             .formatted(level, LZ4_HIGH_LEVEL_MIN, LZ4_HIGH_LEVEL_MAX));
         }
         return new Compression(SSTableFormat.CODEC_LZ4, bestFactory(), level, RATIO_MIN);
@@ -94,7 +94,7 @@ public final class Compression {
     public static Compression zstd(int level) {
         if (level < ZSTD_LEVEL_MIN || level > ZSTD_LEVEL_MAX) {
             throw new IllegalArgumentException(
-                    "Zstandard level is %d, must be from %d to %d"
+                    "Zstandard level is %s, must be from %s to %s"
                             .formatted(level, ZSTD_LEVEL_MIN, ZSTD_LEVEL_MAX));
         }
         return new Compression(SSTableFormat.CODEC_ZSTD, null, level, RATIO_MIN);

@@ -18,7 +18,7 @@ public final class CorruptSSTableException extends RuntimeException {
 
     public CorruptSSTableException(
             Path file, long offset, String what, long actual, long expected) {
-        this(file, offset, "%s is %d, expected %d".formatted(what, actual, expected));
+        this(file, offset, "%s is %s, expected %s".formatted(what, actual, expected));
     }
 
     static CorruptSSTableException checksum(Path file, long offset, int actual, int expected) {

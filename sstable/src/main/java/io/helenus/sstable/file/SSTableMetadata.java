@@ -55,7 +55,7 @@ public final class SSTableMetadata {
                     new CorruptSSTableException(
                             file,
                             sectionOffset,
-                            "statistics of %d bytes do not parse".formatted(encoded.length));
+                            "statistics of %s bytes do not parse".formatted(encoded.length));
             corrupt.initCause(e);
             throw corrupt;
         }
@@ -274,8 +274,8 @@ public final class SSTableMetadata {
 
     @Override
     public String toString() {
-        return ("%d partitions, %d rows, %d static rows, %d elements, %d cells, %d tombstones,"
-                        + " %d boundaries, timestamps %s to %s, keys %s to %s")
+        return ("%s partitions, %s rows, %s static rows, %s elements, %s cells, %s tombstones,"
+                        + " %s boundaries, timestamps %s to %s, keys %s to %s")
                 .formatted(
                         partitions(),
                         rows(),

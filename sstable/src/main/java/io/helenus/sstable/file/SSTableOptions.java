@@ -95,7 +95,7 @@ public record SSTableOptions(
     private static void check(String name, int value, int min, int max) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(
-                    "%s is %d, must be from %d to %d".formatted(name, value, min, max));
+                    "%s is %s, must be from %s to %s".formatted(name, value, min, max));
         }
     }
 }

@@ -100,7 +100,7 @@ public final class SSTableReader implements AutoCloseable {
         int ends = SSTableFormat.HEADER_BYTES + SSTableFormat.FOOTER_BYTES;
         if (fileBytes < ends) {
             throw new CorruptSSTableException(
-                    path(), 0, "the file has %d bytes, at least %d".formatted(fileBytes, ends));
+                    path(), 0, "the file has %s bytes, at least %s".formatted(fileBytes, ends));
         }
         checkHeader();
         byte[] footer = readFooter();
@@ -119,7 +119,7 @@ public final class SSTableReader implements AutoCloseable {
             throw new CorruptSSTableException(
                     path(),
                     footerOffset(),
-                    "sections at %d, %d and %d do not follow each other"
+                    "sections at %s, %s and %s do not follow each other"
                             .formatted(rootOffset, schemaOffset, statisticsOffset));
         }
         BlockFetcher fetcher = new BlockFetcher();

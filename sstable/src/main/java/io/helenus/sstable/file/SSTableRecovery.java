@@ -505,7 +505,7 @@ public final class SSTableRecovery {
         damage.add(
                 new SSTableVerifier.Damage(
                         from,
-                        "%s: no data can be read from offset %d to %d".formatted(path, from, to),
+                        "%s: no data can be read from offset %s to %s".formatted(path, from, to),
                         lastKey,
                         toKey));
         return true;

@@ -265,7 +265,7 @@ public final class SSTableVerifier {
                 if (data.shared != 0
                         || data.view.boundaryBefore(restarts) != lastBoundary
                         || data.view.hint(restarts) != hintOfItem()) {
-                    throw corrupt(offset, "restart %d of the block".formatted(restarts));
+                    throw corrupt(offset, "restart %s of the block".formatted(restarts));
                 }
                 restarts++;
             }
@@ -283,7 +283,7 @@ public final class SSTableVerifier {
             itemAt = data.nextItemAt();
         }
         if (first || restarts != data.view.restartCount) {
-            throw corrupt(offset, "%d restarts were found".formatted(restarts));
+            throw corrupt(offset, "%s restarts were found".formatted(restarts));
         }
         if (nextSeparator != null && compareLast(nextSeparator) >= 0) {
             throw corrupt(offset, "the block goes beyond the next separator");

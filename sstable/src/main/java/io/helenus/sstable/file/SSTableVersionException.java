@@ -6,7 +6,7 @@ import java.nio.file.Path;
 public final class SSTableVersionException extends RuntimeException {
     public SSTableVersionException(Path file, int version, int versionMax) {
         super(
-                "%s is of a newer version %s, this build reads up to %d"
+                "%s is of a newer version %s, this build reads up to %s"
                         .formatted(file, Integer.toUnsignedString(version), versionMax));
     }
 }

@@ -97,7 +97,7 @@ public final class SSTableWriter implements AutoCloseable {
     private byte[] checked(byte[] header) {
         if (header.length > SSTableFormat.SCHEMA_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "%s: schema header is %d bytes, limit is %d"
+                    "%s: schema header is %s bytes, limit is %s"
                             .formatted(file.path(), header.length, SSTableFormat.SCHEMA_BYTES_MAX));
         }
         return header.clone();
@@ -129,7 +129,7 @@ public final class SSTableWriter implements AutoCloseable {
                 };
         if (valueLength > SSTableFormat.VALUE_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "%s: value is %d bytes, limit is %d"
+                    "%s: value is %s bytes, limit is %s"
                             .formatted(file.path(), valueLength, SSTableFormat.VALUE_BYTES_MAX));
         }
         item(code, key, keyOffset, keyLength, value, valueOffset, valueLength);
@@ -151,7 +151,7 @@ public final class SSTableWriter implements AutoCloseable {
         begin();
         if (!isInForce(beforeTimestamp, beforeDeletionTime)) {
             throw new IllegalArgumentException(
-                    "%s: boundary %s follows deletion %d/%d, but %d/%d is in force"
+                    "%s: boundary %s follows deletion %s/%s, but %s/%s is in force"
                             .formatted(
                                     file.path(),
                                     SSTableFormat.hex(key, keyOffset, keyLength),
@@ -209,7 +209,7 @@ public final class SSTableWriter implements AutoCloseable {
             }
             if (!isInForce(cursor.beforeTimestamp(), cursor.beforeDeletionTime())) {
                 throw new IllegalArgumentException(
-                        "%s: key %s lies in deletion %d/%d, but no boundary led there from %d/%d"
+                        "%s: key %s lies in deletion %s/%s, but no boundary led there from %s/%s"
                                 .formatted(
                                         file.path(),
                                         SSTableFormat.hex(
@@ -340,7 +340,7 @@ public final class SSTableWriter implements AutoCloseable {
         }
         if (deletionTimestamp != RowCursor.NO_DELETION) {
             throw new IllegalStateException(
-                    "%s: deletion %d is still in force at the end"
+                    "%s: deletion %s is still in force at the end"
                             .formatted(file.path(), deletionTimestamp));
         }
         if (sampler != null) {
@@ -422,7 +422,7 @@ public final class SSTableWriter implements AutoCloseable {
             throws IOException {
         if (keyLength > SSTableFormat.KEY_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "%s: key is %d bytes, limit is %d"
+                    "%s: key is %s bytes, limit is %s"
                             .formatted(file.path(), keyLength, SSTableFormat.KEY_BYTES_MAX));
         }
         if (sampler != null && !sampler.canSample((long) block.size() + keyLength + valueLength)) {
@@ -478,13 +478,13 @@ public final class SSTableWriter implements AutoCloseable {
         if (length <= RowKeys.PARTITION_KEY_OFFSET
                 || length <= RowKeys.partitionLength(key, offset)) {
             throw new IllegalArgumentException(
-                    "%s: key %s of %d bytes is no row key"
+                    "%s: key %s of %s bytes is no row key"
                             .formatted(
                                     file.path(), SSTableFormat.hex(key, offset, length), length));
         }
         if (deletionTimestamp != RowCursor.NO_DELETION) {
             throw new IllegalArgumentException(
-                    "%s: key %s begins a partition, but deletion %d of the one before is in force"
+                    "%s: key %s begins a partition, but deletion %s of the one before is in force"
                             .formatted(
                                     file.path(),
                                     SSTableFormat.hex(key, offset, length),

@@ -83,7 +83,7 @@ final class StatisticsCollector {
         }
         if (at != end) {
             throw new IllegalArgumentException(
-                    "Value of %d bytes of key %s is malformed"
+                    "Value of %s bytes of key %s is malformed"
                             .formatted(valueLength, SSTableFormat.hex(key, keyOffset, keyLength)));
         }
         key(key, keyOffset, keyLength);

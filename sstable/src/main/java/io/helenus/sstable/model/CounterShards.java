@@ -109,7 +109,7 @@ public final class CounterShards {
     static @Nullable String wrongWith(byte[] array, CellView cell, boolean mayBeAddition) {
         int bytes = cell.end - cell.valueOffset;
         if (cell.expires() || !isWhole(bytes)) {
-            return "a counter of %d bytes%s"
+            return "a counter of %s bytes%s"
                     .formatted(bytes, cell.expires() ? ", which expires" : "");
         }
         long total = 0;

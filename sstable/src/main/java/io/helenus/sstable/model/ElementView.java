@@ -15,7 +15,7 @@ public final class ElementView {
         columnDeletion = flags == Cells.COLUMN_DELETION;
         if (!columnDeletion && flags != Cells.ELEMENT) {
             throw new IllegalArgumentException(
-                    "Entry at %d of %d bytes has flags 0x%02x: not an element"
+                    "Entry at %s of %s bytes has flags 0x%02x: not an element"
                             .formatted(offset, length, flags));
         }
         int at = offset + 1;

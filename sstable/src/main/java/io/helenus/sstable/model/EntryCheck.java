@@ -27,7 +27,7 @@ public final class EntryCheck {
         try {
             int end = offset + length;
             int read = array[offset] < 0 ? suffixed(array, offset, end) : row(array, offset, end);
-            return read == end ? null : "it has %d bytes and ends at %d".formatted(length, read);
+            return read == end ? null : "it has %s bytes and ends at %s".formatted(length, read);
         } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException e) {
             return String.valueOf(e.getMessage());
         }
@@ -40,7 +40,7 @@ public final class EntryCheck {
         while (read > offset && read <= end && row.nextCell()) {
             if (row.cell().columnId <= column || row.cell().valueLength < 0) {
                 throw new IllegalArgumentException(
-                        "cell of column %d after %d".formatted(row.cell().columnId, column));
+                        "cell of column %s after %s".formatted(row.cell().columnId, column));
             }
             column = row.cell().columnId;
             check(array, row.cell(), true);
@@ -61,13 +61,13 @@ public final class EntryCheck {
         }
         int read = cell.read(array, next, 0);
         if (cell.valueLength < 0) {
-            throw new IllegalArgumentException("a value of %d bytes".formatted(cell.valueLength));
+            throw new IllegalArgumentException("a value of %s bytes".formatted(cell.valueLength));
         }
         check(array, cell, false);
         if (read < end && !cell.isTombstone()) {
             int length = (int) Cells.varint(array, read);
             if (length <= 0) {
-                throw new IllegalArgumentException("a spelling of %d bytes".formatted(length));
+                throw new IllegalArgumentException("a spelling of %s bytes".formatted(length));
             }
             return read + Cells.varintLength(array, read) + length;
         }

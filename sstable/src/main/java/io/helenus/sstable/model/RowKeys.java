@@ -39,7 +39,7 @@ public final class RowKeys {
             ByteWriter out, long token, byte[] partitionKey, int offset, int length) {
         if (length > PARTITION_KEY_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "Partition key is %d bytes, limit is %d"
+                    "Partition key is %s bytes, limit is %s"
                             .formatted(length, PARTITION_KEY_BYTES_MAX));
         }
         out.writeLong(token ^ Long.MIN_VALUE);

@@ -33,7 +33,7 @@ public final class RowView {
         flags = array[next++];
         if (flags < 0) {
             throw new IllegalArgumentException(
-                    "Entry at %d has flags 0x%02x: not a row".formatted(offset, flags & 0xff));
+                    "Entry at %s has flags 0x%02x: not a row".formatted(offset, flags & 0xff));
         }
         timestamp = ByteWriter.getLong(array, next);
         next += Long.BYTES;

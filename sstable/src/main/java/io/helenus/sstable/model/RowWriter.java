@@ -217,7 +217,7 @@ public final class RowWriter {
     private void cellHeader(int columnId, int flags, long timestamp) {
         if (columnId <= lastColumnId) {
             throw new IllegalArgumentException(
-                    "Column id %d comes after %d: cells ascend by column id"
+                    "Column id %s comes after %s: cells ascend by column id"
                             .formatted(columnId, lastColumnId));
         }
         lastColumnId = columnId;

@@ -133,7 +133,7 @@ final class ChildProcess {
         } catch (TimeoutException e) {
             process.destroyForcibly();
             throw new IllegalStateException(
-                    "The Helenus process did not respond to %s within %d s, and was killed"
+                    "The Helenus process did not respond to %s within %s s, and was killed"
                             .formatted(operation, REQUEST_SECONDS),
                     e);
         }

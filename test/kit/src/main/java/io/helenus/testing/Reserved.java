@@ -45,7 +45,7 @@ public final class Reserved {
                 }
             }
         }
-        throw new IOException("No port from %d on is free".formatted(FIRST_PORT));
+        throw new IOException("No port from %s on is free".formatted(FIRST_PORT));
     }
 
     /// A loopback network such as `127.8.3.` that no other test gets while this JVM lives, for nodes that use the
@@ -56,13 +56,13 @@ public final class Reserved {
                 FileLock lock = file().tryLock(FIRST_NETWORK_BYTE + ++nextNetwork, 1, false);
                 if (lock != null) {
                     HELD.add(lock);
-                    return "127.8.%d.".formatted(nextNetwork);
+                    return "127.8.%s.".formatted(nextNetwork);
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        throw new IllegalStateException("All %d networks are reserved".formatted(NETWORKS));
+        throw new IllegalStateException("All %s networks are reserved".formatted(NETWORKS));
     }
 
     /// Whether a server can listen on the addresses of a [#network]. macOS has only 127.0.0.1.

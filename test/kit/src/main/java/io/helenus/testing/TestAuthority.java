@@ -19,6 +19,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Locale;
 import javax.security.auth.x500.X500Principal;
 
 /// A certificate authority for tests, which writes PEM files. It encodes certificates itself, because most modules
@@ -152,7 +153,7 @@ public final class TestAuthority {
     }
 
     private static byte[] time(Instant instant) {
-        DateTimeFormatter format = DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'");
+        DateTimeFormatter format = DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'", Locale.ROOT);
         return der(0x17, ascii(format.format(instant.atOffset(ZoneOffset.UTC))));
     }
 

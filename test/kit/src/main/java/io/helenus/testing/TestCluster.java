@@ -148,7 +148,7 @@ public final class TestCluster<N extends AutoCloseable> implements AutoCloseable
                 long waited = System.nanoTime() - begin;
                 if (waited > WAIT_MAX.toNanos()) {
                     throw new AssertionError(
-                            "Timed out on node %d waiting until %s".formatted(number, what));
+                            "Timed out on node %s waiting until %s".formatted(number, what));
                 }
                 // Most waits are short; the long ones should not keep a core busy.
                 LockSupport.parkNanos(
@@ -167,7 +167,7 @@ public final class TestCluster<N extends AutoCloseable> implements AutoCloseable
     /// Matches text, because this class is also compiled in modules that have no JSON parser.
     private static long countUp(InetSocketAddress admin) {
         String url =
-                "http://%s:%d/v1/status"
+                "http://%s:%s/v1/status"
                         .formatted(admin.getAddress().getHostAddress(), admin.getPort());
         try {
             URLConnection connection = URI.create(url).toURL().openConnection();

@@ -9,5 +9,8 @@ final class ArchitectureTest {
     final class Directions extends ModuleDirections {}
 
     @Nested
+    final class Defaults extends HostDefaults {}
+
+    @Nested
     final class World extends InjectedWorld {}
 }

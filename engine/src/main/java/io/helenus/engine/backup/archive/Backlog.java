@@ -79,7 +79,7 @@ final class Backlog {
                         files.usableBytes(log.options().directory()));
         long limit = Math.min(bytesMax, Math.max(free, LIMIT_BYTES_MIN));
         String cause =
-                "the backlog exceeded %s (%d bytes) while the store was slow or unreachable"
+                "the backlog exceeded %s (%s bytes) while the store was slow or unreachable"
                         .formatted(
                                 limit == bytesMax ? "archive_max_backlog" : "the free disk space",
                                 limit);

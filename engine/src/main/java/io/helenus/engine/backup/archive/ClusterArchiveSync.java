@@ -101,7 +101,7 @@ public final class ClusterArchiveSync {
                 () ->
                         problem.complete(
                                 Optional.of(
-                                        "its uploads take more than %d seconds"
+                                        "its uploads take more than %s seconds"
                                                 .formatted(
                                                         TimeUnit.NANOSECONDS.toSeconds(
                                                                 TIMEOUT_NANOS)))));

@@ -84,7 +84,7 @@ public record SSTableMover(
                     long free = sstable.table().usableBytes();
                     if (free - object.bytes() < freeBytesMin) {
                         throw new IOException(
-                                "it needs %d bytes; %d are free, and min_free_space_per_drive reserves %d"
+                                "it needs %s bytes; %s are free, and min_free_space_per_drive reserves %s"
                                         .formatted(object.bytes(), free, freeBytesMin));
                     }
                     objects.download(object, files, target, listener);

@@ -42,7 +42,7 @@ final class GarbageCollector {
             sweep();
             if (garbage.size() == before) {
                 throw new ObjectStoreException(
-                        "Garbage collection in %s deleted nothing: reading the references took over %d min"
+                        "Garbage collection in %s deleted nothing: reading the references took over %s min"
                                 .formatted(store.location(), Sweeps.LEASE.toMinutes()));
             }
         }

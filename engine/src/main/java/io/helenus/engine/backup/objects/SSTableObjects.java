@@ -138,7 +138,7 @@ public final class SSTableObjects {
             throw new DamagedObjectException(
                     store,
                     object.key(),
-                    "it has %d bytes instead of %d".formatted(bytes, object.bytes()));
+                    "it has %s bytes instead of %s".formatted(bytes, object.bytes()));
         }
     }
 

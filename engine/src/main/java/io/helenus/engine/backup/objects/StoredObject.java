@@ -14,7 +14,7 @@ public record StoredObject(String sha256, long bytes) {
     public StoredObject {
         if (!isHash(sha256) || bytes < 0) {
             throw new IllegalArgumentException(
-                    "Invalid object: SHA-256 '%s', %d bytes".formatted(sha256, bytes));
+                    "Invalid object: SHA-256 '%s', %s bytes".formatted(sha256, bytes));
         }
     }
 

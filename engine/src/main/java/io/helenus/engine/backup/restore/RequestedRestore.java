@@ -43,13 +43,13 @@ record RequestedRestore(RestoreEnvironment environment, RestoreRequest request, 
         ClusterState cluster = environment.metadata().state();
         if (cluster.featureLevel() < FeatureLevel.SIX) {
             throw CqlException.invalid(
-                    "This restore requires feature level %d, but the cluster is at level %d: upgrade all nodes first"
+                    "This restore requires feature level %s, but the cluster is at level %s: upgrade all nodes first"
                             .formatted(FeatureLevel.SIX, cluster.featureLevel()));
         }
         if (request.keys().size() > RestoreKeys.KEYS_MAX
                 || request.keys().stream().anyMatch(key -> key.length != MasterKey.BYTES)) {
             throw CqlException.invalid(
-                    "A restore takes at most %d keys, each of %d bytes"
+                    "A restore takes at most %s keys, each of %s bytes"
                             .formatted(RestoreKeys.KEYS_MAX, MasterKey.BYTES));
         }
         RestoreSource source = resolve(cluster);

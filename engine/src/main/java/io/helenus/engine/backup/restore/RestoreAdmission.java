@@ -122,7 +122,7 @@ record RestoreAdmission(
         if (seconds >= graceSeconds && hasRows(target)) {
             throw refusal(
                     target,
-                    ("rows that were deleted in the last %d s would return, because its gc_grace_seconds is %d and"
+                    ("rows that were deleted in the last %s s would return, because its gc_grace_seconds is %s and"
                                     + " their tombstones may have been purged")
                             .formatted(seconds, graceSeconds));
         }

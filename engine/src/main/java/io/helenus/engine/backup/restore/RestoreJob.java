@@ -183,7 +183,7 @@ final class RestoreJob {
                 }
                 long failingNanos = environment.nanoTime() - failingSince;
                 if (failingNanos > RETRY_LIMIT.toNanos()) {
-                    return "No progress for %d min: %s"
+                    return "No progress for %s min: %s"
                             .formatted(RETRY_LIMIT.toMinutes(), e.getMessage());
                 }
                 pauseAfter(e, failingNanos);

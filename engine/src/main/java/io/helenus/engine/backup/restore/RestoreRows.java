@@ -59,7 +59,7 @@ public final class RestoreRows {
         if (!windowReads.tryAcquire()) {
             throw new CqlException(
                     ErrorCode.OVERLOADED,
-                    "%d reads of system_views.restorable_windows are already waiting for backup_location"
+                    "%s reads of system_views.restorable_windows are already waiting for backup_location"
                             .formatted(WINDOW_READS_MAX));
         }
         try {

@@ -114,7 +114,7 @@ public final class RestoreService implements TableRestorer {
             return CompletableFuture.failedStage(
                     new CqlException(
                             ErrorCode.OVERLOADED,
-                            "This node is already executing %d RESTORE TABLE statements"
+                            "This node is already executing %s RESTORE TABLE statements"
                                     .formatted(STATEMENTS_MAX)));
         }
         RestoreStart start = new RestoreStart(environment, statement, client, waiter);

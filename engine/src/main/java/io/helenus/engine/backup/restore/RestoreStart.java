@@ -83,7 +83,7 @@ record RestoreStart(
         int level = environment.metadata().state().featureLevel();
         if (level < FeatureLevel.FOUR) {
             throw CqlException.invalid(
-                    "RESTORE TABLE requires feature level %d, but the cluster is at level %d: upgrade all nodes first"
+                    "RESTORE TABLE requires feature level %s, but the cluster is at level %s: upgrade all nodes first"
                             .formatted(FeatureLevel.FOUR, level));
         }
     }

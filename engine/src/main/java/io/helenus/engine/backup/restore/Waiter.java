@@ -39,7 +39,7 @@ final class Waiter {
         CompletableFuture<T> future = stage.toCompletableFuture();
         if (!isDoneWithin(future, limit)) {
             throw new TransientException(
-                    "%s timed out after %d s".formatted(what, limit.toSeconds()), null);
+                    "%s timed out after %s s".formatted(what, limit.toSeconds()), null);
         }
         if (!future.isCompletedExceptionally()) {
             return future.resultNow();

@@ -121,7 +121,7 @@ public final class Agreement {
         state = replay.state();
         if (state == null) {
             throw new ClusterFormatException(
-                    0, "there is no state in %d records".formatted(records.size()));
+                    0, "there is no state in %s records".formatted(records.size()));
         }
         entriesInFile = replay.entries();
         begin(nowNanos);

@@ -131,7 +131,7 @@ public final class AgreementCodec {
         in.expectAtMost(MESSAGE_BYTES_MAX);
         int version = in.u8("the version");
         if (version < VERSION_WITHOUT_HASH || version > VERSION) {
-            throw in.wrong("ends version %d, known here is %d".formatted(version, VERSION));
+            throw in.wrong("ends version %s, known here is %s".formatted(version, VERSION));
         }
         int kind = in.u8("the kind");
         UUID clusterId = in.uuid("a cluster's id");
@@ -142,7 +142,7 @@ public final class AgreementCodec {
         }
         UUID hash = version > VERSION_WITHOUT_HASH ? in.uuid("the sender's hash") : NONE;
         if (version == VERSION_WITHOUT_HASH && kind > KIND_MAX_WITHOUT_HASH) {
-            throw in.wrong("ends kind %d, which version %d does not have".formatted(kind, version));
+            throw in.wrong("ends kind %s, which version %s does not have".formatted(kind, version));
         }
         Body body = body(in, kind);
         in.expectEnd();
@@ -186,7 +186,7 @@ public final class AgreementCodec {
             case 11 -> new Probe();
             case 12 -> new Checkpoint(in.i64("an epoch"), in.uuid("a hash"));
             case 13 -> new Expelled();
-            default -> throw in.wrong("ends kind %d, known are 1 to 13".formatted(kind));
+            default -> throw in.wrong("ends kind %s, known are 1 to 13".formatted(kind));
         };
     }
 }

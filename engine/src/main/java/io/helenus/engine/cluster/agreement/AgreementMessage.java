@@ -83,7 +83,7 @@ public record AgreementMessage(
     @Override
     public String toString() {
         return body instanceof Snapshot(ByteBuffer state)
-                ? "Snapshot[%d bytes] at %d".formatted(state.remaining(), epoch)
+                ? "Snapshot[%s bytes] at %s".formatted(state.remaining(), epoch)
                 : body + " at " + epoch;
     }
 }

@@ -50,7 +50,7 @@ public sealed interface AgreementRecord {
                             new Accepted(new AcceptedProposal(Ballot.read(in), in.entry()));
                     case DECIDED -> new Decided(in.entry());
                     default ->
-                            throw in.wrong("ends record kind %d, known are 1 to 4".formatted(kind));
+                            throw in.wrong("ends record kind %s, known are 1 to 4".formatted(kind));
                 };
         in.expectEnd();
         return record;

@@ -92,7 +92,7 @@ final class AgreementReplay {
 
     private static ClusterFormatException outOfOrder(long next, AgreementRecord record) {
         return new ClusterFormatException(
-                0, "begins a record where epoch %d is next: %s".formatted(next, record));
+                0, "begins a record where epoch %s is next: %s".formatted(next, record));
     }
 
     private void apply(ClusterState before, LogEntry entry) {

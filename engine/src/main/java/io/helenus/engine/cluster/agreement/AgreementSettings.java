@@ -55,7 +55,7 @@ public record AgreementSettings(
         atLeast("proposalsMax", proposalsMax, 1);
         if (entriesPerMessage > AgreementCodec.ENTRIES_MAX) {
             throw new IllegalArgumentException(
-                    "entriesPerMessage is %d, must be at most %d"
+                    "entriesPerMessage is %s, must be at most %s"
                             .formatted(entriesPerMessage, AgreementCodec.ENTRIES_MAX));
         }
     }
@@ -81,7 +81,7 @@ public record AgreementSettings(
     private static void atLeast(String name, long value, long min) {
         if (value < min) {
             throw new IllegalArgumentException(
-                    "%s is %d, must be at least %d".formatted(name, value, min));
+                    "%s is %s, must be at least %s".formatted(name, value, min));
         }
     }
 }

@@ -80,7 +80,7 @@ final class ForkDetector {
         deadlineNanos = node.now() + settings.proposalTimeoutNanos();
         probeAtNanos = node.now();
         String text =
-                "The metadata log of node %s differs from this node's at epoch %d; ignoring its metadata messages"
+                "The metadata log of node %s differs from this node's at epoch %s; ignoring its metadata messages"
                         .formatted(from, epoch);
         node.emit(new AgreementEffect.Warned(from, text));
     }
@@ -144,7 +144,7 @@ final class ForkDetector {
         if (2 * diverged.size() < all.size() && nowNanos - deadlineNanos < 0) {
             return null;
         }
-        return ("The metadata log has forked: at epoch %d it differs from that of %s, and only %d of %d nodes"
+        return ("The metadata log has forked: at epoch %s it differs from that of %s, and only %s of %s nodes"
                         + " confirmed this node's log. A metadata member was probably restored from an old copy;"
                         + " see \"A forked metadata log\" in manual/operate/snapshots.md")
                 .formatted(forkEpoch, diverged.values(), agreeing, all.size());

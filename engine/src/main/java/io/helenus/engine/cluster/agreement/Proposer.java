@@ -148,7 +148,7 @@ final class Proposer {
             node.answerNow(id, proposal.undecided(halted, List.of()));
         } else if (proposals.size() == settings.proposalsMax()) {
             String why =
-                    "%d proposals are already pending on this node".formatted(proposals.size());
+                    "%s proposals are already pending on this node".formatted(proposals.size());
             node.answerNow(id, proposal.undecided(why, List.of()));
         } else {
             proposals.addLast(proposal);
@@ -223,7 +223,7 @@ final class Proposer {
             byte[] bytes = ClusterCodec.encode(transformation);
             if (bytes.length > ClusterCodec.TRANSFORMATION_BYTES_MAX) {
                 throw new IllegalArgumentException(
-                        "The change takes %d bytes, the limit is %d"
+                        "The change takes %s bytes, the limit is %s"
                                 .formatted(bytes.length, ClusterCodec.TRANSFORMATION_BYTES_MAX));
             }
             LogEntry entry =
@@ -385,7 +385,7 @@ final class Proposer {
                 finish(proposal, new Outcome.Committed(epoch, after));
             } else if (proposal.entry != null && skipped > ClusterState.RECENT_MAX) {
                 String why =
-                        "this node was %d epochs behind and cannot tell whether the proposal was committed"
+                        "this node was %s epochs behind and cannot tell whether the proposal was committed"
                                 .formatted(skipped);
                 finish(proposal, new Outcome.Unknown(why, List.of()));
             }
@@ -420,7 +420,7 @@ final class Proposer {
         Attempt present = attempt;
         List<ClusterNode> silent = present == null ? List.of() : silent(present);
         String why =
-                "%d of %d metadata members have to agree: %s"
+                "%s of %s metadata members have to agree: %s"
                         .formatted(
                                 state.members().size() / 2 + 1,
                                 state.members().size(),
@@ -445,10 +445,10 @@ final class Proposer {
     private String missing(@Nullable Attempt present, List<ClusterNode> silent) {
         long millis = settings.proposalTimeoutNanos() / NANOS_PER_MILLI;
         if (silent.isEmpty()) {
-            return "contention with other proposals for %d ms".formatted(millis);
+            return "contention with other proposals for %s ms".formatted(millis);
         }
         String text =
-                "no response within %d ms from %s"
+                "no response within %s ms from %s"
                         .formatted(
                                 millis,
                                 silent.stream()

@@ -13,7 +13,7 @@ public record Cidr(InetAddress network, int prefixLength) implements Comparable<
         int bits = network.getAddress().length * Byte.SIZE;
         if (prefixLength < 0 || prefixLength > bits) {
             throw new IllegalArgumentException(
-                    "Invalid netmask %d for IP %s: the limit is %d"
+                    "Invalid netmask %s for IP %s: the limit is %s"
                             .formatted(prefixLength, network.getHostAddress(), bits));
         }
         network = masked(network, prefixLength);

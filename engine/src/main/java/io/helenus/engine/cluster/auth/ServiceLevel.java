@@ -42,7 +42,7 @@ public record ServiceLevel(
     public ServiceLevel {
         if (id < 1 || id > ID_MAX || shares < 1 || shares > SHARES_MAX) {
             throw new IllegalArgumentException(
-                    "Service level %s has id %d and %d shares".formatted(name, id, shares));
+                    "Service level %s has id %s and %s shares".formatted(name, id, shares));
         }
     }
 

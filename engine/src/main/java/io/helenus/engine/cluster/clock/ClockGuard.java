@@ -112,7 +112,7 @@ public final class ClockGuard {
     }
 
     private static String describe(long skewMicros) {
-        return "its clock is %d s %s the cluster's, the limit is %d s"
+        return "its clock is %s s %s the cluster's, the limit is %s s"
                 .formatted(
                         Math.round((double) Math.abs(skewMicros) / MICROS_PER_SECOND),
                         skewMicros > 0 ? "ahead of" : "behind",

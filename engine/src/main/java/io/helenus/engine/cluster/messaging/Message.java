@@ -54,12 +54,12 @@ public record Message(
     public Message {
         if (version < MessagingVersion.OLDEST || version > MessagingVersion.CURRENT) {
             throw new IllegalArgumentException(
-                    "Message version is %d, must be from %d to %d"
+                    "Message version is %s, must be from %s to %s"
                             .formatted(version, MessagingVersion.OLDEST, MessagingVersion.CURRENT));
         }
         boolean answerable = kind != Kind.ONE_WAY;
         if (answerable != (id != 0)) {
-            throw new IllegalArgumentException("Message %s has id %d".formatted(kind, id));
+            throw new IllegalArgumentException("Message %s has id %s".formatted(kind, id));
         }
         if (route != null && kind != Kind.REQUEST) {
             throw new IllegalArgumentException("Message %s has a route".formatted(kind));

@@ -34,7 +34,7 @@ public final class MessagingVersion {
 
     /// Why a message is not sent on a connection that has negotiated an older version.
     public static String tooNew(Message message, int negotiated) {
-        return "%s is encoded for internode version %d, but the peer supports only version %d"
+        return "%s is encoded for internode version %s, but the peer supports only version %s"
                 .formatted(message.verb(), message.version(), negotiated);
     }
 }

@@ -297,7 +297,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     public void fail(Endpoint to, Message request, int code, String text) {
         if (code < RemoteFailure.OWN_MIN || code > RemoteFailure.CODE_MAX) {
             throw new IllegalArgumentException(
-                    "Code is %d, must be from %d to %d"
+                    "Code is %s, must be from %s to %s"
                             .formatted(code, RemoteFailure.OWN_MIN, RemoteFailure.CODE_MAX));
         }
         failWith(to, request, code, text);

@@ -26,7 +26,7 @@ public sealed interface Route {
             nodes = List.copyOf(nodes);
             if (nodes.isEmpty() || nodes.size() > NODES_MAX) {
                 throw new IllegalArgumentException(
-                        "A message is forwarded to %d nodes, must be from 1 to %d"
+                        "A message is forwarded to %s nodes, must be from 1 to %s"
                                 .formatted(nodes.size(), NODES_MAX));
             }
         }
@@ -107,7 +107,7 @@ public sealed interface Route {
                     Endpoint.ipv6(in.getLong(), in.getLong(), Short.toUnsignedInt(in.getShort()));
             default ->
                     throw new MessagingFormatException(
-                            "a route with an address of %d bytes".formatted(length));
+                            "a route with an address of %s bytes".formatted(length));
         };
     }
 }

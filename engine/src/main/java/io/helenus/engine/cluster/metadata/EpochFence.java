@@ -71,7 +71,7 @@ public final class EpochFence {
         if (isRaised()) {
             throw new CqlException(
                     ErrorCode.IS_BOOTSTRAPPING,
-                    "This node does not coordinate requests: it is at metadata epoch %d, and is fenced until it reaches epoch %d. Use another node"
+                    "This node does not coordinate requests: it is at metadata epoch %s, and is fenced until it reaches epoch %s. Use another node"
                             .formatted(appliedEpoch.getAsLong(), requiredEpoch));
         }
     }

@@ -32,7 +32,7 @@ final class EpochWaiters {
     /// Fails and removes a waiter, unless it is complete.
     void timeOut(long epoch, long appliedEpoch, CompletableFuture<ClusterState> result) {
         String text =
-                "Epoch %d was not reached in time, this node is at %d"
+                "Epoch %s was not reached in time, this node is at %s"
                         .formatted(epoch, appliedEpoch);
         if (!result.completeExceptionally(new TimeoutException(text))) {
             return;

@@ -63,7 +63,7 @@ public final class QuorumRecovery {
         long live = state.members().stream().map(state.nodes()::get).filter(service::isUp).count();
         if (2 * live > members) {
             throw refusal(
-                    "%d of the %d metadata members are up, which is a majority. Replace dead nodes, or remove them with 'helenus node removenode'"
+                    "%s of the %s metadata members are up, which is a majority. Replace dead nodes, or remove them with 'helenus node removenode'"
                             .formatted(live, members));
         }
         for (ClusterNode node : state.nodes().values()) {

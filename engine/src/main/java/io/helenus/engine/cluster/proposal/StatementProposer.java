@@ -86,7 +86,7 @@ public record StatementProposer(
     private CqlException withoutMajority() {
         List<ClusterNode> down = metadata.membersDown();
         return unavailable(
-                "%d of %d metadata members have to agree, and these are down: %s"
+                "%s of %s metadata members have to agree, and these are down: %s"
                         .formatted(majority(), members(), down),
                 down);
     }

@@ -106,7 +106,7 @@ public enum QuorumCheck {
             return null;
         }
         return missing.isEmpty()
-                ? "it has %d replicas and needs %d".formatted(natural, quorum)
+                ? "it has %s replicas and needs %s".formatted(natural, quorum)
                 : "of its replicas, " + String.join(" and ", missing);
     }
 }

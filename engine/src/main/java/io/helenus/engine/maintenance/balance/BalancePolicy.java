@@ -82,7 +82,7 @@ public final class BalancePolicy {
                 null,
                 load.hotKeys().isEmpty()
                         ? reason
-                        : "%s; the partition with token %d is hot, and moving it would not help (see nodetool toppartitions)"
+                        : "%s; the partition with token %s is hot, and moving it would not help (see nodetool toppartitions)"
                                 .formatted(reason, load.hotKeys().getFirst().token()));
     }
 

@@ -44,7 +44,7 @@ public record RepairRequest(
         datacenters = List.copyOf(datacenters);
         if (threads < 1 || threads > THREADS_MAX) {
             throw new IllegalArgumentException(
-                    "The number of job threads is %d, must be from 1 to %d"
+                    "The number of job threads is %s, must be from 1 to %s"
                             .formatted(threads, THREADS_MAX));
         }
     }

@@ -168,7 +168,7 @@ public final class RepairService {
                         .count();
         if (jobs >= OPERATOR_JOBS_MAX) {
             throw new IllegalStateException(
-                    "This node is running %d repairs, the limit is %d. Wait for one, or cancel them with 'repair --cancel'"
+                    "This node is running %s repairs, the limit is %s. Wait for one, or cancel them with 'repair --cancel'"
                             .formatted(jobs, OPERATOR_JOBS_MAX));
         }
         RepairJob job = newJob(new RepairJob.Plan(request, segments, 0, 0));

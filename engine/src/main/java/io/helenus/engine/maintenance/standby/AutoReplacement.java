@@ -143,7 +143,7 @@ public final class AutoReplacement {
                         ? WIPED_DELAY
                         : options.delay;
         report(
-                "This node replaces %s if that stays down for %d s"
+                "This node replaces %s if that stays down for %s s"
                         .formatted(dead, delay.toSeconds()));
         if (checks * CHECK_NANOS < delay.toNanos()) {
             return Next.after(CHECK_NANOS);

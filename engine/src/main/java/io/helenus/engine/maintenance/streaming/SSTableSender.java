@@ -224,7 +224,7 @@ final class SSTableSender {
             throw new NotNowException(
                     isClosed
                             ? "it is shutting down"
-                            : "it serves %d streaming sessions already".formatted(SESSIONS_MAX));
+                            : "it serves %s streaming sessions already".formatted(SESSIONS_MAX));
         }
         sessions.put(++lastSession, session);
         planExpiry();

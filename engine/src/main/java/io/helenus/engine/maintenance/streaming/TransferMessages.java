@@ -173,7 +173,7 @@ final class TransferMessages {
         int count = in.getInt();
         if (count < 0 || count > in.remaining() / itemBytes) {
             throw new IllegalArgumentException(
-                    "Malformed streaming message: a count of %d, but %d bytes remain"
+                    "Malformed streaming message: a count of %s, but %s bytes remain"
                             .formatted(count, in.remaining()));
         }
         return count;

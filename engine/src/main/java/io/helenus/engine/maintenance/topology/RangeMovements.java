@@ -158,7 +158,7 @@ public final class RangeMovements {
                         messages.respond(from, message, fetch(subject, epoch, from).encode());
                     } else {
                         messages.fail(
-                                from, message, BAD_REQUEST, "not at epoch %d".formatted(epoch));
+                                from, message, BAD_REQUEST, "not at epoch %s".formatted(epoch));
                     }
                 });
     }

@@ -41,7 +41,7 @@ public record RebuildRequest(
         ClusterInput in = new ClusterInput(ByteBuffer.wrap(bytes));
         int format = in.u8("the format");
         if (format != FORMAT) {
-            throw in.wrong("ends format %d, known here is %d".formatted(format, FORMAT));
+            throw in.wrong("ends format %s, known here is %s".formatted(format, FORMAT));
         }
         RebuildRequest request =
                 new RebuildRequest(

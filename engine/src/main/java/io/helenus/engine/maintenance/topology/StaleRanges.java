@@ -91,7 +91,7 @@ final class StaleRanges {
         ClusterInput in = new ClusterInput(ByteBuffer.wrap(bytes));
         int format = in.u8("the format");
         if (format != FORMAT) {
-            throw in.wrong("has format %d, but only %d is supported".formatted(format, FORMAT));
+            throw in.wrong("has format %s, but only %s is supported".formatted(format, FORMAT));
         }
         List<Map.Entry<String, RangeSet>> entries =
                 in.list(

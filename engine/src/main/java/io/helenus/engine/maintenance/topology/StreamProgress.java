@@ -35,7 +35,7 @@ public record StreamProgress(
     static StreamProgress decode(ByteBuffer in) {
         if (in.remaining() < FIXED_BYTES) {
             throw new IllegalArgumentException(
-                    "Malformed streaming progress report of %d bytes".formatted(in.remaining()));
+                    "Malformed streaming progress report of %s bytes".formatted(in.remaining()));
         }
         boolean isDone = in.get() != 0;
         long bytes = in.getLong();

@@ -146,7 +146,7 @@ public record NodeLocation(
                         CompletableFuture.failedFuture(
                                 failure instanceof TimeoutException
                                         ? new IOException(
-                                                "the search of %s has not ended within %d s; try again"
+                                                "the search of %s has not ended within %s s; try again"
                                                         .formatted(
                                                                 archive.location(),
                                                                 KEY_SEARCH_SECONDS))

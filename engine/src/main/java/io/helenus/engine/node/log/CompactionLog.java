@@ -58,7 +58,7 @@ public final class CompactionLog implements CompactionListener {
     }
 
     private static String text(TableStore table, Completed completed) {
-        return "Table %s: %s %s wrote %d bytes from %d; merge counts: %s"
+        return "Table %s: %s %s wrote %s bytes from %s; merge counts: %s"
                 .formatted(
                         table,
                         completed

@@ -122,7 +122,7 @@ public final class StorageLog implements StorageListener, MetricSource {
         flushes.tell(
                 added.file().bytes(),
                 () ->
-                        "Table %s: flushed %d rows of %d partitions to %s, %d bytes"
+                        "Table %s: flushed %s rows of %s partitions to %s, %s bytes"
                                 .formatted(
                                         table,
                                         added.reader().metadata().rows(),
@@ -136,7 +136,7 @@ public final class StorageLog implements StorageListener, MetricSource {
         indexed.tell(
                 sstable.file().bytes(),
                 () ->
-                        "Table %s: indexed %s, %d rows"
+                        "Table %s: indexed %s, %s rows"
                                 .formatted(
                                         table,
                                         sstable.path().getFileName(),

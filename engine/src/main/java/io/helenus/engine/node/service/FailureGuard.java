@@ -216,8 +216,12 @@ public final class FailureGuard {
         if (!tooFull && least < freeBytesMin) {
             tooFull = true;
             String reason =
-                    "%s has %.1f MiB of free space left, min_free_space_per_drive is %.1f MiB"
-                            .formatted(fullest, least / MIB, freeBytesMin / MIB);
+                    String.format(
+                            Locale.ROOT,
+                            "%s has %.1f MiB of free space left, min_free_space_per_drive is %.1f MiB",
+                            fullest,
+                            least / MIB,
+                            freeBytesMin / MIB);
             LOG.error("Rejecting writes until disk space is freed: {}", reason);
             engine.refuseWrites(NO_ROOM, reason);
         } else if (tooFull && least >= freeBytesMin + freeBytesMin / 10) {

@@ -156,7 +156,7 @@ public final class SystemViewsSource implements NodeViews.Source {
                         ? address.getAddress().getHostAddress() + ":" + address.getPort()
                         : "?";
         return new QueriesTable.Row(
-                "%s-%s/%d".formatted(REQUESTS, client, request.stream()),
+                "%s-%s/%s".formatted(REQUESTS, client, request.stream()),
                 TimeUnit.NANOSECONDS.toMicros(request.queuedNanos()),
                 TimeUnit.NANOSECONDS.toMicros(request.runningNanos()),
                 request.task());

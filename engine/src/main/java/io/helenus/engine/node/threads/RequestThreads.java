@@ -57,7 +57,7 @@ public final class RequestThreads implements Executor {
         if (running.incrementAndGet() > RUNNING_MAX) {
             running.decrementAndGet();
             throw new RejectedExecutionException(
-                    "%d requests are already running".formatted(RUNNING_MAX));
+                    "%s requests are already running".formatted(RUNNING_MAX));
         }
         start(request);
     }

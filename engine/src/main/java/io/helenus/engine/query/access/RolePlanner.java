@@ -131,7 +131,7 @@ final class RolePlanner {
         int cost = PasswordHashes.cost(hash);
         if (cost > PasswordHashes.COST_MAX) {
             throw CqlException.invalid(
-                    "The hashed password has a bcrypt cost of %d, the limit is %d"
+                    "The hashed password has a bcrypt cost of %s, the limit is %s"
                             .formatted(cost, PasswordHashes.COST_MAX));
         }
         if (!PasswordHashes.isValid(hash)) {
@@ -240,7 +240,7 @@ final class RolePlanner {
         int bytes = name.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > RoleCatalog.NAME_BYTES_MAX) {
             throw CqlException.invalid(
-                    "%s has %d bytes, the limit is %d"
+                    "%s has %s bytes, the limit is %s"
                             .formatted(what, bytes, RoleCatalog.NAME_BYTES_MAX));
         }
     }

@@ -100,7 +100,7 @@ final class ServiceLevelPlanner {
                 .findFirst()
                 .orElseThrow(() ->
                         CqlException.invalid(
-                                "Cannot create another service level: the limit is %d"
+                                "Cannot create another service level: the limit is %s"
                                         .formatted(catalog.serviceLevels().size())));
     }
 

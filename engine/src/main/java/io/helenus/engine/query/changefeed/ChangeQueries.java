@@ -39,7 +39,7 @@ public final class ChangeQueries {
         Trace trace = Trace.current();
         if (trace != null) {
             trace.add(
-                    "Read %d rows of the change feed of %s from %s, with the horizon at %s"
+                    "Read %s rows of the change feed of %s from %s, with the horizon at %s"
                             .formatted(
                                     page.rows(),
                                     plan.select().table(),

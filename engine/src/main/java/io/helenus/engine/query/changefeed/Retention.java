@@ -45,7 +45,7 @@ record Retention(TableSchema table, LongSupplier wallMicros) {
     CqlException expired(long micros) {
         return CqlException.invalid(
                 ("Change feed position has expired: it is at %s, but table %s retains changes only"
-                                + " since %s (cdc ttl = %d s). Read the table again, or accept the"
+                                + " since %s (cdc ttl = %s s). Read the table again, or accept the"
                                 + " gap with SINCE null")
                         .formatted(text(micros), table, text(startMicros()), feed().ttlSeconds()));
     }

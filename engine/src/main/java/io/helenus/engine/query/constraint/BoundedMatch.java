@@ -32,7 +32,7 @@ final class BoundedMatch {
 
     private CqlException tooCostly(String limit) {
         return CqlException.invalid(
-                "The REGEXP constraint of column '%s' exceeds %s on a value of %d characters; simplify the regular expression"
+                "The REGEXP constraint of column '%s' exceeds %s on a value of %s characters; simplify the regular expression"
                         .formatted(column, limit, text.length()));
     }
 

@@ -112,7 +112,7 @@ final class ColumnCheck {
             int length = countsCharacters ? Values.utf16Length(array, offset, bytes) : bytes;
             if (!constraint.operator().holds(Integer.compare(length, operand))) {
                 throw violation(
-                        ". It has a length of %d and it should be %s"
+                        ". It has a length of %s and it should be %s"
                                 .formatted(length, constraint.comparison()));
             }
         };

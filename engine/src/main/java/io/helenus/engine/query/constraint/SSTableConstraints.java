@@ -38,7 +38,7 @@ public record SSTableConstraints(TableSchema table) implements Consumer<SSTableR
                 check(rows, constraints);
             } catch (CqlException e) {
                 throw new IllegalArgumentException(
-                        "the row at token %d violates a constraint of %s (to load it anyway, DROP CHECK first): %s"
+                        "the row at token %s violates a constraint of %s (to load it anyway, DROP CHECK first): %s"
                                 .formatted(
                                         RowKeys.token(rows.keyArray(), rows.keyOffset()),
                                         table,

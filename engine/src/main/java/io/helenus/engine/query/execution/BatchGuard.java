@@ -78,7 +78,7 @@ public final class BatchGuard {
         if (kind != BatchKind.LOGGED && writes.keys() > limits.partitionsWarn()) {
             Collection<String> names = names();
             request.warn(
-                    ("Unlogged batch covering %d partitions detected against table%s %s. You should"
+                    ("Unlogged batch covering %s partitions detected against table%s %s. You should"
                                     + " use a logged batch for atomicity, or asynchronous writes for"
                                     + " performance.")
                             .formatted(writes.keys(), plural(names), names));
@@ -97,7 +97,7 @@ public final class BatchGuard {
         }
         if (bytes > limits.bytesWarn()) {
             request.warn(
-                    "Batch for %s is of size %d, exceeding specified threshold of %d by %d."
+                    "Batch for %s is of size %s, exceeding specified threshold of %s by %s."
                             .formatted(
                                     names(),
                                     bytes,

@@ -220,9 +220,9 @@ public final class ReadExecution {
     private static void trace(Statement.Read read, Worker worker, int sstables) {
         Trace trace = Trace.current();
         if (trace != null) {
-            trace.add("Merged data from memtables and %d sstables".formatted(sstables));
+            trace.add("Merged data from memtables and %s sstables".formatted(sstables));
             trace.add(
-                    "Read %d live rows and %d tombstone cells of %s"
+                    "Read %s live rows and %s tombstone cells of %s"
                             .formatted(
                                     worker.select.rowsRead(),
                                     worker.select.tombstonesRead(),

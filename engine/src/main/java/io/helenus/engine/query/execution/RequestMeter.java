@@ -212,7 +212,7 @@ public final class RequestMeter {
             if (slow.isSlow(micros)) {
                 String text = withoutValues(first.text());
                 slow.add(
-                        statements == 1 ? text : "batch of %d: %s".formatted(statements, text),
+                        statements == 1 ? text : "batch of %s: %s".formatted(statements, text),
                         client.remoteAddress(),
                         micros,
                         statements);

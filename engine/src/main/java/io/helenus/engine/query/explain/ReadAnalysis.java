@@ -205,7 +205,7 @@ public final class ReadAnalysis {
         if (mostSSTables > SSTABLES_MAX && plan.where().partitions().isOneKey()) {
             out.add(
                     Step.HINT,
-                    "The partition spans %d SSTables: check the table's compaction"
+                    "The partition spans %s SSTables: check the table's compaction"
                             .formatted(mostSSTables));
         }
     }

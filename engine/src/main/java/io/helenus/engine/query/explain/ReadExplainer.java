@@ -106,7 +106,7 @@ public final class ReadExplainer {
             String share = ReplicaCoverage.percent(ReplicaCoverage.ringShare(range));
             out.add(
                     Step.PARTITIONS,
-                    "tokens %d to %d, %s of the ring"
+                    "tokens %s to %s, %s of the ring"
                             .formatted(range.first(), range.last(), share));
         } else {
             out.add(Step.PARTITIONS, "all");

@@ -138,7 +138,7 @@ public final class ReplicaCoverage {
         } catch (CqlException.Unavailable e) {
             out.add(
                     Step.ERROR,
-                    "%s: %d required, %d up".formatted(e.getMessage(), e.required(), e.alive()));
+                    "%s: %s required, %s up".formatted(e.getMessage(), e.required(), e.alive()));
         }
     }
 }

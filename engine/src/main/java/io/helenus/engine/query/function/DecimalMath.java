@@ -70,7 +70,7 @@ final class DecimalMath {
     private static void requireDigits(long digits) {
         if (digits > DIGITS_MAX) {
             throw new ArithmeticException(
-                    "The result has %d digits, at most %d are possible"
+                    "The result has %s digits, at most %s are possible"
                             .formatted(digits, DIGITS_MAX));
         }
     }

@@ -283,7 +283,7 @@ public final class Functions {
         for (int i = 0; i < wanted.size(); i++) {
             if (fit(function, i, arguments.get(i), types) == TypeMatch.NONE) {
                 throw CqlException.invalid(
-                        "Type error: %s cannot be passed as argument %d of function %s of type %s"
+                        "Type error: %s cannot be passed as argument %s of function %s of type %s"
                                 .formatted(
                                         types.text(arguments.get(i)),
                                         i,
@@ -296,7 +296,7 @@ public final class Functions {
     /// A function takes another number of arguments.
     public static CqlException wrongCount(String function, int wanted, int given) {
         return CqlException.invalid(
-                "Invalid number of arguments in call to function %s: %d required but %d provided"
+                "Invalid number of arguments in call to function %s: %s required but %s provided"
                         .formatted(function, wanted, given));
     }
 

@@ -147,7 +147,7 @@ public final class MaskFunctions {
     private static char padding(String function, String text) {
         if (text.length() != 1) {
             throw CqlException.invalid(
-                    "The padding argument for function system.%s should be single-character, but '%s' has %d characters."
+                    "The padding argument for function system.%s should be single-character, but '%s' has %s characters."
                             .formatted(function, text, text.length()));
         }
         return text.charAt(0);

@@ -172,7 +172,7 @@ final class SizeFunctions {
                 BigInteger number = new BigInteger(value.array(), value.offset(), value.length());
                 if (number.bitLength() >= Long.SIZE) {
                     throw CqlException.invalid(
-                            "The argument of %s has %d bits, but must fit a bigint"
+                            "The argument of %s has %s bits, but must fit a bigint"
                                     .formatted(name, number.bitLength() + 1));
                 }
                 return number.longValue();

@@ -6,41 +6,41 @@ import java.util.Locale;
 public enum Threshold {
     // The messages are Cassandra's. Their arguments are subject, value and threshold.
     KEYSPACES(
-            "Creating keyspace %s, current number of keyspaces %d exceeds warning threshold of %d.",
-            "Cannot have more than %3$d keyspaces, aborting the creation of keyspace %1$s"),
+            "Creating keyspace %s, current number of keyspaces %s exceeds warning threshold of %s.",
+            "Cannot have more than %3$s keyspaces, aborting the creation of keyspace %1$s"),
     TABLES(
-            "Creating table %s, current number of tables %d exceeds warning threshold of %d.",
-            "Cannot have more than %3$d tables, aborting the creation of table %1$s"),
+            "Creating table %s, current number of tables %s exceeds warning threshold of %s.",
+            "Cannot have more than %3$s tables, aborting the creation of table %1$s"),
     COLUMNS_PER_TABLE(
-            "The table %s has %d columns, this exceeds the warning threshold of %d.",
-            "Tables cannot have more than %3$d columns, but %2$d provided for table %1$s"),
+            "The table %s has %s columns, this exceeds the warning threshold of %s.",
+            "Tables cannot have more than %3$s columns, but %2$s provided for table %1$s"),
     SECONDARY_INDEXES_PER_TABLE(
-            "Creating secondary index %s, current number of indexes %d exceeds warning threshold of %d.",
-            "Tables cannot have more than %3$d secondary indexes, aborting the creation of secondary index %1$s"),
+            "Creating secondary index %s, current number of indexes %s exceeds warning threshold of %s.",
+            "Tables cannot have more than %3$s secondary indexes, aborting the creation of secondary index %1$s"),
     MATERIALIZED_VIEWS_PER_TABLE(
-            "Creating materialized view %s, current number of views %d exceeds warning threshold of %d.",
-            "Tables cannot have more than %3$d materialized views, aborting the creation of materialized view %1$s"),
+            "Creating materialized view %s, current number of views %s exceeds warning threshold of %s.",
+            "Tables cannot have more than %3$s materialized views, aborting the creation of materialized view %1$s"),
     FIELDS_PER_UDT(
-            "The user type %s has %d columns, this exceeds the warning threshold of %d.",
-            "User types cannot have more than %3$d columns, but %2$d provided for user type %1$s."),
+            "The user type %s has %s columns, this exceeds the warning threshold of %s.",
+            "User types cannot have more than %3$s columns, but %2$s provided for user type %1$s."),
     MINIMUM_REPLICATION_FACTOR(
-            "The keyspace %s has a replication factor of %d, below the warning threshold of %d.",
-            "The keyspace %s has a replication factor of %d, below the failure threshold of %d."),
+            "The keyspace %s has a replication factor of %s, below the warning threshold of %s.",
+            "The keyspace %s has a replication factor of %s, below the failure threshold of %s."),
     MAXIMUM_REPLICATION_FACTOR(
-            "The keyspace %s has a replication factor of %d, above the warning threshold of %d.",
-            "The keyspace %s has a replication factor of %d, above the failure threshold of %d."),
+            "The keyspace %s has a replication factor of %s, above the warning threshold of %s.",
+            "The keyspace %s has a replication factor of %s, above the failure threshold of %s."),
     PAGE_SIZE(
-            "Query for table %s with page size %d exceeds warning threshold of %d.",
-            "Aborting query for table %s, page size %d exceeds fail threshold of %d."),
+            "Query for table %s with page size %s exceeds warning threshold of %s.",
+            "Aborting query for table %s, page size %s exceeds fail threshold of %s."),
     PARTITION_KEYS_IN_SELECT(
-            "Query with partition keys in IN clause on table %s, with number of partition keys %d exceeds warning threshold of %d.",
-            "Aborting query with partition keys in IN clause on table %s, number of partition keys %d exceeds fail threshold of %d."),
+            "Query with partition keys in IN clause on table %s, with number of partition keys %s exceeds warning threshold of %s.",
+            "Aborting query with partition keys in IN clause on table %s, number of partition keys %s exceeds fail threshold of %s."),
     ITEMS_PER_COLLECTION(
-            "Detected collection %s with %d items, this exceeds the warning threshold of %d.",
-            "Detected collection %s with %d items, this exceeds the failure threshold of %d."),
+            "Detected collection %s with %s items, this exceeds the warning threshold of %s.",
+            "Detected collection %s with %s items, this exceeds the failure threshold of %s."),
     COLLECTION_SIZE(
-            "Detected collection %s of size %d, this exceeds the warning threshold of %d.",
-            "Detected collection %s of size %d, this exceeds the failure threshold of %d."),
+            "Detected collection %s of size %s, this exceeds the warning threshold of %s.",
+            "Detected collection %s of size %s, this exceeds the failure threshold of %s."),
     DATA_DISK_USAGE_PERCENTAGE(
             "Replica disk usage exceeds warning threshold",
             "Write request failed because disk usage exceeds failure threshold");

@@ -258,7 +258,7 @@ public final class JsonReader {
         List<Json> items = items(json, "a list");
         if (items.size() != type.dimension()) {
             throw new InvalidValueException(
-                    "List had incorrect size: expected %d but given %d; %s"
+                    "List had incorrect size: expected %s but given %s; %s"
                             .formatted(
                                     type.dimension(), items.size(), text(new Json.Items(items))));
         }
@@ -270,7 +270,7 @@ public final class JsonReader {
         int expected = type.subTypes().size();
         if (items.size() != expected) {
             throw new InvalidValueException(
-                    "Tuple %s items (expected %d): %s"
+                    "Tuple %s items (expected %s): %s"
                             .formatted(
                                     items.size() > expected ? "contains extra" : "is missing",
                                     expected,

@@ -104,7 +104,8 @@ public final class JsonWriter {
         }
         int end = time.indexOf('-', 1);
         int year = 1 - Integer.parseInt(time.substring(0, end));
-        return (year > FOUR_DIGITS_MAX ? "+%d" : "%04d").formatted(year) + time.substring(end);
+        return String.format(Locale.ROOT, year > FOUR_DIGITS_MAX ? "+%d" : "%04d", year)
+                + time.substring(end);
     }
 
     private static void blob(byte[] value, int offset, int length, ByteWriter out) {

@@ -78,7 +78,7 @@ final class AddToCounter extends ColumnOperation.Simple {
         }
         if (value == Long.MIN_VALUE) {
             throw CqlException.invalid(
-                    "The negation of %d overflows supported counter precision (signed 8 bytes integer)"
+                    "The negation of %s overflows supported counter precision (signed 8 bytes integer)"
                             .formatted(value));
         }
         return -value;

@@ -39,7 +39,7 @@ abstract class ListOperation extends ColumnOperation.Complex {
         }
         if (index < 0 || index >= elements.size()) {
             throw CqlException.invalid(
-                    "List index %d out of bound, list has size %d"
+                    "List index %s out of bound, list has size %s"
                             .formatted(index, elements.size()));
         }
         return elements.get(index);

@@ -64,7 +64,7 @@ public final class SiblingMutation {
     private static Dot dot(WriteTimes times) {
         if (times.timestamp <= 0) {
             throw CqlException.invalid(
-                    "The timestamp of a sibling is %d, but must be positive"
+                    "The timestamp of a sibling is %s, but must be positive"
                             .formatted(times.timestamp));
         }
         return Dot.isolated(times.writeId, times.timestamp);

@@ -50,7 +50,7 @@ public final class WriteTimes {
     void setWriteId(Slice id) {
         if (!id.hasBytes() || id.length() != Long.BYTES) {
             throw CqlException.invalid(
-                    "With USING TIMESTAMP, CONTEXT must be a write id of 8 bytes, but it has %d"
+                    "With USING TIMESTAMP, CONTEXT must be a write id of 8 bytes, but it has %s"
                             .formatted(id.hasBytes() ? id.length() : 0));
         }
         hasWriteId = true;
@@ -81,7 +81,7 @@ public final class WriteTimes {
     public static void checkTimestamp(long timestamp) {
         if (timestamp == Long.MIN_VALUE) {
             throw CqlException.invalid(
-                    "Out of bound timestamp, must be in [%d, %d]"
+                    "Out of bound timestamp, must be in [%s, %s]"
                             .formatted(Long.MIN_VALUE + 1, Long.MAX_VALUE));
         }
     }
@@ -108,7 +108,7 @@ public final class WriteTimes {
         }
         if (seconds > TTL_MAX) {
             throw CqlException.invalid(
-                    "ttl is too large. requested (%d) maximum (%d)".formatted(seconds, TTL_MAX));
+                    "ttl is too large. requested (%s) maximum (%s)".formatted(seconds, TTL_MAX));
         }
         return seconds;
     }

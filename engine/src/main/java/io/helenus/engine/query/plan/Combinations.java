@@ -32,7 +32,7 @@ final class Combinations {
         long all = (long) some * others;
         if (all > MAX) {
             throw CqlException.invalid(
-                    "The IN restrictions select %d %s, must be at most %d: split the statement"
+                    "The IN restrictions select %s %s, must be at most %s: split the statement"
                             .formatted(all, what, MAX));
         }
         return (int) all;

@@ -53,7 +53,7 @@ public final class IndexedSizes {
             int bytes = index.limitsValues() ? index.valueBytes(entry) : 0;
             if (bytes >= BYTES_MAX) {
                 throw CqlException.invalid(
-                        "Cannot index value of size %d for index %s on %s(%s) (maximum allowed size=%d)"
+                        "Cannot index value of size %s for index %s on %s(%s) (maximum allowed size=%s)"
                                 .formatted(
                                         bytes,
                                         index.name(),

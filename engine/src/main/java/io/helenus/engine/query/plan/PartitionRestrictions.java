@@ -171,7 +171,7 @@ public final class PartitionRestrictions {
         }
         if (scratch.length() != Long.BYTES) {
             throw CqlException.invalid(
-                    "Invalid token value of %d bytes, expected %d"
+                    "Invalid token value of %s bytes, expected %s"
                             .formatted(scratch.length(), Long.BYTES));
         }
         return ByteWriter.getLong(scratch.array(), scratch.offset());

@@ -299,7 +299,7 @@ public final class RelationBinder {
         if (value instanceof Term.TupleLiteral(List<Term> elements)) {
             if (elements.size() != columns.size()) {
                 throw CqlException.invalid(
-                        "Expected %d elements in value tuple, but got %d: %s"
+                        "Expected %s elements in value tuple, but got %s: %s"
                                 .formatted(columns.size(), elements.size(), text(value)));
             }
             List<ValueTerm> each = new ArrayList<>();

@@ -210,7 +210,7 @@ public final class QueryProcessor implements RequestHandler {
     private static void requireCount(String firstWord, Statement.Bound bound, BoundValues values) {
         if (values.count() != bound.markers().size()) {
             throw CqlException.invalid(
-                    "%s were %d markers(?) in CQL but %d bound variables"
+                    "%s were %s markers(?) in CQL but %s bound variables"
                             .formatted(firstWord, bound.markers().size(), values.count()));
         }
     }

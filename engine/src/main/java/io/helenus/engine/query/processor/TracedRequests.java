@@ -192,7 +192,7 @@ public final class TracedRequests implements RequestHandler {
                 return "<unset>";
             }
             if (values.length(index) > FORMATTED_BYTES_MAX) {
-                return "<%d bytes>".formatted(values.length(index));
+                return "<%s bytes>".formatted(values.length(index));
             }
             Charge.memory(4L * Math.clamp(values.length(index), 64, MAX_VALUE_CHARS), "a trace");
             Charge.work(8L * values.length(index));

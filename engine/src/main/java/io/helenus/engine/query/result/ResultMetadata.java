@@ -155,7 +155,7 @@ public final class ResultMetadata {
             writeType(out, column.type(), protocolVersion);
             if (out.length() - start > SPECS_BYTES_MAX) {
                 throw CqlException.invalid(
-                        "The names and types of the statement's %d columns or bind markers take more than the limit of %d bytes"
+                        "The names and types of the statement's %s columns or bind markers take more than the limit of %s bytes"
                                 .formatted(columns.size(), SPECS_BYTES_MAX));
             }
         }
@@ -200,7 +200,7 @@ public final class ResultMetadata {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > 0xffff) {
             throw CqlException.invalid(
-                    "A name or type name takes %d bytes; the native protocol's limit is 65535"
+                    "A name or type name takes %s bytes; the native protocol's limit is 65535"
                             .formatted(bytes.length));
         }
         out.writeShort(bytes.length).writeBytes(bytes);

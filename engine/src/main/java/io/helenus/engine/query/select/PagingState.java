@@ -52,7 +52,7 @@ final class PagingState {
         }
         if (state[0] != VERSION) {
             throw CqlException.protocol(
-                    "Invalid value for the paging state: version %d, expected %d"
+                    "Invalid value for the paging state: version %s, expected %s"
                             .formatted(state[0], VERSION));
         }
         if (isForeign(ByteWriter.getLong(state, 1), fingerprint)) {

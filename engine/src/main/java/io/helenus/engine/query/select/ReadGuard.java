@@ -98,7 +98,7 @@ final class ReadGuard {
         if (tally.bytes() > limits.localBytesWarn()) {
             warnings.add(
                     UserText.around(
-                            "1 nodes loaded over %d bytes and issued local read size warnings for query "
+                            "1 nodes loaded over %s bytes and issued local read size warnings for query "
                                     .formatted(tally.bytes()),
                             statement(plan, request, partition),
                             " (see local_read_size_warn_threshold)"));
@@ -141,10 +141,10 @@ final class ReadGuard {
         long token = partition.length() == 0 ? Long.MIN_VALUE : RowKeys.token(partition.array(), 0);
         warnings.add(
                 UserText.around(
-                        "Read %d live rows and %d tombstone cells for query "
+                        "Read %s live rows and %s tombstone cells for query "
                                 .formatted(tally.liveRows(), tally.tombstones()),
                         statement.substring(0, Math.min(statement.length(), STATEMENT_CHARS_MAX)),
-                        "; token %d (see tombstone_warn_threshold)".formatted(token)));
+                        "; token %s (see tombstone_warn_threshold)".formatted(token)));
     }
 
     /// Ends a request that is answered: its client and the log get the warnings.

@@ -86,14 +86,14 @@ final class SelectValues {
     private static void checkNearest(int limit, Request request) {
         if (limit > AnnOrdering.ROWS_MAX) {
             throw CqlException.invalid(
-                    "Use of ANN OF in an ORDER BY clause requires a LIMIT that is not greater than %d. LIMIT was %s"
+                    "Use of ANN OF in an ORDER BY clause requires a LIMIT that is not greater than %s. LIMIT was %s"
                             .formatted(
                                     AnnOrdering.ROWS_MAX,
                                     limit == Integer.MAX_VALUE ? "NO LIMIT" : limit));
         }
         if (request.pageSize > 0 && request.pageSize < limit) {
             request.warn(
-                    "Top-K queries do not support paging and the page size is set to %d, which is less than LIMIT %d. The page size has been set to %d to match the LIMIT."
+                    "Top-K queries do not support paging and the page size is set to %s, which is less than LIMIT %s. The page size has been set to %s to match the LIMIT."
                             .formatted(request.pageSize, limit, limit));
         }
     }

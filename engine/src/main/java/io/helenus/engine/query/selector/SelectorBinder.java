@@ -157,7 +157,7 @@ public final class SelectorBinder {
         List<Term> parts = Composites.parts(term, type);
         if (type instanceof VectorType vector && parts.size() != vector.dimension()) {
             throw CqlException.invalid(
-                    "Unable to create a vector selector of type %s from %d elements"
+                    "Unable to create a vector selector of type %s from %s elements"
                             .formatted(vector.cqlName(), parts.size()));
         }
         List<Selector> selectors = new ArrayList<>(parts.size());

@@ -168,7 +168,7 @@ public final class TermBinder {
         if (receiver.type() instanceof VectorType vector) {
             if (list.elements().size() != vector.dimension()) {
                 throw CqlException.invalid(
-                        "Invalid vector literal for %s of type %s; expected %d elements, but given %d"
+                        "Invalid vector literal for %s of type %s; expected %s elements, but given %s"
                                 .formatted(
                                         receiver.name(),
                                         vector.cqlName(),
@@ -278,7 +278,7 @@ public final class TermBinder {
         List<CqlType> componentTypes = type.subTypes();
         if (tuple.elements().size() > componentTypes.size()) {
             throw CqlException.invalid(
-                    "Invalid tuple literal for %s: too many elements. Type %s expects %d but got %d"
+                    "Invalid tuple literal for %s: too many elements. Type %s expects %s but got %s"
                             .formatted(
                                     receiver.name(),
                                     type.cqlName(),
@@ -291,11 +291,11 @@ public final class TermBinder {
             Term term = tuple.elements().get(i);
             if (terms.fit(term, componentType) == TypeMatch.NONE) {
                 throw CqlException.invalid(
-                        "Invalid tuple literal for %s: component %d is not of type %s"
+                        "Invalid tuple literal for %s: component %s is not of type %s"
                                 .formatted(receiver.name(), i, componentType.cqlName()));
             }
             ColumnSpec part =
-                    receiver.withName("%s[%d]".formatted(receiver.name(), i))
+                    receiver.withName("%s[%s]".formatted(receiver.name(), i))
                             .withType(componentType);
             parts.add(bind(term, part));
         }
@@ -361,7 +361,7 @@ public final class TermBinder {
     }
 
     private static ColumnSpec argument(ColumnSpec receiver, ScalarFunction function, int index) {
-        return receiver.withName("arg%d(%s)".formatted(index, function.qualifiedName()))
+        return receiver.withName("arg%s(%s)".formatted(index, function.qualifiedName()))
                 .withType(function.argumentTypes().get(index));
     }
 }

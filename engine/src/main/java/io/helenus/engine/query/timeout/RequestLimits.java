@@ -77,7 +77,7 @@ public final class RequestLimits {
                 false,
                 type == null ? "" : type.name(),
                 Map.of(),
-                "Operation timed out - not complete within the request's timeout of %d ms."
+                "Operation timed out - not complete within the request's timeout of %s ms."
                         .formatted(millis));
     }
 

@@ -79,7 +79,7 @@ final class Participants {
         namedRows += (long) prefixes.size() * rows.size();
         if (namedRows > ROWS_MAX) {
             throw CqlException.invalid(
-                    "The statements of the transaction name more than the limit of %d rows"
+                    "The statements of the transaction name more than the limit of %s rows"
                             .formatted(ROWS_MAX));
         }
         List<Partition> added = new ArrayList<>(prefixes.size());
@@ -90,7 +90,7 @@ final class Participants {
                             _ -> new Partition(table, schema.hasStatic(), prefix));
             if (partitions.size() > Transactions.PARTITIONS_MAX) {
                 throw CqlException.invalid(
-                        "The transaction reads or writes more than the limit of %d partitions"
+                        "The transaction reads or writes more than the limit of %s partitions"
                                 .formatted(Transactions.PARTITIONS_MAX));
             }
             for (PositionRange row : rows) {

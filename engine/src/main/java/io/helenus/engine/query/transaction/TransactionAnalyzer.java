@@ -84,7 +84,7 @@ public final class TransactionAnalyzer {
         int statements = transaction.lets().size() + transaction.writes().size();
         if (statements > STATEMENTS_MAX) {
             throw CqlException.invalid(
-                    "The transaction has %d LET assignments and writes, but at most %d are allowed"
+                    "The transaction has %s LET assignments and writes, but at most %s are allowed"
                             .formatted(statements, STATEMENTS_MAX));
         }
         TableSchema first = firstTable(transaction);

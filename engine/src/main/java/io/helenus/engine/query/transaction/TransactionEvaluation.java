@@ -257,7 +257,7 @@ final class TransactionEvaluation implements Transaction {
             // References can multiply a large value, so do not wait for the protocol's check.
             if (collector.encodedBytes() > Transactions.BYTES_MAX) {
                 throw CqlException.invalid(
-                        "The transaction writes more than the limit of %d bytes"
+                        "The transaction writes more than the limit of %s bytes"
                                 .formatted(Transactions.BYTES_MAX));
             }
         }

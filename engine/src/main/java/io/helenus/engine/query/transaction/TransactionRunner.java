@@ -82,7 +82,7 @@ public final class TransactionRunner {
                         requestToken(plan, text, request.client, buffers.workspace()));
         admit(transaction.partitions(), buffers.workspace().evaluation.timestampMicros());
         Trace.tell(() ->
-                "Executing a transaction over %d partitions"
+                "Executing a transaction over %s partitions"
                         .formatted(transaction.participants().size()));
         TransactionResult result = execute(transaction, request);
         for (Participant each :
@@ -156,7 +156,7 @@ public final class TransactionRunner {
         }
         if (token.length() <= 0 || token.length() > TOKEN_BYTES_MAX) {
             throw CqlException.invalid(
-                    "A request token must have 1 to %d bytes, but %s"
+                    "A request token must have 1 to %s bytes, but %s"
                             .formatted(
                                     TOKEN_BYTES_MAX,
                                     token.isNull() ? "is null" : "has " + token.length()));

@@ -17,7 +17,7 @@ public final class Decimals {
         long digits = Math.abs((long) one.scale() - other.scale());
         if (digits > DIGITS_BETWEEN_MAX) {
             throw CqlException.invalid(
-                    "Decimals whose scales are %d digits apart cannot be added to %s; at most %d are possible"
+                    "Decimals whose scales are %s digits apart cannot be added to %s; at most %s are possible"
                             .formatted(digits, to, DIGITS_BETWEEN_MAX));
         }
     }

@@ -414,7 +414,7 @@ public final class WriteExecution {
             }
             run.addAll();
             if (batch.request().isTraced()) {
-                Trace.tell(() -> "Writing what %d statements say".formatted(batch.parts().size()));
+                Trace.tell(() -> "Writing what %s statements say".formatted(batch.parts().size()));
             }
             outcome = run.write(body, turn);
             return outcome;

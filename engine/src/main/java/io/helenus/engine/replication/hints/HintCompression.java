@@ -33,7 +33,7 @@ final class HintCompression {
         }
         if (found != plain) {
             throw new IOException(
-                    "an LZ4 block has %d bytes, its record says %d".formatted(found, plain));
+                    "an LZ4 block has %s bytes, its record says %s".formatted(found, plain));
         }
         return out;
     }

@@ -62,7 +62,7 @@ final class HintFormat {
         UUID found = new UUID(header.getLong(HOST_AT), header.getLong(HOST_AT + Long.BYTES));
         if (version != VERSION || !found.equals(host)) {
             throw new DamagedHintsException(
-                    "%s has version %d and target host %s, expected %d and %s"
+                    "%s has version %s and target host %s, expected %s and %s"
                             .formatted(name, version, found, VERSION, host),
                     false);
         }

@@ -180,7 +180,7 @@ final class HintLog {
         long usable = files.usableBytes(options.directory());
         if (usable < options.roomBytesMin()) {
             throw new IOException(
-                    "%d bytes are free, and min_free_space_per_drive reserves %d"
+                    "%s bytes are free, and min_free_space_per_drive reserves %s"
                             .formatted(usable, options.roomBytesMin()));
         }
     }

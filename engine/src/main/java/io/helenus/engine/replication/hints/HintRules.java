@@ -80,7 +80,7 @@ public final class HintRules {
     public void setWindowMillis(long millis) {
         if (millis < 0) {
             throw new IllegalArgumentException(
-                    "The hint window is %d ms, must be 0 or more".formatted(millis));
+                    "The hint window is %s ms, must be 0 or more".formatted(millis));
         }
         windowMillis = millis;
     }
@@ -93,7 +93,7 @@ public final class HintRules {
     public void setThrottleBytes(long bytes) {
         if (bytes < 0) {
             throw new IllegalArgumentException(
-                    "The throttle is %d bytes a second, must be 0 or more".formatted(bytes));
+                    "The throttle is %s bytes a second, must be 0 or more".formatted(bytes));
         }
         throttleBytes = bytes;
     }

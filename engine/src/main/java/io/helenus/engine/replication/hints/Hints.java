@@ -189,7 +189,7 @@ public final class Hints {
             @Nullable HintLoss refusal) {
         if (payload.length == 0 || payload.length > HintFormat.PAYLOAD_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "A hint has %d bytes, must have from 1 to %d"
+                    "A hint has %s bytes, must have from 1 to %s"
                             .formatted(payload.length, HintFormat.PAYLOAD_BYTES_MAX));
         }
         long now = environment.wallMillis();

@@ -39,7 +39,7 @@ public record HintsOptions(
         disabledDatacenters = Set.copyOf(disabledDatacenters);
         if (deliveriesMax < 1 || fileBytesMax < 1 || throttleBytes < 0 || hostBytesMax < 0) {
             throw new IllegalArgumentException(
-                    "deliveriesMax %d and fileBytesMax %d must be at least 1, throttleBytes %d and hostBytesMax %d 0"
+                    "deliveriesMax %s and fileBytesMax %s must be at least 1, throttleBytes %s and hostBytesMax %s 0"
                             .formatted(deliveriesMax, fileBytesMax, throttleBytes, hostBytesMax));
         }
     }

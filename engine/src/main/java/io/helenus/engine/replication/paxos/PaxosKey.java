@@ -32,6 +32,6 @@ public record PaxosKey(UUID table, byte[] partition) implements Comparable<Paxos
 
     @Override
     public String toString() {
-        return "token %d of table %s".formatted(token(), table);
+        return "token %s of table %s".formatted(token(), table);
     }
 }

@@ -137,7 +137,7 @@ public final class PaxosMessage {
                 partition == 0 || rest < 0 ? null : new PaxosMessage(bytes, partition);
         if (message == null || !message.hasBodyOfItsKind()) {
             throw new ReplicaFormatException(
-                    "Malformed Paxos request of %d bytes".formatted(bytes.length));
+                    "Malformed Paxos request of %s bytes".formatted(bytes.length));
         }
         return message;
     }
@@ -298,6 +298,6 @@ public final class PaxosMessage {
 
     private static ReplicaFormatException damaged(byte[] bytes) {
         return new ReplicaFormatException(
-                "Malformed Paxos response of %d bytes".formatted(bytes.length));
+                "Malformed Paxos response of %s bytes".formatted(bytes.length));
     }
 }

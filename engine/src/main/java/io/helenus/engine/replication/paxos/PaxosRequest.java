@@ -257,7 +257,7 @@ public final class PaxosRequest {
             take(proposer.leave());
         } else if (batch.count() > 1) {
             throw new IllegalArgumentException(
-                    "%d partitions are to be changed at once".formatted(batch.count()));
+                    "%s partitions are to be changed at once".formatted(batch.count()));
         } else if (StampedWrites.needsStamp(batch)) {
             hold(batch.copy());
         } else {

@@ -63,7 +63,7 @@ final class PromiseLimit {
                 return stored.ballot();
             }
             throw new IllegalStateException(
-                    "Its Paxos promises are %d s ahead of its clock, which is not verified yet"
+                    "Its Paxos promises are %s s ahead of its clock, which is not verified yet"
                             .formatted(aheadMicros / 1_000_000));
         }
         Ballot present = new Ballot(now - AHEAD_MICROS, stored.ballot().owner());

@@ -40,6 +40,6 @@ public final class Proposal {
 
     @Override
     public String toString() {
-        return "%d bytes of %s in %s".formatted(change.length, origin, ballot);
+        return "%s bytes of %s in %s".formatted(change.length, origin, ballot);
     }
 }

@@ -39,7 +39,7 @@ final class PartitionRanges extends AbstractList<KeyRange> {
         long total = statics + ofFirst.size() + (long) (count - 1) * (statics + ofOthers.size());
         if (total > Integer.MAX_VALUE) {
             throw CqlException.invalid(
-                    "The IN restrictions select %d ranges of rows, but at most %d are possible"
+                    "The IN restrictions select %s ranges of rows, but at most %s are possible"
                             .formatted(total, Integer.MAX_VALUE));
         }
         size = (int) total;

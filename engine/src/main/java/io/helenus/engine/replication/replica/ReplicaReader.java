@@ -180,7 +180,7 @@ public final class ReplicaReader {
             Trace trace = Trace.current();
             if (trace != null) {
                 trace.add(
-                        "Read %d bytes of %s in %d ranges"
+                        "Read %s bytes of %s in %s ranges"
                                 .formatted(out.length(), table.name(), question.ranges().size()));
             }
         } catch (BlockNotCachedException e) {

@@ -120,7 +120,7 @@ public final class ReplicaRequest extends ReplicaTask
                 && (verb == Verb.PAXOS || (verb == Verb.WRITE && origin() == WriteOrigin.CLIENT))) {
             refused(
                     ReplicaServer.FAILED,
-                    "Coordinator %s is at metadata epoch %d, and a change feed has been enabled since; repeat the write"
+                    "Coordinator %s is at metadata epoch %s, and a change feed has been enabled since; repeat the write"
                             .formatted(from, message.epoch()));
             return;
         }

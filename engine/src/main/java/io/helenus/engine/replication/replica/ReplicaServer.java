@@ -105,7 +105,7 @@ public final class ReplicaServer {
                     from,
                     message,
                     BEHIND,
-                    "Coordinator %s is at metadata epoch %d, and token ranges have moved since"
+                    "Coordinator %s is at metadata epoch %s, and token ranges have moved since"
                             .formatted(from, message.epoch()));
         } else if (message.epoch() > epochs.epoch() && !isUnaffected(message)) {
             admission

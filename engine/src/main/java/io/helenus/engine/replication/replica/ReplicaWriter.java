@@ -192,7 +192,7 @@ public final class ReplicaWriter {
     private void writeNow(WriteBatch batch, boolean isForced, WriteCallback callback) {
         Trace trace = Trace.current();
         if (trace != null) {
-            trace.add("Writing %d mutations to commit log and memtable".formatted(batch.count()));
+            trace.add("Writing %s mutations to commit log and memtable".formatted(batch.count()));
         }
         WriteOutcome outcome;
         try {

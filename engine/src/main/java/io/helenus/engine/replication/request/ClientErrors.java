@@ -80,7 +80,7 @@ public final class ClientErrors {
                 WriteType.CAS.name(),
                 Map.of(),
                 contentions,
-                "CAS operation timed out: received %d of %d required responses after %d contention retries"
+                "CAS operation timed out: received %s of %s required responses after %s contention retries"
                         .formatted(received, required, contentions));
     }
 
@@ -99,7 +99,7 @@ public final class ClientErrors {
                 false,
                 WriteType.CAS.name(),
                 Map.of(),
-                "CAS operation result is unknown - proposal accepted by %d but not a quorum.%s"
+                "CAS operation result is unknown - proposal accepted by %s but not a quorum.%s"
                         .formatted(received, cause.isEmpty() ? "" : " " + cause));
     }
 
@@ -113,7 +113,7 @@ public final class ClientErrors {
                 code == ErrorCode.READ_TIMEOUT && received > 0,
                 writeType,
                 Map.of(),
-                "Operation timed out - received only %d responses.".formatted(received));
+                "Operation timed out - received only %s responses.".formatted(received));
     }
 
     public CqlException readFailure(
@@ -167,7 +167,7 @@ public final class ClientErrors {
                 received > 0 && code == ErrorCode.READ_FAILURE,
                 writeType,
                 reasons,
-                "Operation failed - received %d responses and %d failures: %s"
+                "Operation failed - received %s responses and %s failures: %s"
                         .formatted(received, failures.size(), String.join(", ", texts)));
     }
 

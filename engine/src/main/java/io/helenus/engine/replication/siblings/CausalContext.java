@@ -186,7 +186,7 @@ public final class CausalContext {
         ByteBuffer in = ByteBuffer.wrap(encoded, 0, end);
         int version = Byte.toUnsignedInt(in.get());
         if (version != VERSION) {
-            throw invalid("it has format version %d, expected %d".formatted(version, VERSION));
+            throw invalid("it has format version %s, expected %s".formatted(version, VERSION));
         }
         if (in.getLong() != fingerprint(table, row)) {
             throw invalid("it was read from another row or table");

@@ -17,13 +17,13 @@ public final class SiblingLimit {
     private SiblingLimit() {}
 
     public static String warning(String table, int siblings) {
-        return "A row of table %s has %d siblings; writes that add a sibling are refused at %d. %s"
+        return "A row of table %s has %s siblings; writes that add a sibling are refused at %s. %s"
                 .formatted(table, siblings, MAX, ADVICE);
     }
 
     public static CqlException exceeded(String table, int siblings) {
         return CqlException.invalid(
-                "Cannot add a sibling to this row of table %s: it has %d, and the limit is %d. %s"
+                "Cannot add a sibling to this row of table %s: it has %s, and the limit is %s. %s"
                         .formatted(table, siblings, MAX, ADVICE));
     }
 }

@@ -182,7 +182,7 @@ public final class DurabilityBarrier {
                     from,
                     request,
                     ReplicaServer.FAILED,
-                    "A SYNC request has %d bytes, must have 1".formatted(payload.remaining()));
+                    "A SYNC request has %s bytes, must have 1".formatted(payload.remaining()));
             return;
         }
         serve(

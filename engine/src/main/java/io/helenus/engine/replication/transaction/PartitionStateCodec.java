@@ -119,7 +119,7 @@ public final class PartitionStateCodec {
             int version = Byte.toUnsignedInt(in.get());
             if (version != VERSION && version != VERSION_WITH_HOMES) {
                 throw new ReplicaFormatException(
-                        "Transaction state has format version %d, but this release reads only up to %d"
+                        "Transaction state has format version %s, but this release reads only up to %s"
                                 .formatted(version, VERSION_WITH_HOMES));
             }
             long timestamp = in.getLong();
@@ -209,7 +209,7 @@ public final class PartitionStateCodec {
 
     private static ReplicaFormatException malformed(ByteBuffer in) {
         return new ReplicaFormatException(
-                "Transaction state of %d bytes is malformed at offset %d"
+                "Transaction state of %s bytes is malformed at offset %s"
                         .formatted(in.limit(), in.position()));
     }
 }

@@ -82,7 +82,7 @@ final class TokenCheck {
     TransactionResult replay(Receipt receipt) {
         if (!Arrays.equals(receipt.fingerprint(), fingerprint)) {
             throw CqlException.invalid(
-                    "The request token was used in the last %d minutes for another statement or other values, or with another UNMASK permission"
+                    "The request token was used in the last %s minutes for another statement or other values, or with another UNMASK permission"
                             .formatted(RETENTION.toMinutes()));
         }
         return new TransactionResult(receipt.result(), true);

@@ -54,7 +54,7 @@ final class TransactionPlan {
         if (members.size() > Transactions.PARTITIONS_MAX
                 && (!transaction.isReadOnly() || given != null)) {
             throw CqlException.invalid(
-                    "The transaction has %d partitions, but at most %d are allowed"
+                    "The transaction has %s partitions, but at most %s are allowed"
                             .formatted(members.size(), Transactions.PARTITIONS_MAX));
         }
         if (token != null) {
@@ -199,7 +199,7 @@ final class TransactionPlan {
         int limit = Math.min(Transactions.BYTES_MAX, services.calls().repairBytesMax());
         if (bytes > limit) {
             throw CqlException.invalid(
-                    "The transaction writes %d bytes, but at most %d are allowed"
+                    "The transaction writes %s bytes, but at most %s are allowed"
                             .formatted(bytes, limit));
         }
     }

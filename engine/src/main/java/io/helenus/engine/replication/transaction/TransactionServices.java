@@ -88,7 +88,7 @@ record TransactionServices(
         return error(
                 ErrorCode.WRITE_TIMEOUT,
                 conflicts,
-                "The transaction timed out after %d retries: other transactions held its partitions, or too few replicas responded"
+                "The transaction timed out after %s retries: other transactions held its partitions, or too few replicas responded"
                         .formatted(conflicts));
     }
 

@@ -86,7 +86,7 @@ final class TransactionSnapshot implements Snapshot, AutoCloseable {
         }
         if (latest > TIMESTAMP_MAX) {
             throw CqlException.invalid(
-                    "The transaction cannot supersede data with write timestamp %d; the limit is %d"
+                    "The transaction cannot supersede data with write timestamp %s; the limit is %s"
                             .formatted(latest, TIMESTAMP_MAX));
         }
         timestamp = Math.max(timestamp, latest + 1);

@@ -104,7 +104,7 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
             int id = returning == null ? nextId++ : returning.id();
             if (id > ColumnSchema.ID_MAX) {
                 throw CqlException.invalid(
-                        "Table '%s' has used up all %d column ids"
+                        "Table '%s' has used up all %s column ids"
                                 .formatted(table, ColumnSchema.ID_MAX + 1));
             }
             ColumnKind kind = definition.isStatic() ? ColumnKind.STATIC : ColumnKind.REGULAR;

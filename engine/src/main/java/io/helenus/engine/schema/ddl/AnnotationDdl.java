@@ -94,7 +94,7 @@ record AnnotationDdl(Schema schema, SchemaStatement.Annotate statement, Consumer
         int limit = statement.isLabel() ? LABEL_CHARACTERS_MAX : COMMENT_CHARACTERS_MAX;
         if (text.length() > limit) {
             throw CqlException.invalid(
-                    "%s length (%d) exceeds maximum allowed length (%d)"
+                    "%s length (%s) exceeds maximum allowed length (%s)"
                             .formatted(kind(), text.length(), limit));
         }
         return statement.isLabel()

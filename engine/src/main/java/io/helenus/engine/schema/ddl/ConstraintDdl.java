@@ -165,7 +165,7 @@ record ConstraintDdl(TableSchema table, ColumnSchema column) {
         }
         if (pattern.length() > REGEXP_CHARACTERS_MAX) {
             throw CqlException.invalid(
-                    "The regular expression of column '%s' has %d characters, the limit is %d"
+                    "The regular expression of column '%s' has %s characters, the limit is %s"
                             .formatted(column.name(), pattern.length(), REGEXP_CHARACTERS_MAX));
         }
         try {
@@ -198,7 +198,7 @@ record ConstraintDdl(TableSchema table, ColumnSchema column) {
         }
         if (bounds.size() > 2) {
             throw CqlException.invalid(
-                    "There can not be more than 2 constraints (not including non-equal relations) on a column '%s' but you have specified %d"
+                    "There can not be more than 2 constraints (not including non-equal relations) on a column '%s' but you have specified %s"
                             .formatted(column.name(), bounds.size()));
         }
         ColumnConstraint first = bounds.getFirst();

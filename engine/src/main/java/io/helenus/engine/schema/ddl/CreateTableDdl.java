@@ -272,7 +272,7 @@ final class CreateTableDdl {
         }
         if (name.length() > SchemaNames.TABLE_CHARACTERS_MAX) {
             throw CqlException.config(
-                    ("%s.%s: Table name must not be more than %d characters long (got %d characters"
+                    ("%s.%s: Table name must not be more than %s characters long (got %s characters"
                                     + " for \"%s\")")
                             .formatted(
                                     keyspace,
@@ -286,7 +286,7 @@ final class CreateTableDdl {
     private void requireFewColumns() {
         if (definitions.size() > ColumnSchema.ID_MAX) {
             throw CqlException.invalid(
-                    "Table '%s.%s' has %d columns, the limit is %d"
+                    "Table '%s.%s' has %s columns, the limit is %s"
                             .formatted(keyspace, name, definitions.size(), ColumnSchema.ID_MAX));
         }
     }

@@ -210,7 +210,7 @@ public final class DdlAnalyzer {
         }
         if (keyspace.length() > SchemaNames.KEYSPACE_CHARACTERS_MAX) {
             throw CqlException.invalid(
-                    ("Keyspace name must not be more than %d characters long (got %d characters for"
+                    ("Keyspace name must not be more than %s characters long (got %s characters for"
                                     + " \"%s\")")
                             .formatted(
                                     SchemaNames.KEYSPACE_CHARACTERS_MAX,

@@ -205,7 +205,7 @@ record IndexDdl(Schema schema, Consumer<String> warnings) {
         }
         if (custom && column.name().length() > COLUMN_LENGTH_MAX) {
             throw CqlException.invalid(
-                    "Column '%s' is longer than the permissible name length of %d characters"
+                    "Column '%s' is longer than the permissible name length of %s characters"
                             .formatted(column.name(), COLUMN_LENGTH_MAX));
         }
         CqlType type = column.type();

@@ -114,8 +114,8 @@ record KeyspaceDdl(Schema schema, DdlContext context, Consumer<String> warnings)
         if (params.strategy() == ReplicationParams.Strategy.SIMPLE
                 && params.factor() > context.nodes()) {
             warnings.accept(
-                    ("Your replication factor %d for keyspace %s is higher than the number of nodes"
-                                    + " %d")
+                    ("Your replication factor %s for keyspace %s is higher than the number of nodes"
+                                    + " %s")
                             .formatted(params.factor(), name, context.nodes()));
         }
         params.factorByDatacenter()
@@ -123,8 +123,8 @@ record KeyspaceDdl(Schema schema, DdlContext context, Consumer<String> warnings)
                     int nodes = context.nodesByDatacenter().getOrDefault(datacenter, 0);
                     if (factor > nodes) {
                         warnings.accept(
-                                ("Your replication factor %d for keyspace %s is higher than"
-                                                + " the number of nodes %d for datacenter"
+                                ("Your replication factor %s for keyspace %s is higher than"
+                                                + " the number of nodes %s for datacenter"
                                                 + " %s")
                                         .formatted(factor, name, nodes, datacenter));
                     }

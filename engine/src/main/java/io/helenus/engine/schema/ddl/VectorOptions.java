@@ -59,12 +59,12 @@ final class VectorOptions {
                 options.get(CONNECTIONS),
                 CONNECTIONS_MAX,
                 "Maximum number of connections %s is not a valid integer for index null",
-                "Maximum number of connections for index null cannot be <= 0 or > %d, was %s");
+                "Maximum number of connections for index null cannot be <= 0 or > %s, was %s");
         checkNumber(
                 options.get(BEAM_WIDTH),
                 BEAM_WIDTH_MAX,
                 "Construction beam width %s is not a valid integer for index null",
-                "Construction beam width for index null cannot be <= 0 or > %d, was %s");
+                "Construction beam width for index null cannot be <= 0 or > %s, was %s");
         if (type.dimension() == 1 && (similarity == null || similarity.equals("COSINE"))) {
             throw CqlException.invalid(
                     "Cosine similarity is not supported for single-dimension vectors");

@@ -119,7 +119,7 @@ final class RestoreText {
                             + Names.typeInStatement(type.cqlName())
                             + (isStatic ? " static" : ""));
             String drop =
-                    "%s DROP %s USING TIMESTAMP %d;"
+                    "%s DROP %s USING TIMESTAMP %s;"
                             .formatted(alter, name, dropped.droppedMicros());
             toDrop.put(
                     dropped.name(),

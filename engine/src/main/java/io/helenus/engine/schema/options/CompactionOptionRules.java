@@ -96,7 +96,10 @@ final class CompactionOptionRules {
         float threshold = decimal(TOMBSTONE_THRESHOLD, 0, "%s is not a parsable int (base10) for ");
         if (threshold < 0) { // a text is made then only: the first use of a format takes a while
             throw CqlException.config(
-                    "tombstone_threshold must be greater than 0, but was %f".formatted(threshold));
+                    String.format(
+                            Locale.ROOT,
+                            "tombstone_threshold must be greater than 0, but was %f",
+                            threshold));
         }
         long interval = longInteger(TOMBSTONE_COMPACTION_INTERVAL, 0, "int");
         require(

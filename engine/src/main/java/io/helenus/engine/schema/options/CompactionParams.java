@@ -135,8 +135,8 @@ public record CompactionParams(Strategy strategy, SortedMap<String, String> opti
         }
         if (min > max) {
             throw CqlException.config(
-                    ("Min compaction threshold (got %d) cannot be greater than max compaction"
-                                    + " threshold (got %d)")
+                    ("Min compaction threshold (got %s) cannot be greater than max compaction"
+                                    + " threshold (got %s)")
                             .formatted(min, max));
         }
     }

@@ -190,7 +190,7 @@ public record CompressionParams(
             throw CqlException.config("Invalid negative or null " + CHUNK_LENGTH);
         }
         if (kb > CHUNK_LENGTH_MAX_KB) {
-            throw CqlException.config("Value of %s is too large (%d)".formatted(CHUNK_LENGTH, kb));
+            throw CqlException.config("Value of %s is too large (%s)".formatted(CHUNK_LENGTH, kb));
         }
         if (Integer.bitCount(kb) != 1) {
             throw CqlException.config(CHUNK_LENGTH + " must be a power of 2");
@@ -244,7 +244,7 @@ public record CompressionParams(
             // said below
         }
         throw CqlException.config(
-                "Invalid value [%s] for parameter '%s'. Value must be between %d and %d."
+                "Invalid value [%s] for parameter '%s'. Value must be between %s and %s."
                         .formatted(
                                 text,
                                 LZ4_LEVEL,
@@ -268,7 +268,7 @@ public record CompressionParams(
         if (level < Compression.ZSTD_LEVEL_MIN || level > Compression.ZSTD_LEVEL_MAX) {
             throw zstdError(
                     className,
-                    new IllegalArgumentException("%s=%d is invalid".formatted(ZSTD_LEVEL, level)));
+                    new IllegalArgumentException("%s=%s is invalid".formatted(ZSTD_LEVEL, level)));
         }
         return level;
     }

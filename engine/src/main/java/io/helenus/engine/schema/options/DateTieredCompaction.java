@@ -50,7 +50,7 @@ public final class DateTieredCompaction {
         }
         if (window <= 0) {
             throw CqlException.config(
-                    "%s must be greater than 0, but was %d".formatted(WINDOW_MAX, window));
+                    "%s must be greater than 0, but was %s".formatted(WINDOW_MAX, window));
         }
         if (window % DAY == 0) {
             putWindow(options, "DAYS", window / DAY);

@@ -37,7 +37,7 @@ public record PartitionRateLimit(int readsPerSecond, int writesPerSecond) {
         }
         if (!text.matches("[0-9]{1,10}") || Long.parseLong(text) > Integer.MAX_VALUE) {
             throw CqlException.config(
-                    "Invalid value '%s' for sub-option '%s' of '%s': must be an integer from 0 to %d"
+                    "Invalid value '%s' for sub-option '%s' of '%s': must be an integer from 0 to %s"
                             .formatted(text, name, OPTION, Integer.MAX_VALUE));
         }
         return Integer.parseInt(text);

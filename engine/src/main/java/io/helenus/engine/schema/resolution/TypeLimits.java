@@ -47,12 +47,12 @@ public final class TypeLimits {
         valueBytes += size.valueBytes();
         if (definitionBytes > STATEMENT_DEFINITION_BYTES_MAX) {
             throw CqlException.invalid(
-                    "The types in this statement expand to %d bytes or more together; the limit is %d"
+                    "The types in this statement expand to %s bytes or more together; the limit is %s"
                             .formatted(definitionBytes, STATEMENT_DEFINITION_BYTES_MAX));
         }
         if (valueBytes > STATEMENT_VALUE_BYTES_MAX) {
             throw CqlException.invalid(
-                    "One value of each type in this statement takes %d bytes or more together; the limit is %d"
+                    "One value of each type in this statement takes %s bytes or more together; the limit is %s"
                             .formatted(valueBytes, STATEMENT_VALUE_BYTES_MAX));
         }
     }
@@ -98,17 +98,17 @@ public final class TypeLimits {
     private static void require(TypeSize size, Supplier<String> name) {
         if (size.depth() > DEPTH_MAX) {
             throw refusal(
-                    "Type %s is nested %d levels deep, user types included; the limit is %d",
+                    "Type %s is nested %s levels deep, user types included; the limit is %s",
                     name, size.depth(), DEPTH_MAX);
         }
         if (size.definitionBytes() > DEFINITION_BYTES_MAX) {
             throw refusal(
-                    "Type %s expands to %d bytes with its user types spelled out; the limit is %d",
+                    "Type %s expands to %s bytes with its user types spelled out; the limit is %s",
                     name, size.definitionBytes(), DEFINITION_BYTES_MAX);
         }
         if (size.valueBytes() > VALUE_BYTES_MAX) {
             throw refusal(
-                    "A value of type %s takes %d bytes or more; the limit is %d",
+                    "A value of type %s takes %s bytes or more; the limit is %s",
                     name, size.valueBytes(), VALUE_BYTES_MAX);
         }
     }

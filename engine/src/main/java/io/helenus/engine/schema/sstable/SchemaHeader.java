@@ -174,7 +174,7 @@ public final class SchemaHeader {
         int expected = table.partitionKey().size() + storedClustering(table).size();
         if (keys != expected) {
             throw new IllegalArgumentException(
-                    "its primary key has %d columns, that of %s %d"
+                    "its primary key has %s columns, that of %s %s"
                             .formatted(keys, table, expected));
         }
     }
@@ -212,14 +212,14 @@ public final class SchemaHeader {
         ColumnSchema named = table.column(column.name());
         return named == null
                 ? "which %s does not have".formatted(table)
-                : "which has number %d here, because the table was created differently; use 'helenus bulk load'"
+                : "which has number %s here, because the table was created differently; use 'helenus bulk load'"
                         .formatted(named.id());
     }
 
     private static IllegalArgumentException misfit(
             Content file, TableSchema table, Column column, String problem) {
         return new IllegalArgumentException(
-                "it was written for %s.%s (%s) with column %s %s as number %d, %s"
+                "it was written for %s.%s (%s) with column %s %s as number %s, %s"
                         .formatted(
                                 file.keyspace(),
                                 file.table(),
@@ -242,7 +242,7 @@ public final class SchemaHeader {
             int version = in.get();
             if (version != VERSION) {
                 throw new InvalidSchemaBytesException(
-                        "Schema header of version %d, this build reads %d"
+                        "Schema header of version %s, this build reads %s"
                                 .formatted(version, VERSION));
             }
             UUID id = Binary.readUuid(in);
@@ -263,7 +263,7 @@ public final class SchemaHeader {
             return new Content(id, keyspace, table, columns);
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
             throw new InvalidSchemaBytesException(
-                    "Schema header of %d bytes is truncated or damaged".formatted(header.length));
+                    "Schema header of %s bytes is truncated or damaged".formatted(header.length));
         }
     }
 

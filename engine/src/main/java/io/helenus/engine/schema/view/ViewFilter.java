@@ -40,7 +40,7 @@ public final class ViewFilter {
                 ColumnSchema column = base.columnById(id);
                 if (column == null || !column.isPrimaryKey()) {
                     throw new IllegalArgumentException(
-                            "%s has no key column %d for %s".formatted(base, id, condition));
+                            "%s has no key column %s for %s".formatted(base, id, condition));
                 }
                 columns.add(column);
             }

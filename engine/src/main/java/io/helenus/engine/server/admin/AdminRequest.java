@@ -144,7 +144,7 @@ public final class AdminRequest {
         long value = whole(name).orElse(otherwise);
         if (value < 1 || value > max) {
             throw AdminException.invalid(
-                    "parameter '%s' is %d, must be from 1 to %d".formatted(name, value, max));
+                    "parameter '%s' is %s, must be from 1 to %s".formatted(name, value, max));
         }
         return value;
     }
@@ -165,7 +165,7 @@ public final class AdminRequest {
         long value = whole(name).orElseThrow(() -> AdminException.missing(name));
         if (value < min || value > max) {
             throw AdminException.invalid(
-                    "%s is %d, must be from %d to %d".formatted(name, value, min, max));
+                    "%s is %s, must be from %s to %s".formatted(name, value, min, max));
         }
         return value;
     }

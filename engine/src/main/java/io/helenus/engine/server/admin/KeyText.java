@@ -25,7 +25,7 @@ public final class KeyText {
         List<String> parts = columns.size() == 1 ? List.of(text) : split(text);
         if (parts.size() != columns.size()) {
             throw AdminException.invalid(
-                    "The partition key of %s has %d columns, '%s' has %d (separated by colons; \\: is a colon of a value)"
+                    "The partition key of %s has %s columns, '%s' has %s (separated by colons; \\: is a colon of a value)"
                             .formatted(table, columns.size(), text, parts.size()));
         }
         ByteWriter key = new ByteWriter();
@@ -35,7 +35,7 @@ public final class KeyText {
                 key.writeBytes(value);
             } else if (value.length > COMPONENT_BYTES_MAX) {
                 throw AdminException.invalid(
-                        "The value of %s has %d bytes, at most %d fit"
+                        "The value of %s has %s bytes, at most %s fit"
                                 .formatted(
                                         columns.get(i).name(), value.length, COMPONENT_BYTES_MAX));
             } else {

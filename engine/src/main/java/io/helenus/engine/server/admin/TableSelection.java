@@ -138,7 +138,7 @@ public final class TableSelection {
             throw AdminException.invalid(
                     found.isEmpty()
                             ? "there is no SSTable %s".formatted(name)
-                            : "%s is the name of %d SSTables: give the path"
+                            : "%s is the name of %s SSTables: give the path"
                                     .formatted(name, found.size()));
         }
         return found.getFirst();

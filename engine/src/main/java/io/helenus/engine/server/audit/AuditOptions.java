@@ -27,7 +27,7 @@ public record AuditOptions(
     private static void requireSize(String name, long bytes) {
         if (bytes < BYTES_MIN) {
             throw new IllegalArgumentException(
-                    "%s is %d, must be at least %d bytes".formatted(name, bytes, BYTES_MIN));
+                    "%s is %s, must be at least %s bytes".formatted(name, bytes, BYTES_MIN));
         }
     }
 

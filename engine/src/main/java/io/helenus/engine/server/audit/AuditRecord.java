@@ -5,6 +5,7 @@ import io.helenus.engine.util.json.Json;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// One entry of the audit log. Its texts are as the client sent them; [#appendTo] removes passwords.
@@ -23,7 +24,8 @@ record AuditRecord(
         @Nullable String error) {
     private static final int FIXED_BYTES = 200;
     private static final DateTimeFormatter TIMESTAMP =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
+                    .withZone(ZoneOffset.UTC);
 
     /// Roughly the memory that it holds.
     long weight() {

@@ -161,7 +161,7 @@ public final class AuditedRequests implements RequestHandler {
                 }
                 if (kind != null && batch == 0) {
                     batch = lastBatch.incrementAndGet();
-                    String header = "%s BATCH of %d statements".formatted(kind, operations.size());
+                    String header = "%s BATCH of %s statements".formatted(kind, operations.size());
                     AuditType headerType = type(AuditType.BATCH, failure);
                     log.add(headerType, user, address, null, null, batch, header, error);
                 }

@@ -35,6 +35,6 @@ public record Credentials(
 
     @Override
     public String toString() {
-        return "Credentials[user=%s, certificates=%d]".formatted(user, chain.size());
+        return "Credentials[user=%s, certificates=%s]".formatted(user, chain.size());
     }
 }

@@ -10,7 +10,7 @@ public record FormatCheck(int featureLevel) implements Consumer<SSTableReader> {
     public void accept(SSTableReader reader) {
         if (reader.hasDictionary() && featureLevel < FeatureLevel.SIX) {
             throw new IllegalArgumentException(
-                    "ZstdDictionaryCompressor requires feature level %d, but the cluster is at level %d"
+                    "ZstdDictionaryCompressor requires feature level %s, but the cluster is at level %s"
                             .formatted(FeatureLevel.SIX, featureLevel));
         }
     }

@@ -19,7 +19,7 @@ final class Frames {
         Frame require(int expected) throws StreamException {
             if (type != expected) {
                 throw new StreamException(
-                        "expected message type %d, received %d".formatted(expected, type));
+                        "expected message type %s, received %s".formatted(expected, type));
             }
             return this;
         }
@@ -40,7 +40,7 @@ final class Frames {
     static void writeString(ByteWriter out, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > 0xffff) {
-            throw new IllegalArgumentException("A string of %d bytes".formatted(bytes.length));
+            throw new IllegalArgumentException("A string of %s bytes".formatted(bytes.length));
         }
         out.writeShort(bytes.length).writeBytes(bytes);
     }
@@ -73,7 +73,7 @@ final class Frames {
     static byte[] bytes(ByteBuffer in, int length) throws StreamException {
         if (length < 0 || length > in.remaining()) {
             throw new StreamException(
-                    "a part of %d bytes in a message with %d left"
+                    "a part of %s bytes in a message with %s left"
                             .formatted(length, in.remaining()));
         }
         byte[] bytes = new byte[length];
@@ -102,7 +102,7 @@ final class Frames {
         int length = in.readInt();
         if (length < 0 || length > StreamFormat.PAYLOAD_BYTES_MAX) {
             throw new StreamException(
-                    "a message of %d bytes, the limit is %d"
+                    "a message of %s bytes, the limit is %s"
                             .formatted(length, StreamFormat.PAYLOAD_BYTES_MAX));
         }
         byte[] frame = new byte[StreamFormat.HEAD_BYTES + length + StreamFormat.CHECKSUM_BYTES];
@@ -120,7 +120,7 @@ final class Frames {
         try {
             return reading.from(frame.payload());
         } catch (BufferUnderflowException e) {
-            throw new StreamException("message %d is too short".formatted(frame.type()));
+            throw new StreamException("message %s is too short".formatted(frame.type()));
         }
     }
 }

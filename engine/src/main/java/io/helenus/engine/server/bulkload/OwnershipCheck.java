@@ -55,7 +55,7 @@ public final class OwnershipCheck implements Consumer<SSTableReader> {
                         gapLast)) {
             if (unowned.next() != RowCursor.Kind.END) {
                 throw new IllegalArgumentException(
-                        "it has rows that this node does not own (the first at token %d); %s"
+                        "it has rows that this node does not own (the first at token %s); %s"
                                 .formatted(
                                         RowKeys.token(unowned.keyArray(), unowned.keyOffset()),
                                         advice));

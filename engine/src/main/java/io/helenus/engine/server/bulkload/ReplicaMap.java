@@ -54,7 +54,7 @@ public record ReplicaMap(long epoch, List<Node> nodes) {
             byte[] address = Frames.bytes(in, in.get());
             if (address.length != Endpoint.IPV4_BYTES && address.length != Endpoint.IPV6_BYTES) {
                 throw new StreamException(
-                        "an IP address has %d bytes, must have 4 or 16".formatted(address.length));
+                        "an IP address has %s bytes, must have 4 or 16".formatted(address.length));
             }
             Endpoint endpoint = Endpoint.of(address, Short.toUnsignedInt(in.getShort()));
             boolean up = in.get() != 0;

@@ -68,7 +68,7 @@ final class StreamHandshake extends ByteToMessageDecoder {
                         refuse(
                                 context,
                                 StreamFormat.TRY_AGAIN,
-                                "no login within %d s".formatted(DEADLINE_SECONDS));
+                                "no login within %s s".formatted(DEADLINE_SECONDS));
         deadline =
                 context.executor()
                         .schedule(Callbacks.logged(expire), DEADLINE_SECONDS, TimeUnit.SECONDS);
@@ -138,7 +138,7 @@ final class StreamHandshake extends ByteToMessageDecoder {
     }
 
     private static StreamException tooLarge() {
-        return new StreamException("more than %d bytes before the login".formatted(BYTES_MAX));
+        return new StreamException("more than %s bytes before the login".formatted(BYTES_MAX));
     }
 
     private void admitOlderSender(ChannelHandlerContext context) throws StreamException {

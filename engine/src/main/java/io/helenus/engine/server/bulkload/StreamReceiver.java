@@ -17,6 +17,7 @@ import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +75,7 @@ final class StreamReceiver implements AutoCloseable {
                 case StreamFormat.GET_REPLICAS -> sendReplicas();
                 default ->
                         throw new StreamException(
-                                "unknown message type %d".formatted(frame.type()));
+                                "unknown message type %s".formatted(frame.type()));
             }
         } catch (StreamException e) {
             giveUp();
@@ -140,7 +141,7 @@ final class StreamReceiver implements AutoCloseable {
         long applied = cluster().epoch();
         if (applied < epoch) {
             throw new IOException(
-                    "the node is at epoch %d of the cluster metadata, the load needs epoch %d"
+                    "the node is at epoch %s of the cluster metadata, the load needs epoch %s"
                             .formatted(applied, epoch));
         }
     }
@@ -191,7 +192,7 @@ final class StreamReceiver implements AutoCloseable {
         int checksum = in.getInt();
         fileName = Frames.string(in);
         if (bytes <= 0) {
-            throw new StreamException("file %s has %d bytes".formatted(fileName, bytes));
+            throw new StreamException("file %s has %s bytes".formatted(fileName, bytes));
         }
         if (isThere(into, bytes, checksum)) {
             // An earlier attempt may have stored the file and then failed to record the load.
@@ -225,13 +226,14 @@ final class StreamReceiver implements AutoCloseable {
         long usable = into.store().usableBytes();
         if (usable - bytes < tables.roomBytesMin()) {
             throw new StreamException(
-                    ("file %s needs %.1f MiB, and the node's disk has %.1f MiB left, of which"
-                                    + " min_free_space_per_drive keeps %.1f MiB free")
-                            .formatted(
-                                    fileName,
-                                    bytes / MIB,
-                                    usable / MIB,
-                                    tables.roomBytesMin() / MIB));
+                    String.format(
+                            Locale.ROOT,
+                            "file %s needs %.1f MiB, and the node's disk has %.1f MiB left, of which"
+                                    + " min_free_space_per_drive keeps %.1f MiB free",
+                            fileName,
+                            bytes / MIB,
+                            usable / MIB,
+                            tables.roomBytesMin() / MIB));
         }
     }
 
@@ -248,7 +250,7 @@ final class StreamReceiver implements AutoCloseable {
         long offset = in.getLong();
         if (offset != to.received() || in.remaining() > expected.bytes() - offset) {
             throw new StreamException(
-                    "received %d bytes at offset %d of %s, which has %d of %d"
+                    "received %s bytes at offset %s of %s, which has %s of %s"
                             .formatted(
                                     in.remaining(),
                                     offset,
@@ -288,11 +290,11 @@ final class StreamReceiver implements AutoCloseable {
                 sender,
                 generation == StreamFormat.NO_GENERATION
                         ? "through the write path, to update its views"
-                        : "as %d.sst".formatted(generation));
+                        : "as %s.sst".formatted(generation));
         sender.audit(
                 into.schema().keyspace(),
                 into.schema().name(),
-                "bulk load of %s (%d bytes)".formatted(fileName, expected.bytes()),
+                "bulk load of %s (%s bytes)".formatted(fileName, expected.bytes()),
                 null);
         if (!isClusterAware && state.nodes().size() > 1) {
             LOG.warn(

@@ -117,7 +117,7 @@ public final class StreamSender implements AutoCloseable {
         if (answer[5] != Hello.ACCEPTED) {
             throw new StreamException(
                     answer[5] == Hello.UNKNOWN_VERSION
-                            ? "the node speaks version %d of the protocol, this program version %d"
+                            ? "the node speaks version %s of the protocol, this program version %s"
                                     .formatted(answer[4], Hello.VERSION)
                             : "the node does not accept streams");
         }
@@ -235,7 +235,7 @@ public final class StreamSender implements AutoCloseable {
         }
         if (at < 0 || at > source.bytes()) {
             throw new StreamException(
-                    "the node asks to resume at byte %d of %d".formatted(at, source.bytes()));
+                    "the node asks to resume at byte %s of %s".formatted(at, source.bytes()));
         }
         try (BlockFile file = source.files().open(source.path())) {
             send(file, source, at, progress);

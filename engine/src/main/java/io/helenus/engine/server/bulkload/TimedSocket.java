@@ -103,7 +103,7 @@ final class TimedSocket extends BlockingSocket {
         }
         if (ready == 0) {
             throw new SocketTimeoutException(
-                    "no response for %d s".formatted(Math.ceilDiv(timeoutMillis, 1000)));
+                    "no response for %s s".formatted(Math.ceilDiv(timeoutMillis, 1000)));
         }
     }
 

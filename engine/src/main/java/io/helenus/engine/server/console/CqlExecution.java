@@ -95,7 +95,7 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
     private static int pageSize(long rows) {
         if (rows < 1 || rows > PAGE_ROWS_MAX) {
             throw AdminException.invalid(
-                    "parameter 'page_size' is %d, must be from 1 to %d"
+                    "parameter 'page_size' is %s, must be from 1 to %s"
                             .formatted(rows, PAGE_ROWS_MAX));
         }
         return (int) rows;
@@ -169,7 +169,7 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
     public long room(long bytes, int rows, boolean canEnd) {
         if (bytes > RESULT_BYTES_MAX && !(canEnd && rows > 1)) {
             throw CqlException.invalid(
-                    "The result has %d bytes or more, and the console shows at most %d: select less, or use cqlsh"
+                    "The result has %s bytes or more, and the console shows at most %s: select less, or use cqlsh"
                             .formatted(bytes, RESULT_BYTES_MAX));
         }
         return RESULT_BYTES_MAX;

@@ -392,7 +392,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
     /// INVALID, as drivers do not try that again on other nodes.
     private static CqlException tooLarge(long max) {
         return CqlException.invalid(
-                "The response is larger than %d bytes, the limit for one client (half of native_transport_max_result_data_in_flight): read it in pages by setting the driver's page size (fetch size), or add a LIMIT"
+                "The response is larger than %s bytes, the limit for one client (half of native_transport_max_result_data_in_flight): read it in pages by setting the driver's page size (fetch size), or add a LIMIT"
                         .formatted(max));
     }
 
@@ -410,7 +410,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
             failed(
                     new CqlException(
                             ErrorCode.OVERLOADED,
-                            "The response needs more than %d bytes, and other responses are using that memory: read it in pages by setting the driver's page size (fetch size), add a LIMIT, or retry later"
+                            "The response needs more than %s bytes, and other responses are using that memory: read it in pages by setting the driver's page size (fetch size), add a LIMIT, or retry later"
                                     .formatted(needed / 2)));
         }
     }

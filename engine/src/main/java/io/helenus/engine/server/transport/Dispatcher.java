@@ -162,7 +162,7 @@ final class Dispatcher {
     /// INVALID, as from Cassandra: after a PROTOCOL error some drivers close the connection.
     static CqlException tooBig(long total, TransportOptions options) {
         return CqlException.invalid(
-                "Request is too big: length %d exceeds maximum allowed length %d."
+                "Request is too big: length %s exceeds maximum allowed length %s."
                         .formatted(total, options.frameBytesMax()));
     }
 
@@ -177,7 +177,7 @@ final class Dispatcher {
         }
         if (versionByte < 0 || !isRequest) {
             throw CqlException.protocol(
-                    "Wrong protocol direction (expected %s, got %s) for opcode %d (%s)"
+                    "Wrong protocol direction (expected %s, got %s) for opcode %s (%s)"
                             .formatted(
                                     isRequest ? "REQUEST" : "RESPONSE",
                                     versionByte < 0 ? "RESPONSE" : "REQUEST",

@@ -98,7 +98,7 @@ final class Handshake {
                         .sum();
         if (given.size() > OPTIONS_MAX || chars > OPTION_CHARS_MAX) {
             throw CqlException.protocol(
-                    "STARTUP has %d options of %d characters; the limits are %d and %d"
+                    "STARTUP has %s options of %s characters; the limits are %s and %s"
                             .formatted(given.size(), chars, OPTIONS_MAX, OPTION_CHARS_MAX));
         }
         Map<String, String> options = new TreeMap<>();

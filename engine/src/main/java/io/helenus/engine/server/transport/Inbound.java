@@ -246,7 +246,7 @@ final class Inbound {
         int computed = Segments.crc32(loop.crc, array, payloadAt, payload);
         if (read != computed) {
             throw new FramingException(
-                    "unrecoverable CRC mismatch detected in frame body. Read %d, Computed %d"
+                    "unrecoverable CRC mismatch detected in frame body. Read %s, Computed %s"
                             .formatted(read, computed));
         }
         int plain = lz4 ? Segments.plainBytes(header) : 0;
@@ -294,7 +294,7 @@ final class Inbound {
             int length = bodyLength(array, at);
             if (length > to - at - Protocol.HEADER_BYTES) {
                 throw new FramingException(
-                        "a self-contained frame ends within an envelope of %d bytes"
+                        "a self-contained frame ends within an envelope of %s bytes"
                                 .formatted(length));
             }
             loop.dispatcher.dispatch(client, array, at, length);
@@ -310,7 +310,7 @@ final class Inbound {
         }
         if (length > largeMissing) {
             throw new FramingException(
-                    "a frame has %d bytes of an envelope that lacks %d"
+                    "a frame has %s bytes of an envelope that lacks %s"
                             .formatted(length, largeMissing));
         }
         largeMissing -= length;
@@ -334,7 +334,7 @@ final class Inbound {
     private void beginLarge(byte[] array, int at, int length) {
         if (length < Protocol.HEADER_BYTES) {
             throw new FramingException(
-                    "the first frame of an envelope has %d bytes, less than its header"
+                    "the first frame of an envelope has %s bytes, less than its header"
                             .formatted(length));
         }
         largeMissing = (long) Protocol.HEADER_BYTES + bodyLength(array, at);

@@ -49,7 +49,7 @@ final class LoginExchange {
     void checkSize(long bytes) {
         if (bytes > MESSAGE_BYTES_MAX && isAwaited()) {
             throw new FramingException(
-                    "Request is too big: length %d exceeds maximum allowed length %d before authentication."
+                    "Request is too big: length %s exceeds maximum allowed length %s before authentication."
                             .formatted(bytes, MESSAGE_BYTES_MAX));
         }
     }

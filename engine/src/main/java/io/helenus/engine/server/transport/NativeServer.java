@@ -125,7 +125,7 @@ public final class NativeServer implements AutoCloseable {
                 if (kind != IoTransport.NIO && e.getMessage() != null && isAddressError(e)) {
                     BindException refused =
                             new BindException(
-                                    "cannot listen on %s:%d: %s"
+                                    "cannot listen on %s:%s: %s"
                                             .formatted(
                                                     address.getAddress().getHostAddress(),
                                                     address.getPort(),

@@ -33,7 +33,7 @@ final class RequestText {
         int pageSize = request.pageSize > 0 ? request.pageSize : NO_PAGES;
         ConsistencyLevel consistency = request.consistency;
         return () ->
-                "QUERY %s [pageSize = %d] at consistency %s"
+                "QUERY %s [pageSize = %s] at consistency %s"
                         .formatted(PasswordRedaction.redact(text), pageSize, consistency);
     }
 
@@ -44,7 +44,7 @@ final class RequestText {
     private static Supplier<String> execute(Prepared prepared, Request request) {
         ConsistencyLevel consistency = request.consistency;
         return () ->
-                "EXECUTE %s with %d values at consistency %s"
+                "EXECUTE %s with %s values at consistency %s"
                         .formatted(id(prepared), prepared.markerCount(), consistency);
     }
 
@@ -60,7 +60,7 @@ final class RequestText {
                 BatchEntry entry = entries.get(i);
                 Prepared prepared = entry.prepared();
                 all.add(
-                        "%s with %d values"
+                        "%s with %s values"
                                 .formatted(
                                         prepared == null
                                                 ? PasswordRedaction.redact(

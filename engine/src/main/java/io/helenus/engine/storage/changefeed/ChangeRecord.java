@@ -41,12 +41,12 @@ public final class ChangeRecord {
         int version = array[take(1)];
         if (version != VERSION) {
             throw new MutationFormatException(
-                    "Change of version %d, this build reads %d".formatted(version, VERSION));
+                    "Change of version %s, this build reads %s".formatted(version, VERSION));
         }
         delta = takeSized();
         int code = array[take(1)];
         if (code < 0 || code >= KINDS.length) {
-            throw new MutationFormatException("Kind %d of change is unknown".formatted(code));
+            throw new MutationFormatException("Kind %s of change is unknown".formatted(code));
         }
         kind = KINDS[code];
         int flags = array[take(1)];
@@ -65,7 +65,7 @@ public final class ChangeRecord {
     private int take(int bytes) {
         if (bytes < 0 || bytes > end - at) {
             throw new MutationFormatException(
-                    "Change has a field of %d bytes, but %d bytes remain"
+                    "Change has a field of %s bytes, but %s bytes remain"
                             .formatted(bytes, end - at));
         }
         at += bytes;

@@ -54,14 +54,14 @@ public sealed interface KeySource {
                 process.getOutputStream().close();
                 // Keys fit into the pipe, so the command does not wait for a reader.
                 if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                    throw failed("did not finish within %d s".formatted(TIMEOUT_SECONDS));
+                    throw failed("did not finish within %s s".formatted(TIMEOUT_SECONDS));
                 }
                 if (process.exitValue() != 0) {
                     String error =
                             new String(available(err, ERROR_BYTES_MAX), StandardCharsets.UTF_8)
                                     .strip();
                     throw failed(
-                            "exited with code %d%s"
+                            "exited with code %s%s"
                                     .formatted(
                                             process.exitValue(),
                                             error.isEmpty() ? "" : ": " + error));

@@ -139,7 +139,7 @@ public final class Reencryption {
         long free = storage.usableBytes(path.resolveSibling(""));
         if (free - entry.bytes() < freeBytesMin) {
             throw new IOException(
-                    "a copy needs %d bytes; %d are free, and min_free_space_per_drive reserves %d"
+                    "a copy needs %s bytes; %s are free, and min_free_space_per_drive reserves %s"
                             .formatted(entry.bytes(), free, freeBytesMin));
         }
         Object rewritten = storage.rewrite(path, identity, false, this::requireRunning);

@@ -14,7 +14,7 @@ public record Component(String kind, int id, long bytes, int checksum) {
     public Component {
         if (!KIND.matcher(kind).matches() || id < 0 || bytes < 0) {
             throw new IllegalArgumentException(
-                    "component '%s' %d of %d bytes".formatted(kind, id, bytes));
+                    "component '%s' %s of %s bytes".formatted(kind, id, bytes));
         }
     }
 

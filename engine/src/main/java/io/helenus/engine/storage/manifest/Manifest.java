@@ -117,11 +117,11 @@ public final class Manifest implements AutoCloseable {
             long size = source.size();
             if (size > BYTES_MAX) {
                 throw new ManifestException(
-                        path, BYTES_MAX, "the file has %d bytes".formatted(size));
+                        path, BYTES_MAX, "the file has %s bytes".formatted(size));
             }
             ByteBuffer buffer = ByteBuffer.allocate((int) size);
             if (!source.readFully(buffer, 0)) {
-                throw new EOFException("%s ends at %d".formatted(path, buffer.position()));
+                throw new EOFException("%s ends at %s".formatted(path, buffer.position()));
             }
             return buffer.array();
         }

@@ -30,7 +30,7 @@ public record ManifestFile(
         Objects.requireNonNull(lastKey, "lastKey");
         if (generation < 1 || bytes < 1 || level < 0) {
             throw new IllegalArgumentException(
-                    "SSTable %d of %d bytes in level %d".formatted(generation, bytes, level));
+                    "SSTable %s of %s bytes in level %s".formatted(generation, bytes, level));
         }
     }
 

@@ -97,7 +97,7 @@ final class ManifestFormat {
     private void readHeader(Path file, byte[] bytes) {
         if (bytes.length < HEADER_BYTES) {
             throw new ManifestException(
-                    file, 0, "the file has only %d bytes".formatted(bytes.length));
+                    file, 0, "the file has only %s bytes".formatted(bytes.length));
         }
         if (ByteWriter.getInt(bytes, 0) != MAGIC) {
             throw new ManifestException(file, 0, "the file is not a manifest");
@@ -133,7 +133,7 @@ final class ManifestFormat {
             return "the checksum of an edit's head is wrong";
         }
         if (foundNumber != number || length <= 0) {
-            return "edit number is %d, expected %d; length is %d"
+            return "edit number is %s, expected %s; length is %s"
                     .formatted(foundNumber, number, length);
         }
         if (bytes.length - at - HEAD_BYTES - CRC_BYTES < length) {

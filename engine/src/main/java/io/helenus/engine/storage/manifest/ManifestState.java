@@ -107,7 +107,7 @@ final class ManifestState {
                 case ManifestEdit.TRUNCATIONS_TO_FOLLOW -> truncationsToFollow(items);
                 case ManifestEdit.NEXT_GENERATION ->
                         nextGeneration = Math.max(nextGeneration, items.readVarint());
-                default -> throw new IllegalArgumentException("item %d is unknown".formatted(code));
+                default -> throw new IllegalArgumentException("item %s is unknown".formatted(code));
             }
         }
     }
@@ -128,7 +128,7 @@ final class ManifestState {
         long generation = file.generation();
         if (removed.contains(generation) || discarded.contains(generation)) {
             throw new IllegalArgumentException(
-                    "SSTable %d is added after it was removed".formatted(generation));
+                    "SSTable %s is added after it was removed".formatted(generation));
         }
         announced.remove(generation);
         files.put(generation, file);
@@ -140,7 +140,7 @@ final class ManifestState {
         ManifestFile file = files.get(generation);
         if (file == null) {
             throw new IllegalArgumentException(
-                    "components of SSTable %d, which is not there".formatted(generation));
+                    "components of SSTable %s, which is not there".formatted(generation));
         }
         List<Component> components = new ArrayList<>();
         for (long left = items.readVarint(); left > 0; left--) {

@@ -40,7 +40,7 @@ public final class MemtableMemory {
     public MemtableMemory(
             long bytesMax, Flusher flusher, MemtableReaders readers, RandomGenerator random) {
         if (bytesMax < 1) {
-            throw new IllegalArgumentException("Memtables may use %d bytes".formatted(bytesMax));
+            throw new IllegalArgumentException("Memtables may use %s bytes".formatted(bytesMax));
         }
         this.bytesMax = bytesMax;
         this.flusher = flusher;

@@ -3,6 +3,6 @@ package io.helenus.engine.storage.metadatalog;
 /// A metadata file is corrupt, which prevents the node from starting.
 public final class CorruptMetadataException extends RuntimeException {
     CorruptMetadataException(String file, long offset, String what) {
-        super("%s: corrupt at offset %d: %s".formatted(file, offset, what));
+        super("%s: corrupt at offset %s: %s".formatted(file, offset, what));
     }
 }

@@ -61,7 +61,7 @@ public final class MetadataHistory {
                 case Change(long epoch, _, ByteBuffer bytes) -> {
                     if (epoch != schema.epoch() + 1) {
                         throw new IllegalStateException(
-                                "epoch %d after %d".formatted(epoch, schema.epoch()));
+                                "epoch %s after %s".formatted(epoch, schema.epoch()));
                     }
                     Schema before = schema;
                     schema = before.apply(SchemaCodec.decode(bytes, before));
@@ -87,7 +87,7 @@ public final class MetadataHistory {
 
     /// For those who read what was agreed.
     public NewerVersionException newer(long offset, NewerVersionException found) {
-        return found.of("%s: the schema at offset %d".formatted(file, offset));
+        return found.of("%s: the schema at offset %s".formatted(file, offset));
     }
 
     /// Remembers the tables that are in the one and not in the other.

@@ -180,7 +180,7 @@ public final class MetadataLog implements Closeable {
         byte[] body = written.toBytes();
         if (body.length > RecordFormat.BODY_BYTES_MAX) {
             throw new IOException(
-                    "metadata record of %d bytes, the limit is %d"
+                    "metadata record of %s bytes, the limit is %s"
                             .formatted(body.length, RecordFormat.BODY_BYTES_MAX));
         }
         to.write(format.record(at, body), at);

@@ -37,7 +37,7 @@ final class RecordFormat {
     static RecordFormat of(int magic, int newest, byte[] file, String name) {
         if (file.length < HEADER_BYTES) {
             throw new CorruptMetadataException(
-                    name, 0, "%d bytes, a header has %d".formatted(file.length, HEADER_BYTES));
+                    name, 0, "%s bytes, a header has %s".formatted(file.length, HEADER_BYTES));
         }
         ByteBuffer in = ByteBuffer.wrap(file);
         if (in.getInt(0) != magic) {

@@ -41,7 +41,7 @@ public final class MutationReader {
         end = offset + length;
         if (length < 2 + RowKeys.PARTITION_KEY_OFFSET) {
             throw new MutationFormatException(
-                    "Mutation of %d bytes is too short".formatted(length));
+                    "Mutation of %s bytes is too short".formatted(length));
         }
         if (!isKnown(array[offset])) {
             throw MutationFormatException.ofVersion(array[offset] & 0xff);
@@ -92,7 +92,7 @@ public final class MutationReader {
         }
         if (at >= last) {
             throw new MutationFormatException(
-                    "Mutation of %d bytes is too short".formatted(length));
+                    "Mutation of %s bytes is too short".formatted(length));
         }
         return at + 1;
     }
@@ -128,7 +128,7 @@ public final class MutationReader {
         int code = array[at];
         if (code != MutationWriter.ENTRY && code != MutationWriter.RANGE_DELETION) {
             if (code != MutationWriter.CHANGE_MARK) {
-                throw new MutationFormatException("Operation %d is unknown".formatted(code));
+                throw new MutationFormatException("Operation %s is unknown".formatted(code));
             }
             need(at, MutationWriter.CHANGE_MARK_BYTES_MIN);
             return Operation.END;
@@ -189,13 +189,13 @@ public final class MutationReader {
         while (operation != Operation.END) {
             if (firstLength == 0 || secondLength == 0) {
                 throw new MutationFormatException(
-                        "%s with an empty part before byte %d".formatted(operation, at));
+                        "%s with an empty part before byte %s".formatted(operation, at));
             }
             if (operation == Operation.ENTRY) {
                 String wrong = values.wrongWith(array, secondOffset, secondLength);
                 if (wrong != null) {
                     throw new MutationFormatException(
-                            "Entry's value before byte %d: %s".formatted(at, wrong));
+                            "Entry's value before byte %s: %s".formatted(at, wrong));
                 }
             }
             operation = next();
@@ -207,7 +207,7 @@ public final class MutationReader {
         long length = varint(from);
         if (length < 0 || length > end - varintEnd) {
             throw new MutationFormatException(
-                    "Length %d at byte %d goes beyond the mutation's end".formatted(length, from));
+                    "Length %s at byte %s goes beyond the mutation's end".formatted(length, from));
         }
         return (int) length;
     }
@@ -224,13 +224,13 @@ public final class MutationReader {
                 return value;
             }
         }
-        throw new MutationFormatException("Number at byte %d is too long".formatted(from));
+        throw new MutationFormatException("Number at byte %s is too long".formatted(from));
     }
 
     private void need(int from, int bytes) {
         if (from + bytes > end) {
             throw new MutationFormatException(
-                    "Mutation ends at byte %d, within what begins at %d".formatted(end, from));
+                    "Mutation ends at byte %s, within what begins at %s".formatted(end, from));
         }
     }
 

@@ -81,7 +81,7 @@ public final class MutationWriter {
             int valueLength) {
         if (positionLength == 0 || valueLength == 0) {
             throw new IllegalArgumentException(
-                    "An entry has %d bytes of position and %d of value: both must have some"
+                    "An entry has %s bytes of position and %s of value: both must have some"
                             .formatted(positionLength, valueLength));
         }
         out.writeByte(ENTRY).writeVarint(positionLength);

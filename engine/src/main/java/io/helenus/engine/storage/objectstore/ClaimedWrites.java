@@ -46,7 +46,7 @@ record ClaimedWrites(ObjectStore store, Pause pause, LongSupplier random) {
             }
             throw new ObjectStoreException(
                     ("Cannot write %s: the store has no conditional writes, and another writer holds the claim"
-                                    + " %s. The claim of a writer that has crashed expires after %d min")
+                                    + " %s. The claim of a writer that has crashed expires after %s min")
                             .formatted(
                                     store.location().describe(key),
                                     rivals.getFirst(),

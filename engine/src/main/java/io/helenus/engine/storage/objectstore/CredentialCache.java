@@ -62,7 +62,7 @@ final class CredentialCache {
             }
         } else if (!refreshing.tryLock(WAIT_SECONDS, TimeUnit.SECONDS)) {
             throw new IOException(
-                    "no credentials from %s within %d s".formatted(source, WAIT_SECONDS));
+                    "no credentials from %s within %s s".formatted(source, WAIT_SECONDS));
         }
         try {
             return refresh(source, issuer);

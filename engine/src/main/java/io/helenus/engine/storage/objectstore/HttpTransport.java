@@ -68,7 +68,7 @@ final class HttpTransport implements AutoCloseable {
         try {
             if (!done.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new HttpTimeoutException(
-                        "no complete response from %s within %d ms"
+                        "no complete response from %s within %s ms"
                                 .formatted(host, timeout.toMillis()));
             }
         } finally {

@@ -28,6 +28,6 @@ final class ObjectContent {
     }
 
     static String beyondEnd(long offset, int length) {
-        return "the object ends before byte %d".formatted(offset + length);
+        return "the object ends before byte %s".formatted(offset + length);
     }
 }

@@ -19,7 +19,7 @@ public final class ObjectKeys {
     public static String checked(String key) {
         if (!isValid(key)) {
             throw new IllegalArgumentException(
-                    ("Invalid object key '%s': it must have at most %d letters, digits and _-.=/, and no"
+                    ("Invalid object key '%s': it must have at most %s letters, digits and _-.=/, and no"
                                     + " segment that is empty or begins with a dot")
                             .formatted(key, LENGTH_MAX));
         }

@@ -148,7 +148,7 @@ public final class S3Store implements ObjectStore {
                         throw new S3Failure(416, "", ObjectContent.beyondEnd(offset, length));
                     }
                     throw new IOException(
-                            "the response has %d bytes that are not the %d requested at offset %d"
+                            "the response has %s bytes that are not the %s requested at offset %s"
                                     .formatted(body.length, length, offset));
                 });
     }

@@ -74,7 +74,7 @@ final class S3Upload {
                             part,
                             response -> S3Store.header(S3Store.successful(response), "ETag"));
             parts.append(
-                    "<Part><PartNumber>%d</PartNumber><ETag>%s</ETag></Part>"
+                    "<Part><PartNumber>%s</PartNumber><ETag>%s</ETag></Part>"
                             .formatted(number, tag));
         }
         return parts.append("</CompleteMultipartUpload>").toString();

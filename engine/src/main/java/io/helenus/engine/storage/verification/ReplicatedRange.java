@@ -12,7 +12,7 @@ public record ReplicatedRange(long left, long right, List<UUID> replicas, boolea
         replicas = List.copyOf(replicas);
         if (left >= right) {
             throw new IllegalArgumentException(
-                    "The token range (%d,%d] is empty".formatted(left, right));
+                    "The token range (%s,%s] is empty".formatted(left, right));
         }
     }
 

@@ -58,7 +58,7 @@ public final class TypeParser {
     private CqlType type() {
         if (++depth > DEPTH_MAX) {
             throw new InvalidValueException(
-                    "Type is nested more than %d deep: %s".formatted(DEPTH_MAX, text));
+                    "Type is nested more than %s deep: %s".formatted(DEPTH_MAX, text));
         }
         skipSpace();
         CqlType type = peek() == '\'' ? custom() : named();
@@ -228,6 +228,6 @@ public final class TypeParser {
 
     private InvalidValueException error(String expected) {
         return new InvalidValueException(
-                "Expected %s at position %d of type '%s'".formatted(expected, at, text));
+                "Expected %s at position %s of type '%s'".formatted(expected, at, text));
     }
 }

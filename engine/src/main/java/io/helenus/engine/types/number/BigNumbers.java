@@ -31,7 +31,7 @@ public final class BigNumbers {
         }
         if (digits > DIGITS_MAX) {
             throw CqlException.invalid(
-                    "A number has %d digits; the limit for decimals, for arithmetic and for conversion to or from text is %d"
+                    "A number has %s digits; the limit for decimals, for arithmetic and for conversion to or from text is %s"
                             .formatted(digits, DIGITS_MAX));
         }
         Charge.work((long) (8 * digits * Math.sqrt((double) digits)));

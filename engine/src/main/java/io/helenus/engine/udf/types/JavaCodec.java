@@ -233,7 +233,7 @@ public final class JavaCodec {
     private static void writeVector(VectorType type, Collection<?> parts, ByteWriter out) {
         if (parts.size() != type.dimension()) {
             throw new IllegalArgumentException(
-                    "Invalid value for CQL type %s: it has %d elements"
+                    "Invalid value for CQL type %s: it has %s elements"
                             .formatted(type.cqlName(), parts.size()));
         }
         for (Object part : parts) {

@@ -20,7 +20,7 @@ public final class TupleType {
     public TupleValue newValue(@Nullable Object... parts) {
         if (parts.length != type.subTypes().size()) {
             throw new IllegalArgumentException(
-                    "Invalid number of values. Expecting %d but got %d"
+                    "Invalid number of values. Expecting %s but got %s"
                             .formatted(type.subTypes().size(), parts.length));
         }
         TupleValue value = newValue();

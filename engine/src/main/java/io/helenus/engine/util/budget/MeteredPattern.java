@@ -84,7 +84,7 @@ public final class MeteredPattern {
         int minimum = digits == null ? 0 : Integer.parseInt(digits);
         if (minimum > REPETITIONS_MAX) {
             throw new IllegalArgumentException(
-                    "it requires %d repetitions, the limit is %d"
+                    "it requires %s repetitions, the limit is %s"
                             .formatted(minimum, REPETITIONS_MAX));
         }
         return minimum;

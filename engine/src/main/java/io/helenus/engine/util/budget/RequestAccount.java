@@ -81,7 +81,7 @@ public final class RequestAccount implements Account, AutoCloseable {
         long max = budget.requestBytesMax();
         if (needed > max) {
             throw CqlException.invalid(
-                    "The request needs at least %d bytes of memory, the last %d for %s; the limit is %d (%s)"
+                    "The request needs at least %s bytes of memory, the last %s for %s; the limit is %s (%s)"
                             .formatted(
                                     needed,
                                     needed - bytes,
@@ -93,7 +93,7 @@ public final class RequestAccount implements Account, AutoCloseable {
         if (!budget.take(this, wanted - granted)) {
             throw new CqlException(
                     ErrorCode.OVERLOADED,
-                    "The request needs at least %d bytes of memory for %s, and other requests are using the budget of %d bytes (%s): retry later"
+                    "The request needs at least %s bytes of memory for %s, and other requests are using the budget of %s bytes (%s): retry later"
                             .formatted(
                                     needed, what, budget.bytesMax(), RequestBudget.BUDGET_SETTING));
         }

@@ -61,7 +61,7 @@ public final class RequestBudget {
     RequestBudget(long bytesMax, long requestBytesMax, Duration waitMax, LongSupplier nanoTime) {
         if (requestBytesMax > bytesMax) {
             throw new IllegalArgumentException(
-                    "%s is %d bytes, which is more than %s (%d bytes)"
+                    "%s is %s bytes, which is more than %s (%s bytes)"
                             .formatted(REQUEST_SETTING, requestBytesMax, BUDGET_SETTING, bytesMax));
         }
         this.bytesMax = bytesMax;

@@ -145,7 +145,7 @@ final class JsonText {
         String found =
                 at < text.length() ? "'" + text.charAt(at) + "' stands there" : "the text ends";
         return new IllegalArgumentException(
-                "not valid JSON: expected %s at character %d, but %s"
+                "not valid JSON: expected %s at character %s, but %s"
                         .formatted(expected, at + 1, found));
     }
 
@@ -173,7 +173,7 @@ final class JsonText {
     private Json value(int depth) {
         Charge.memory(VALUE_BYTES, "a JSON document");
         if (depth > DEPTH_MAX) {
-            throw wrong("at most %d levels".formatted(DEPTH_MAX));
+            throw wrong("at most %s levels".formatted(DEPTH_MAX));
         }
         if (take('{')) {
             return members(depth);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
@@ -134,7 +135,7 @@ public final class SlowQueries {
             Slow slow = entry.getValue();
             LOG.info(
                     "Slow: {} ms, {} rows, client {}{}: {}",
-                    "%.1f".formatted(slow.slowestMicros / MICROS),
+                    String.format(Locale.ROOT, "%.1f", slow.slowestMicros / MICROS),
                     slow.rows,
                     slow.client,
                     slow.times == 1 ? "" : ", the slowest of " + slow.times,

@@ -141,7 +141,7 @@ public final class KeyStores {
             throw new TlsException(
                     keys.isEmpty()
                             ? "it has no private key"
-                            : "it has %d private keys, must have one".formatted(keys.size()));
+                            : "it has %s private keys, must have one".formatted(keys.size()));
         }
         PrivateKey key = PemKeys.read(keys.getFirst(), source.password());
         List<X509Certificate> certificates = certificatesOf(blocks);

@@ -28,7 +28,7 @@ final class BackupProgress {
                         ByteSize.text(total),
                         nodes.isEmpty()
                                 ? ""
-                                : ", %d of %d nodes running".formatted(running, nodes.size()),
+                                : ", %s of %s nodes running".formatted(running, nodes.size()),
                         ProgressReporter.left(done, total, startNanos));
     }
 }

@@ -120,7 +120,7 @@ record ClusterRestore(
         }
         if (status.whole("feature_level") < FeatureLevel.SIX) {
             throw new UnavailableException(
-                    "The cluster is at feature level %d, and needs %d: upgrade all nodes"
+                    "The cluster is at feature level %s, and needs %s: upgrade all nodes"
                             .formatted(status.whole("feature_level"), FeatureLevel.SIX),
                     null);
         }

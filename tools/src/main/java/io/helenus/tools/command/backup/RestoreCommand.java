@@ -201,7 +201,7 @@ final class RestoreCommand extends BackupAction {
         }
         if (nativePort < 1 || nativePort > PORT_MAX) {
             throw usage(
-                    "--native-port is %d, must be from 1 to %d".formatted(nativePort, PORT_MAX));
+                    "--native-port is %s, must be from 1 to %s".formatted(nativePort, PORT_MAX));
         }
     }
 

@@ -73,7 +73,7 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
         } else if (isSuspended) {
             cluster.warnings()
                     .printf(
-                            "Warning: table %s keeps its gc_grace_seconds of twenty years. If an interrupted restore set it, alter it to %d afterwards%n",
+                            "Warning: table %s keeps its gc_grace_seconds of twenty years. If an interrupted restore set it, alter it to %s afterwards%n",
                             table, table.options().gcGraceSeconds());
         }
     }
@@ -95,7 +95,7 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
         TableSchema table = planned.schema();
         if (planned.sources().size() > 1 && mayAlter(table)) {
             cluster.execute(
-                    "ALTER TABLE %s WITH gc_grace_seconds = %d"
+                    "ALTER TABLE %s WITH gc_grace_seconds = %s"
                             .formatted(Cql.name(table.keyspace(), table.name()), seconds));
         }
     }

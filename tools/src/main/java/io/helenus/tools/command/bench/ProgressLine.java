@@ -21,7 +21,7 @@ final class ProgressLine {
     void update(Runner.Status status) {
         RunResult.Interval interval = status.interval();
         text =
-                "%s%s %d %%: %s/s, p50 %s, p99 %s ms%s%s"
+                "%s%s %s %%: %s/s, p50 %s, p99 %s ms%s%s"
                         .formatted(
                                 workload,
                                 status.isWarmup() ? " warm-up" : "",

@@ -38,7 +38,7 @@ final class Quantities {
                     Duration.ofMillis(parse(text, millis, "a duration such as 500ms, 30s or 5m"));
             if (duration.compareTo(LONGEST) > 0) {
                 throw new TypeConversionException(
-                        "'%s' is longer than %d days".formatted(text, LONGEST.toDays()));
+                        "'%s' is longer than %s days".formatted(text, LONGEST.toDays()));
             }
             return duration;
         }
@@ -48,7 +48,7 @@ final class Quantities {
     static void checkRange(String option, long value, long minimum, long maximum) {
         if (value < minimum || value > maximum) {
             throw new IllegalArgumentException(
-                    "%s is %d, must be from %d to %d".formatted(option, value, minimum, maximum));
+                    "%s is %s, must be from %s to %s".formatted(option, value, minimum, maximum));
         }
     }
 

@@ -67,7 +67,7 @@ final class CassandraOptions {
 
     static void checkPort(String option, int port, Usage usage) {
         if (port < 1 || port > PORT_MAX) {
-            throw usage.wrong("%s is %d, must be from 1 to %d".formatted(option, port, PORT_MAX));
+            throw usage.wrong("%s is %s, must be from 1 to %s".formatted(option, port, PORT_MAX));
         }
     }
 }

@@ -132,13 +132,13 @@ final class ExportCommand extends BulkAction {
     @Override
     int work() throws IOException, BulkFailure, InterruptedException {
         if (limit < 0) {
-            throw usage("--limit is %d, must be at least 0".formatted(limit));
+            throw usage("--limit is %s, must be at least 0".formatted(limit));
         }
         if (split.filter(bytes -> bytes < SPLIT_MIN).isPresent()) {
-            throw usage("--split is %d bytes, must be at least 1k".formatted(split.get()));
+            throw usage("--split is %s bytes, must be at least 1k".formatted(split.get()));
         }
         if (requestTimeout < 1) {
-            throw usage("--request-timeout is %d, must be at least 1".formatted(requestTimeout));
+            throw usage("--request-timeout is %s, must be at least 1".formatted(requestTimeout));
         }
         if (consistency == DefaultConsistencyLevel.ANY || consistency.isSerial()) {
             throw usage(

@@ -347,7 +347,7 @@ final class ExportJob {
     private void requireAll() throws IOException {
         for (int i = 0; i < RANGES; i++) {
             if (finished(i) == null) {
-                throw new IllegalStateException("range %d is not in %s".formatted(i, parts));
+                throw new IllegalStateException("range %s is not in %s".formatted(i, parts));
             }
         }
     }

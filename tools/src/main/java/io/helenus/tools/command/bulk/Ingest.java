@@ -205,7 +205,7 @@ final class Ingest {
     private void reject(RawRow record, String reason) throws IOException, BulkFailure {
         if (rejects.add(record, reason) > errorsMax) {
             throw new BulkFailure(
-                    "%s: %s (more than --max-errors %d; the records rejected so far are in %s)"
+                    "%s: %s (more than --max-errors %s; the records rejected so far are in %s)"
                             .formatted(record.place(), reason, errorsMax, rejects.path()));
         }
     }

@@ -290,7 +290,7 @@ final class InputOptions {
             throw usage.wrong("--epoch-unit and --timestamp-format exclude each other");
         }
         if (skippedLines < 0) {
-            throw usage.wrong("--skip-lines is %d, must be at least 0".formatted(skippedLines));
+            throw usage.wrong("--skip-lines is %s, must be at least 0".formatted(skippedLines));
         }
         files = expand(usage);
         String first = files.getFirst();

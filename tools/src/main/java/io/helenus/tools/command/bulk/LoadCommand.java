@@ -163,7 +163,7 @@ final class LoadCommand extends BulkAction {
             // While both databases run on one host, the default port may still be Cassandra's.
             if (cassandra.nativePort.isEmpty() && contact.storagePort() != node.getPort()) {
                 throw new BulkFailure(
-                        "the node on CQL port %d does not have storage_port %d: give --native-port"
+                        "the node on CQL port %s does not have storage_port %s: give --native-port"
                                 .formatted(port, node.getPort()));
             }
             SchemaCreator creator =
@@ -196,7 +196,7 @@ final class LoadCommand extends BulkAction {
     }
 
     private static String present(int files) {
-        return files == 0 ? "" : " (%d were there already)".formatted(files);
+        return files == 0 ? "" : " (%s were there already)".formatted(files);
     }
 
     static void print(LoadResult result, PrintWriter out) {

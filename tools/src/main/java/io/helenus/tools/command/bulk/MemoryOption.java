@@ -20,7 +20,7 @@ final class MemoryOption {
 
     long sortingBytes(Usage usage) {
         if (bytes < BYTES_MIN) {
-            throw usage.wrong("--memory is %d bytes, must be at least 1m".formatted(bytes));
+            throw usage.wrong("--memory is %s bytes, must be at least 1m".formatted(bytes));
         }
         return Math.min(bytes, Runtime.getRuntime().maxMemory()) / 2;
     }

@@ -37,7 +37,7 @@ final class NodeOptions {
     /// @throws picocli.CommandLine.ParameterException if something is wrong
     void check(int portDefault, Usage usage) {
         if (retries < 0) {
-            throw usage.wrong("--retries is %d, must be at least 0".formatted(retries));
+            throw usage.wrong("--retries is %s, must be at least 0".formatted(retries));
         }
         InetSocketAddress _ = address(portDefault, usage);
     }

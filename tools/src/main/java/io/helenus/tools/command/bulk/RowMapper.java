@@ -149,7 +149,7 @@ final class RowMapper implements ValueReader.Fields {
     private void mapFields(RawRow record) throws BadRowException {
         if (record.fieldCount() != plan.fieldCount()) {
             throw new BadRowException(
-                    "it has %d fields instead of %d"
+                    "it has %s fields instead of %s"
                             .formatted(record.fieldCount(), plan.fieldCount()));
         }
         if (options.rejectsHeader() && record.line() == 1 && isHeader(record)) {

@@ -112,7 +112,7 @@ final class RowPlan {
             }
             if (column == null) {
                 throw new BulkFailure(
-                        "field %d is for column '%s', which %s does not have; its columns are %s"
+                        "field %s is for column '%s', which %s does not have; its columns are %s"
                                 .formatted(i + 1, name, table, names(table)));
             }
             if (!seen.add(column.name())) {

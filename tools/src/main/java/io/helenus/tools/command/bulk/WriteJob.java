@@ -248,7 +248,7 @@ final class WriteJob {
                 rows / seconds,
                 total == 0
                         ? ""
-                        : ", %d %%%s"
+                        : ", %s %%%s"
                                 .formatted(
                                         bytes * 100 / total,
                                         ProgressReporter.left(bytes, total, startNanos)));

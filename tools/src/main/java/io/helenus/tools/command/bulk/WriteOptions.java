@@ -69,7 +69,7 @@ final class WriteOptions {
 
     void check(Usage usage) {
         if (memory < 1 << 20) {
-            throw usage.wrong("--memory is %d bytes, must be at least 1m".formatted(memory));
+            throw usage.wrong("--memory is %s bytes, must be at least 1m".formatted(memory));
         }
         long machine =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
@@ -86,13 +86,13 @@ final class WriteOptions {
                             .formatted(ByteSize.text(memory), ByteSize.text(heap)));
         }
         if (fileSize < 1 << 20) {
-            throw usage.wrong("--file-size is %d bytes, must be at least 1m".formatted(fileSize));
+            throw usage.wrong("--file-size is %s bytes, must be at least 1m".formatted(fileSize));
         }
         if (errors < 0) {
-            throw usage.wrong("--max-errors is %d, must be at least 0".formatted(errors));
+            throw usage.wrong("--max-errors is %s, must be at least 0".formatted(errors));
         }
         if (ttl.filter(seconds -> seconds < 0 || seconds > TTL_MAX).isPresent()) {
-            throw usage.wrong("--ttl is %d, must be from 0 to %d".formatted(ttl.get(), TTL_MAX));
+            throw usage.wrong("--ttl is %s, must be from 0 to %s".formatted(ttl.get(), TTL_MAX));
         }
         if (timestamp.filter(micros -> micros == Long.MIN_VALUE).isPresent()) {
             throw usage.wrong("--timestamp is out of range");

@@ -138,7 +138,7 @@ public final class ChangesCommand {
     private static void checkMinimum(CommandLine line, String option, int value, int minimum) {
         if (value < minimum) {
             throw new ParameterException(
-                    line, "%s is %d, must be at least %d".formatted(option, value, minimum));
+                    line, "%s is %s, must be at least %s".formatted(option, value, minimum));
         }
     }
 

@@ -38,11 +38,11 @@ public record ClusterPlan(List<LocalNode> nodes) {
         int total = counts.values().stream().mapToInt(Integer::intValue).sum();
         if (octet + total - 1 > LAST_OCTET) {
             throw new IllegalArgumentException(
-                    "--nodes has %d nodes; from %s on there are addresses for %d"
+                    "--nodes has %s nodes; from %s on there are addresses for %s"
                             .formatted(total, firstAddress, LAST_OCTET + 1 - octet));
         }
         String network =
-                "%d.%d.%d."
+                "%s.%s.%s."
                         .formatted(
                                 Byte.toUnsignedInt(first[0]),
                                 Byte.toUnsignedInt(first[1]),

@@ -174,7 +174,7 @@ final class ClusterWatch {
             }
             if (whole && view.nodes().size() > nodes.size()) {
                 return Optional.of(
-                        "%s knows %d nodes, the cluster has %d"
+                        "%s knows %s nodes, the cluster has %s"
                                 .formatted(from.address(), view.nodes().size(), nodes.size()));
             }
         }

@@ -88,13 +88,13 @@ public final class LocalCluster {
             }
             int up = starter.startAll(file);
             out.println(
-                    "The cluster is up: %d nodes, CQL on %s, data in %s, took %.1f s"
-                            .formatted(
-                                    up,
-                                    cqlPorts(file),
-                                    directory,
-                                    (System.nanoTime() - begun)
-                                            / (double) TimeUnit.SECONDS.toNanos(1)));
+                    String.format(
+                            Locale.ROOT,
+                            "The cluster is up: %d nodes, CQL on %s, data in %s, took %.1f s",
+                            up,
+                            cqlPorts(file),
+                            directory,
+                            (System.nanoTime() - begun) / (double) TimeUnit.SECONDS.toNanos(1)));
             if (isSecure) {
                 out.println(
                         "Clients need TLS with %s, and the password of cassandra in %s"
@@ -195,7 +195,7 @@ public final class LocalCluster {
                     node.dataCenter(),
                     node.rack(),
                     hasLeft(node, views) ? leftText(node) : processText(node),
-                    "%d of %d".formatted(seenUpBy(node, views), views.size()));
+                    "%s of %s".formatted(seenUpBy(node, views), views.size()));
         }
         watch.refusal().ifPresent(out::println);
     }
@@ -223,10 +223,10 @@ public final class LocalCluster {
 
     private String processText(LocalNode node) {
         return switch (processes.state(node)) {
-            case RUNNING -> "running (%d)".formatted(node.pid());
-            case PAUSED -> "paused (%d)".formatted(node.pid());
-            case GONE -> node.pid() == 0 ? "stopped" : "not running (was %d)".formatted(node.pid());
-            case FOREIGN -> "not running (was %d)".formatted(node.pid());
+            case RUNNING -> "running (%s)".formatted(node.pid());
+            case PAUSED -> "paused (%s)".formatted(node.pid());
+            case GONE -> node.pid() == 0 ? "stopped" : "not running (was %s)".formatted(node.pid());
+            case FOREIGN -> "not running (was %s)".formatted(node.pid());
         };
     }
 
@@ -245,7 +245,7 @@ public final class LocalCluster {
     }
 
     private String leftText(LocalNode node) {
-        return processes.isRunning(node) ? "has left (%d)".formatted(node.pid()) : "has left";
+        return processes.isRunning(node) ? "has left (%s)".formatted(node.pid()) : "has left";
     }
 
     private static int seenUpBy(LocalNode node, Map<String, ClusterWatch.View> views) {
@@ -266,11 +266,11 @@ public final class LocalCluster {
                     processes.kill(node);
                     if (!processes.awaitEnd(node, END_SECONDS)) {
                         throw new ClusterFailure(
-                                "%s (pid %d) is still running %d s after SIGKILL"
+                                "%s (pid %s) is still running %s s after SIGKILL"
                                         .formatted(address, node.pid(), END_SECONDS));
                     }
                     file.with(node.stopped()).write(directory);
-                    out.println("%s (pid %d) was killed".formatted(address, node.pid()));
+                    out.println("%s (pid %s) was killed".formatted(address, node.pid()));
                 });
     }
 
@@ -298,7 +298,7 @@ public final class LocalCluster {
                         throw new ClusterFailure(address + " is paused already");
                     }
                     processes.pause(node);
-                    out.println("%s (pid %d) is paused".formatted(address, node.pid()));
+                    out.println("%s (pid %s) is paused".formatted(address, node.pid()));
                 });
     }
 
@@ -311,7 +311,7 @@ public final class LocalCluster {
                         throw new ClusterFailure(address + " is not paused");
                     }
                     processes.resume(node);
-                    out.println("%s (pid %d) has resumed".formatted(address, node.pid()));
+                    out.println("%s (pid %s) has resumed".formatted(address, node.pid()));
                 });
     }
 
@@ -330,7 +330,7 @@ public final class LocalCluster {
             }
             file.write(directory);
             out.println(
-                    "The cluster is stopped: %d nodes; its data stays in %s"
+                    "The cluster is stopped: %s nodes; its data stays in %s"
                             .formatted(running.size(), directory));
         }
     }
@@ -348,11 +348,11 @@ public final class LocalCluster {
             }
             processes.kill(node);
             out.println(
-                    "%s (pid %d) did not end within %d s of SIGTERM and got SIGKILL; see %s"
+                    "%s (pid %s) did not end within %s s of SIGTERM and got SIGKILL; see %s"
                             .formatted(node.address(), node.pid(), END_SECONDS, starter.log(node)));
             if (!processes.awaitEnd(node, END_SECONDS)) {
                 throw new ClusterFailure(
-                        "%s (pid %d) is still running %d s after SIGKILL"
+                        "%s (pid %s) is still running %s s after SIGKILL"
                                 .formatted(node.address(), node.pid(), END_SECONDS));
             }
         }
@@ -382,7 +382,7 @@ public final class LocalCluster {
             case GONE -> throw new ClusterFailure(node.address() + " is not running");
             case FOREIGN ->
                     throw new ClusterFailure(
-                            "%s is not running: pid %d now belongs to another program"
+                            "%s is not running: pid %s now belongs to another program"
                                     .formatted(node.address(), node.pid()));
         }
     }

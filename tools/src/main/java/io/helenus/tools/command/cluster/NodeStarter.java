@@ -138,7 +138,7 @@ final class NodeStarter {
                 LocalNode node = one.node();
                 if (watch.isReady(node)) {
                     out.println(
-                            "%s (%s, %s) is up, pid %d"
+                            "%s (%s, %s) is up, pid %s"
                                     .formatted(
                                             node.address(),
                                             node.dataCenter(),
@@ -154,7 +154,7 @@ final class NodeStarter {
                         throw didNotStart(ended.getFirst()); // which this one may wait for
                     }
                     throw new ClusterFailure(
-                            "%s (pid %d) did not come up within %d s; see %s"
+                            "%s (pid %s) did not come up within %s s; see %s"
                                     .formatted(node.address(), node.pid(), UP_SECONDS, log(node)));
                 }
             }
@@ -260,7 +260,7 @@ final class NodeStarter {
         while (why.isPresent()) {
             if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(AGREEMENT_SECONDS)) {
                 throw new ClusterFailure(
-                        "All nodes are up, but they did not agree on that within %d s: %s; their logs are %s"
+                        "All nodes are up, but they did not agree on that within %s s: %s; their logs are %s"
                                 .formatted(
                                         AGREEMENT_SECONDS,
                                         why.get(),
@@ -279,7 +279,7 @@ final class NodeStarter {
         while (why.isPresent()) {
             if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(AGREEMENT_SECONDS)) {
                 throw new ClusterFailure(
-                        "%s is up, but after %d s %s; see %s"
+                        "%s is up, but after %s s %s; see %s"
                                 .formatted(
                                         node.address(), AGREEMENT_SECONDS, why.get(), log(node)));
             }

@@ -27,11 +27,11 @@ final class Ports {
                 probe.bind(new InetSocketAddress(address, port));
             } catch (BindException e) {
                 throw new ClusterFailure(
-                        "%s:%d is in use by another program (%s)"
+                        "%s:%s is in use by another program (%s)"
                                 .formatted(node.host(), port, e.getMessage()));
             } catch (IOException e) {
                 throw new ClusterFailure(
-                        "%s:%d cannot be used: %s".formatted(node.host(), port, e.getMessage()));
+                        "%s:%s cannot be used: %s".formatted(node.host(), port, e.getMessage()));
             }
         }
     }

@@ -155,7 +155,7 @@ final class CopyOptions {
         }
         if (beginToken != null && endToken != null && beginToken > endToken) {
             throw new CopyFailure(
-                    "Begin token %d must be smaller than end token %d"
+                    "Begin token %s must be smaller than end token %s"
                             .formatted(beginToken, endToken));
         }
     }
@@ -255,7 +255,7 @@ final class CopyOptions {
         } catch (NumberFormatException _) {
             // said below
         }
-        throw wrong(option, given, "a whole number from %d to %d".formatted(min, max));
+        throw wrong(option, given, "a whole number from %s to %s".formatted(min, max));
     }
 
     private double seconds() throws CopyFailure {

@@ -77,7 +77,7 @@ final class ExportTask {
         Path file = name == null ? null : console.path(name);
         if (file == null && options.fileRowsMax > 0) {
             console.error(
-                    "WARNING: maxoutputsize %d ignored when writing to STDOUT"
+                    "WARNING: maxoutputsize %s ignored when writing to STDOUT"
                             .formatted(options.fileRowsMax));
         }
         OrderedOutput out;
@@ -106,7 +106,7 @@ final class ExportTask {
         }
         if (name != null) {
             console.say(
-                    "%d rows exported to %d files in %s."
+                    "%s rows exported to %s files in %s."
                             .formatted(meter.rows(), out.files(), meter.elapsed()));
         }
     }
@@ -137,7 +137,7 @@ final class ExportTask {
         }
         if (rangesDone.get() < ranges.size()) {
             console.error(
-                    "Exported %d ranges out of %d total ranges, some records might be missing"
+                    "Exported %s ranges out of %s total ranges, some records might be missing"
                             .formatted(rangesDone.get(), ranges.size()));
         }
     }
@@ -192,12 +192,12 @@ final class ExportTask {
                                 .formatted(range.from, range.to, console.explain(cause));
                 if (attempt >= options.attemptsMax) {
                     console.error(
-                            "%s (permanently given up after %d rows and %d attempts)"
+                            "%s (permanently given up after %s rows and %s attempts)"
                                     .formatted(problem, rows, attempt));
                     return;
                 }
                 console.warn(
-                        "%s (will try again later attempt %d of %d)"
+                        "%s (will try again later attempt %s of %s)"
                                 .formatted(problem, attempt, options.attemptsMax));
                 Thread.sleep(BACKOFF.millis(attempt - 1));
             }

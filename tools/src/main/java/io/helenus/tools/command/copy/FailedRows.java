@@ -42,7 +42,7 @@ final class FailedRows implements AutoCloseable {
         parseErrors += rows.size();
         add(rows);
         console.error(
-                "Failed to import %d rows: ParseError - %s,  given up without retries"
+                "Failed to import %s rows: ParseError - %s,  given up without retries"
                         .formatted(rows.size(), reason));
     }
 
@@ -52,7 +52,7 @@ final class FailedRows implements AutoCloseable {
         insertErrors += rows.size();
         add(rows);
         console.error(
-                "Failed to import %d rows: %s,  given up after %d attempts"
+                "Failed to import %s rows: %s,  given up after %s attempts"
                         .formatted(rows.size(), reason, attempts));
     }
 
@@ -107,7 +107,7 @@ final class FailedRows implements AutoCloseable {
         }
         if (parseErrors + insertErrors > 0) {
             console.error(
-                    "Failed to process %d rows; failed rows written to %s"
+                    "Failed to process %s rows; failed rows written to %s"
                             .formatted(parseErrors + insertErrors, file));
         }
     }

@@ -41,7 +41,7 @@ final class ImportStatements {
         if (hasCounters) {
             if (options.ttl >= 0) {
                 throw new CopyFailure(
-                        "TTL is %d, and counters do not expire".formatted(options.ttl));
+                        "TTL is %s, and counters do not expire".formatted(options.ttl));
             }
             int[] counters = indexes(i -> !columns.get(i).isPrimaryKey());
             int[] keys = indexes(i -> columns.get(i).isPrimaryKey());

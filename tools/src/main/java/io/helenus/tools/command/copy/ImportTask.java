@@ -109,7 +109,7 @@ final class ImportTask {
             }
             failedRows.end();
             console.say(
-                    "%d rows imported from %d files in %s (%d skipped)."
+                    "%s rows imported from %s files in %s (%s skipped)."
                             .formatted(
                                     meter.rows(),
                                     source.files(),
@@ -318,7 +318,7 @@ final class ImportTask {
         }
         if (inFlight.pause(BACKOFF.millis(batch.attempt - 1))) {
             console.warn(
-                    "Failed to import %d rows: %s,  will retry later, attempt %d of %d"
+                    "Failed to import %s rows: %s,  will retry later, attempt %s of %s"
                             .formatted(
                                     batch.rows.size(), reason, batch.attempt, options.attemptsMax));
         }

@@ -66,7 +66,7 @@ final class RowBinder {
         String problem = row.problem();
         if (problem == null && row.fieldCount() != columns.size()) {
             problem =
-                    "Invalid row length %d should be %d"
+                    "Invalid row length %s should be %s"
                             .formatted(row.fieldCount(), columns.size());
         }
         if (problem != null) {

@@ -158,7 +158,7 @@ public final class MigrateCommand {
         if (!(value.doubleValue() >= minimum && value.doubleValue() <= maximum)) {
             throw new ParameterException(
                     line,
-                    "%s is %s, must be from %d to %d".formatted(option, value, minimum, maximum));
+                    "%s is %s, must be from %s to %s".formatted(option, value, minimum, maximum));
         }
     }
 

@@ -103,7 +103,7 @@ record RowComparison(TableDefinition table, int ttlTolerance, boolean ignoresWri
                         sibling.cells(), ", ", cell -> cell.column().name() + " = " + format(cell));
         return sibling.cells().isEmpty() || ignoresWriteTimes
                 ? "(" + values + ")"
-                : "(%s) of WRITETIME %d".formatted(values, sibling.cells().getFirst().writeTime());
+                : "(%s) of WRITETIME %s".formatted(values, sibling.cells().getFirst().writeTime());
     }
 
     /// @return null if the column matches

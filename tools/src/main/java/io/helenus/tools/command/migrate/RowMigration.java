@@ -40,7 +40,7 @@ record RowMigration(
                 continue;
             }
             String title =
-                    "%s (%d of %d)".formatted(table.name(), number, sourceSchema.tables().size());
+                    "%s (%s of %s)".formatted(table.name(), number, sourceSchema.tables().size());
             hasFailedPass |= !process(table, other, title, verifies);
         }
         if (hasFailedPass && !verifies) {

@@ -75,7 +75,7 @@ record SchemaMigration(
             }
         }
         report.result(
-                "Schema: created %s; %d already existed"
+                "Schema: created %s; %s already existed"
                         .formatted(
                                 Report.count(created, "object"),
                                 source.objects().size() - missing.size()));

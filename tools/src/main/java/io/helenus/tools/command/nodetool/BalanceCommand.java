@@ -58,7 +58,7 @@ final class BalanceCommand extends NodeAction {
         out.println(
                 shifts.isEmpty()
                         ? "No shift of tokens would improve the balance noticeably."
-                        : "%d tokens %s, with about %s of streaming."
+                        : "%s tokens %s, with about %s of streaming."
                                 .formatted(
                                         shifts.size(),
                                         isPlan ? "would shift" : "have shifted",

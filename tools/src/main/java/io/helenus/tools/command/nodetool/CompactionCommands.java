@@ -11,6 +11,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +74,7 @@ final class CompactionCommands {
         long stopped = response.whole("stopped");
         if (stopped > 0) {
             out.println(
-                    "Not done: %d, stopped by an operator, by a shutdown, or because the table was truncated or dropped"
+                    "Not done: %s, stopped by an operator, by a shutdown, or because the table was truncated or dropped"
                             .formatted(stopped));
         }
     }
@@ -235,8 +236,12 @@ final class CompactionCommands {
             numbers.row("compactions aborted", response.text("aborted"));
             numbers.row("compactions reduced", response.text("reduced"));
             numbers.row("sstables dropped from compaction", response.text("left_out"));
-            numbers.row("15 minute rate", "%.2f/minute".formatted(response.real("per_minute")));
-            numbers.row("mean rate", "%.2f/hour".formatted(response.real("per_hour")));
+            numbers.row(
+                    "15 minute rate",
+                    String.format(Locale.ROOT, "%.2f/minute", response.real("per_minute")));
+            numbers.row(
+                    "mean rate",
+                    String.format(Locale.ROOT, "%.2f/hour", response.real("per_hour")));
             long throughput = response.whole("mib_per_second");
             numbers.row(
                     "compaction throughput (MiB/s)",
@@ -273,7 +278,7 @@ final class CompactionCommands {
                         Sizes.text(task.whole("bytes_done"), human),
                         Sizes.text(task.whole("bytes_total"), human),
                         "bytes",
-                        "%.2f%%".formatted(100 * task.real("completion")));
+                        String.format(Locale.ROOT, "%.2f%%", 100 * task.real("completion")));
             }
             numbers.row("active compaction remaining time", remaining(rest, throughput));
             numbers.print(out);
@@ -285,7 +290,8 @@ final class CompactionCommands {
                 return "n/a";
             }
             long seconds = bytes / (mebibytesPerSecond << 20);
-            return "%dh%02dm%02ds".formatted(seconds / 3_600, seconds / 60 % 60, seconds % 60);
+            return String.format(
+                    Locale.ROOT, "%dh%02dm%02ds", seconds / 3_600, seconds / 60 % 60, seconds % 60);
         }
     }
 
@@ -474,9 +480,11 @@ final class CompactionCommands {
             long throughput = response.whole("mib_per_second");
             out.println(
                     precise
-                            ? "Current compaction throughput: %.1f MiB/s"
-                                    .formatted((double) throughput)
-                            : "Current compaction throughput: %d MB/s".formatted(throughput));
+                            ? String.format(
+                                    Locale.ROOT,
+                                    "Current compaction throughput: %.1f MiB/s",
+                                    (double) throughput)
+                            : "Current compaction throughput: %s MB/s".formatted(throughput));
         }
     }
 

@@ -59,9 +59,9 @@ final class EncryptionCommands {
                 .forEach(path -> out.println("Cannot determine the key of " + path));
         long outdated = response.whole("outdated_files");
         if (response.bool("reencrypting")) {
-            out.println("Re-encryption is running; %d files remain".formatted(outdated));
+            out.println("Re-encryption is running; %s files remain".formatted(outdated));
         } else if (outdated > 0) {
-            out.println("Run 'nodetool reencrypt' to rewrite %d files".formatted(outdated));
+            out.println("Run 'nodetool reencrypt' to rewrite %s files".formatted(outdated));
         }
     }
 
@@ -73,7 +73,7 @@ final class EncryptionCommands {
                 out.println("Key %s is needed by:".formatted(id));
                 if (key.whole("files") > 0) {
                     out.println(
-                            "  %d files on this node, until they are rewritten"
+                            "  %s files on this node, until they are rewritten"
                                     .formatted(key.whole("files")));
                 }
                 key.objects("needed_by").forEach(use -> out.println("  " + describe(use)));
@@ -90,7 +90,7 @@ final class EncryptionCommands {
             case "backup" -> "backup '%s', until %s".formatted(name, until);
             case "archive" -> "the archive in archive/%s, until %s".formatted(name, until);
             case "cold" ->
-                    "%d cold objects of node %s, until it has re-encrypted and released them"
+                    "%s cold objects of node %s, until it has re-encrypted and released them"
                             .formatted(use.whole("objects"), name);
             default -> "the objects of references/%s, until %s".formatted(name, until);
         };
@@ -112,7 +112,7 @@ final class EncryptionCommands {
 
     private static void printReencrypt(Json.Members response, PrintWriter out) {
         out.println(
-                "Rewrote %d files (%s)"
+                "Rewrote %s files (%s)"
                         .formatted(response.whole("files"), Sizes.text(response.whole("bytes"))));
         for (Json.Members file : response.objects("remaining")) {
             out.println("Not rewritten: %s: %s".formatted(file.text("file"), file.text("reason")));

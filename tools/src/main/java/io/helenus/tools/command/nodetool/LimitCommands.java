@@ -111,7 +111,7 @@ final class LimitCommands {
         @Override
         Json.Members send(AdminClient node) throws AdminFailure {
             if (rate < 0) {
-                throw usage("the rate is %d, must be at least 0".formatted(rate));
+                throw usage("the rate is %s, must be at least 0".formatted(rate));
             }
             long bytes = (long) (rate * (isInMiB() ? MIB : MEGABIT));
             return node.post(THROUGHPUT, Json.object().put("bytes_per_second", bytes));

@@ -8,6 +8,7 @@ import io.helenus.tools.lib.output.TextTable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -94,7 +95,7 @@ final class NodeCommands {
                 line(
                         out,
                         "Token",
-                        "(invoke with -T/--tokens to see all %d tokens)".formatted(all.size()));
+                        "(invoke with -T/--tokens to see all %s tokens)".formatted(all.size()));
             }
             line(out, "Bootstrap state", info.text("bootstrap_state"));
             line(out, "Decommissioning", info.text("decommissioning"));
@@ -110,20 +111,21 @@ final class NodeCommands {
         }
 
         private static String decimals(double value) {
-            return "%.2f".formatted(value);
+            return String.format(Locale.ROOT, "%.2f", value);
         }
 
         private static String cache(Json.Members cache) {
             long requests = cache.whole("requests");
             double rate = requests == 0 ? Double.NaN : (double) cache.whole("hits") / requests;
-            return "entries %d, size %s, capacity %s, %d hits, %d requests, %.3f hit rate"
-                    .formatted(
-                            cache.whole("entries"),
-                            Sizes.text(cache.whole("size_bytes")),
-                            Sizes.text(cache.whole("capacity_bytes")),
-                            cache.whole("hits"),
-                            requests,
-                            rate);
+            return String.format(
+                    Locale.ROOT,
+                    "entries %d, size %s, capacity %s, %d hits, %d requests, %.3f hit rate",
+                    cache.whole("entries"),
+                    Sizes.text(cache.whole("size_bytes")),
+                    Sizes.text(cache.whole("capacity_bytes")),
+                    cache.whole("hits"),
+                    requests,
+                    rate);
         }
 
         private static void line(PrintWriter out, String name, String value) {

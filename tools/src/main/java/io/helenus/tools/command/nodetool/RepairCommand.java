@@ -86,7 +86,7 @@ final class RepairCommand extends CompactionCommands.OfTables {
             job = await(node, job.whole("id"));
             if (isRunning(job)) {
                 PrintWriter err = command.commandLine().getErr();
-                err.printf("Repair %d: %s%n", job.whole("id"), RepairStatusCommands.progress(job));
+                err.printf("Repair %s: %s%n", job.whole("id"), RepairStatusCommands.progress(job));
                 err.flush();
             }
         }
@@ -114,7 +114,7 @@ final class RepairCommand extends CompactionCommands.OfTables {
             throw message.startsWith("Repair ")
                     ? e
                     : new AdminFailure(
-                            "%s%nRepair %d continues, also after a restart of the node: see 'repairstatus'"
+                            "%s%nRepair %s continues, also after a restart of the node: see 'repairstatus'"
                                     .formatted(message, id));
         }
     }
@@ -149,7 +149,7 @@ final class RepairCommand extends CompactionCommands.OfTables {
     @Override
     void print(Json.Members response, PrintWriter out) {
         if (isCancel) {
-            out.printf("Cancelled %d repairs.%n", response.whole("cancelled"));
+            out.printf("Cancelled %s repairs.%n", response.whole("cancelled"));
         } else if (response.whole("tables") == 0) {
             out.println(
                     isLocal || isPrimaryOnly || !datacenters.isEmpty()
@@ -157,14 +157,14 @@ final class RepairCommand extends CompactionCommands.OfTables {
                             : "No table on this node has more than one replica: there is nothing to repair.");
         } else {
             out.printf(
-                    "Compared %d tables and %s %d inconsistent partitions; %s sent.%n",
+                    "Compared %s tables and %s %s inconsistent partitions; %s sent.%n",
                     response.whole("tables"),
                     isPreview ? "found" : "repaired",
                     response.whole("partitions"),
                     Sizes.text(response.whole("bytes")));
             if (response.get("segments") != null) {
                 out.printf(
-                        "%d rows differed. Replicas read %s; %d of %d segments were unchanged since the last repair.%n",
+                        "%s rows differed. Replicas read %s; %s of %s segments were unchanged since the last repair.%n",
                         response.whole("rows"),
                         Sizes.text(response.whole("bytes_read")),
                         response.whole("segments_unchanged"),

@@ -31,7 +31,7 @@ final class RepairStatusCommands {
     /// One line about a running job.
     static String progress(Json.Members job) {
         String message = job.text("message");
-        return "%d of %d segments, %s read, %d rows differed, %s sent%s"
+        return "%s of %s segments, %s read, %s rows differed, %s sent%s"
                 .formatted(
                         job.whole("segments_done"),
                         job.whole("segments"),
@@ -100,7 +100,7 @@ final class RepairStatusCommands {
             for (Json.Members job : response.objects("jobs")) {
                 if (job.text("state").equals("running")) {
                     out.printf(
-                            "Repair %d (%s) of %s: %s%n",
+                            "Repair %s (%s) of %s: %s%n",
                             job.whole("id"), kind(job), names(job), progress(job));
                 }
             }

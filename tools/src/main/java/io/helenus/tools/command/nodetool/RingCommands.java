@@ -324,7 +324,7 @@ final class RingCommands {
         out.println("Stats for all nodes:");
         for (String count : List.of("live", "joining", "moving", "leaving", "unreachable")) {
             out.println(
-                    "\t%s: %d"
+                    "\t%s: %s"
                             .formatted(
                                     capitalized(count.toUpperCase(Locale.ROOT)),
                                     cluster.whole(count)));
@@ -333,7 +333,7 @@ final class RingCommands {
         out.println("Data Centers: ");
         for (Json.Members dataCenter : cluster.objects("datacenters")) {
             out.println(
-                    "\t%s #Nodes: %d #Down: %d"
+                    "\t%s #Nodes: %s #Down: %s"
                             .formatted(
                                     dataCenter.text("name"),
                                     dataCenter.whole("nodes"),
@@ -349,7 +349,7 @@ final class RingCommands {
             out.println("Helenus releases:");
             for (Json.Members release : cluster.objects("helenus_releases")) {
                 out.println(
-                        "\t%s (supports feature level %d): %s"
+                        "\t%s (supports feature level %s): %s"
                                 .formatted(
                                         release.text("version"),
                                         release.whole("feature_level"),

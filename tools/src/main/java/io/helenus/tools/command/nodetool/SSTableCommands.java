@@ -57,7 +57,7 @@ final class SSTableCommands {
                             "Corrupt SSTable " + file.text("file") + ": " + file.text("damage")));
             outdated(response).forEach(file -> out.println("Older format version: " + file));
             out.println(
-                    "Verified %d SSTables (%s): %d corrupt"
+                    "Verified %s SSTables (%s): %s corrupt"
                             .formatted(
                                     response.whole("files"),
                                     Sizes.text(response.whole("bytes")),
@@ -115,7 +115,7 @@ final class SSTableCommands {
 
         @Override
         void print(Json.Members response, PrintWriter out) {
-            out.println("Rewrote %d SSTables".formatted(response.whole("compactions")));
+            out.println("Rewrote %s SSTables".formatted(response.whole("compactions")));
             CompactionCommands.printLeftOut(response, out);
         }
 
@@ -240,12 +240,12 @@ final class SSTableCommands {
                                     Sizes.text(table.whole("local_bytes")),
                                     Sizes.text(table.whole("cold_bytes"))));
             out.print(
-                    "  SSTables: %d hot, %d cold"
+                    "  SSTables: %s hot, %s cold"
                             .formatted(counts.whole("hot"), counts.whole("cold")));
             for (String step : List.of("repair", "compaction", "upload", "recall")) {
                 long waiting = counts.whole("awaiting_" + step);
                 if (waiting > 0) {
-                    out.print(", %d awaiting %s".formatted(waiting, step));
+                    out.print(", %s awaiting %s".formatted(waiting, step));
                 }
             }
             out.println();
@@ -258,7 +258,7 @@ final class SSTableCommands {
 
     private static void printMoved(Json.Members response, PrintWriter out) {
         out.println(
-                "Moved %d SSTables, recalled %d, released %d objects"
+                "Moved %s SSTables, recalled %s, released %s objects"
                         .formatted(
                                 response.whole("moved"),
                                 response.whole("recalled"),

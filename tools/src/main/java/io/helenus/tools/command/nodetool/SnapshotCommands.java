@@ -293,7 +293,7 @@ final class SnapshotCommands {
 
         private String age() {
             if (olderThan.seconds() >= 0) {
-                return " older than %d seconds.".formatted(olderThan.seconds());
+                return " older than %s seconds.".formatted(olderThan.seconds());
             }
             return olderThanTimestamp.isEmpty()
                     ? ""

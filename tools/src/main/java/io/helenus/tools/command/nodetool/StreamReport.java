@@ -76,7 +76,7 @@ final class StreamReport {
                     .append(receiver);
         } else {
             line.append(
-                    "%s of %s (%d%%) received%s"
+                    "%s of %s (%s%%) received%s"
                             .formatted(
                                     Sizes.text(done),
                                     Sizes.text(total),
@@ -95,10 +95,10 @@ final class StreamReport {
 
     private static String time(Duration left) {
         if (left.toHours() > 0) {
-            return "%d h %d min".formatted(left.toHours(), left.toMinutesPart());
+            return "%s h %s min".formatted(left.toHours(), left.toMinutesPart());
         }
         return left.toMinutes() > 0
-                ? "%d min %d s".formatted(left.toMinutes(), left.toSecondsPart())
+                ? "%s min %s s".formatted(left.toMinutes(), left.toSecondsPart())
                 : left.toSeconds() + " s";
     }
 

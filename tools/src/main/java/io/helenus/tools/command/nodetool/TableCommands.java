@@ -147,7 +147,7 @@ final class TableCommands {
             for (String title : List.of("Read", "Write")) {
                 String kind = title.toLowerCase(Locale.ROOT);
                 out.println(
-                        "\t%s Count: %d".formatted(title, TableStatsReport.count(tables, kind)));
+                        "\t%s Count: %s".formatted(title, TableStatsReport.count(tables, kind)));
                 out.println(
                         "\t%s Latency: %s ms"
                                 .formatted(title, TableStatsReport.latencyMillis(tables, kind)));
@@ -207,7 +207,8 @@ final class TableCommands {
             lines.line("Space used (total)", bytes(table, "space_used_live"));
             lines.line("Space used by snapshots (total)", bytes(table, "space_used_by_snapshots"));
             lines.line(
-                    "SSTable Compression Ratio", "%.5f".formatted(table.real("compression_ratio")));
+                    "SSTable Compression Ratio",
+                    String.format(Locale.ROOT, "%.5f", table.real("compression_ratio")));
             lines.line("Number of partitions (estimate)", table.whole("partitions_estimate"));
             lines.line("Number of rows in SSTables", table.whole("rows"));
             lines.line("Number of tombstones in SSTables", table.whole("tombstones"));
@@ -221,7 +222,7 @@ final class TableCommands {
             printSlices(table, lines);
             lines.line(
                     "Droppable tombstone ratio",
-                    "%.5f".formatted(table.real("droppable_tombstone_ratio")));
+                    String.format(Locale.ROOT, "%.5f", table.real("droppable_tombstone_ratio")));
         }
 
         /// `[3, 12/10, 40]`: where a level has too many, how many it should have.

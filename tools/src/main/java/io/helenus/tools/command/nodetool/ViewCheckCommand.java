@@ -45,14 +45,14 @@ final class ViewCheckCommand extends NodeAction {
         long differences = response.whole("differences");
         String name = String.join(".", view());
         if (differences == 0) {
-            out.printf("%s has the %d rows that it should have.%n", name, response.whole("rows"));
+            out.printf("%s has the %s rows that it should have.%n", name, response.whole("rows"));
             return;
         }
         for (Json.Members row : response.objects("told")) {
             out.printf("%-9s %s%n", row.text("kind"), row.text("row"));
         }
         out.printf(
-                "%d rows of %s %s, of %d that it should have.%n",
+                "%s rows of %s %s, of %s that it should have.%n",
                 differences,
                 name,
                 isRepairing ? "were repaired" : "differ from the base table",

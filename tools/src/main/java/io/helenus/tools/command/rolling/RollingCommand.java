@@ -84,7 +84,7 @@ public final class RollingCommand {
         }
         if (returnSeconds < 1) {
             throw new ParameterException(
-                    line, "--return-timeout is %d, must be at least 1".formatted(returnSeconds));
+                    line, "--return-timeout is %s, must be at least 1".formatted(returnSeconds));
         }
         ClientSecurity security = connection.security(line);
         new RollingRestart(

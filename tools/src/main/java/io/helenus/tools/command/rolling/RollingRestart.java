@@ -56,7 +56,7 @@ record RollingRestart(
         for (List<String> batch : batches(status, cluster, isSerial || !hasPermits)) {
             restartAll(batch, hasPermits);
         }
-        report("Restarted all %d nodes".formatted(nodes(status).size()));
+        report("Restarted all %s nodes".formatted(nodes(status).size()));
     }
 
     private static List<Json.Members> nodes(Json.Members status) {
@@ -151,11 +151,11 @@ record RollingRestart(
         if (!process.waitFor(returnTimeout)) {
             process.destroy();
             throw new AdminFailure(
-                    "the command has not ended within %d s".formatted(returnTimeout.toSeconds()));
+                    "the command has not ended within %s s".formatted(returnTimeout.toSeconds()));
         }
         if (process.exitValue() != 0) {
             throw new AdminFailure(
-                    "the command exited with %d; the node is drained until it is restarted"
+                    "the command exited with %s; the node is drained until it is restarted"
                             .formatted(process.exitValue()));
         }
         AdminClient polled = clients.apply(address, RESPONSE_MILLIS);
@@ -164,7 +164,7 @@ record RollingRestart(
                 why = absence(polled, hasPermits)) {
             if (System.nanoTime() - deadline > 0) {
                 throw new AdminFailure(
-                        "it has not returned within %d s: %s"
+                        "it has not returned within %s s: %s"
                                 .formatted(returnTimeout.toSeconds(), why));
             }
             Thread.sleep(POLL);

@@ -177,7 +177,7 @@ public final class SecurityCommand implements Command {
         int days = given.matches("[0-9]{1,4}") ? Integer.parseInt(given) : 0;
         if (days < 1 || days > DAYS_MAX) {
             throw new UsageException(
-                    "--days is '%s', must be from 1 to %d".formatted(given, DAYS_MAX));
+                    "--days is '%s', must be from 1 to %s".formatted(given, DAYS_MAX));
         }
         return Duration.ofDays(days);
     }

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
@@ -79,7 +80,7 @@ final class NodeProcess implements AutoCloseable {
         if (address.isPresent()) {
             Files.writeString(
                     file,
-                    "%s %d\n"
+                    "%s %s\n"
                             .formatted(
                                     reachable(address.get()).getHostAddress(),
                                     address.get().getPort()),
@@ -147,16 +148,17 @@ final class NodeProcess implements AutoCloseable {
         String address =
                 address()
                         .map(bound ->
-                                "CQL on %s:%d"
+                                "CQL on %s:%s"
                                         .formatted(
                                                 bound.getAddress().getHostAddress(),
                                                 bound.getPort()))
                         .orElse("no CQL port");
-        return "Helenus is ready: %s, data in %s, started in %.2f s"
-                .formatted(
-                        address,
-                        settings.dataDirectory(),
-                        Duration.between(started(now), now).toMillis() / 1e3);
+        return String.format(
+                Locale.ROOT,
+                "Helenus is ready: %s, data in %s, started in %.2f s",
+                address,
+                settings.dataDirectory(),
+                Duration.between(started(now), now).toMillis() / 1e3);
     }
 
     /// When the launcher called java, or else when this process began.

@@ -72,7 +72,7 @@ public final class QuickstartCommand implements Command {
         }
         context.err()
                 .println(
-                        "A node is already running on the data in %s: opening a shell on it at %s:%d."
+                        "A node is already running on the data in %s: opening a shell on it at %s:%s."
                                 .formatted(
                                         directory,
                                         address.get().getAddress().getHostAddress(),

@@ -44,7 +44,7 @@ final class ServiceManager {
         byte[] path = socket.getBytes(StandardCharsets.UTF_8);
         if (path.length > PATH_MAX) {
             throw new IOException(
-                    "%s is longer than %d bytes: %s".formatted(SOCKET_VARIABLE, PATH_MAX, socket));
+                    "%s is longer than %s bytes: %s".formatted(SOCKET_VARIABLE, PATH_MAX, socket));
         }
         if (path[0] == '@') {
             path[0] = 0; // a name that is in no file system

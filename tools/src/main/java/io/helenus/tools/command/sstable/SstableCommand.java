@@ -344,7 +344,7 @@ public final class SstableCommand implements Command {
                     .println(
                             result.entries() == 0
                                     ? path + ": nothing can be read, no file was written"
-                                    : "%s: %d entries saved in %s"
+                                    : "%s: %s entries saved in %s"
                                             .formatted(path, result.entries(), target));
             for (SSTableVerifier.Damage damage : result.lost()) {
                 context.out().println("  lost: " + text(damage, decoder));

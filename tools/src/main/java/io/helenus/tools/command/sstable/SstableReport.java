@@ -54,7 +54,7 @@ final class SstableReport {
             return;
         }
         out.println(
-                "%s: %s, %d bytes, %d blocks, %d entries"
+                "%s: %s, %s bytes, %s blocks, %s entries"
                         .formatted(
                                 reader.path(),
                                 sound ? "sound" : report.damage().size() + " damaged places",
@@ -63,7 +63,7 @@ final class SstableReport {
                                 report.items()));
         for (SSTableVerifier.Damage damage : report.damage()) {
             out.println(
-                    "  at %d: %s".formatted(damage.offset(), SstableCommand.text(damage, decoder)));
+                    "  at %s: %s".formatted(damage.offset(), SstableCommand.text(damage, decoder)));
         }
     }
 
@@ -134,7 +134,7 @@ final class SstableReport {
     private static Object seconds(long seconds) {
         return seconds < 0 || seconds == Long.MAX_VALUE
                 ? NONE
-                : new Moment(seconds, "%d (%s)".formatted(seconds, Instant.ofEpochSecond(seconds)));
+                : new Moment(seconds, "%s (%s)".formatted(seconds, Instant.ofEpochSecond(seconds)));
     }
 
     /// A number for programs, a text for people.

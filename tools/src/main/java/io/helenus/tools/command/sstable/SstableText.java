@@ -22,7 +22,7 @@ final class SstableText {
         if (where.token() != token || !where.partition().equals(partition)) {
             token = where.token();
             partition = where.partition();
-            out.println("partition %s, token %d".formatted(columns("", partition), token));
+            out.println("partition %s, token %s".formatted(columns("", partition), token));
         }
         switch (entry) {
             case SstableEntry.Row row -> row(row);
@@ -96,7 +96,7 @@ final class SstableText {
     private static String expiry(int ttl, long expires) {
         return ttl == 0
                 ? ""
-                : ", TTL %d s, expires %s".formatted(ttl, Instant.ofEpochSecond(expires));
+                : ", TTL %s s, expires %s".formatted(ttl, Instant.ofEpochSecond(expires));
     }
 
     /// A timestamp as it stands in the file, and as a time.
@@ -104,7 +104,7 @@ final class SstableText {
         Instant instant =
                 Instant.ofEpochSecond(
                         Math.floorDiv(micros, MICROS), Math.floorMod(micros, MICROS) * 1_000L);
-        return "%d (%s)".formatted(micros, instant);
+        return "%s (%s)".formatted(micros, instant);
     }
 
     /// `a = 1, b = 'x'`; nothing, not even the heading, if there are none.

@@ -93,7 +93,7 @@ public final class AdminClient {
             InetAddress address = connect(socket);
             String literal = address.getHostAddress();
             String head =
-                    "%s %s HTTP/1.1\r\nHost: %s:%d\r\n%sContent-Length: %d\r\nConnection: close\r\n\r\n"
+                    "%s %s HTTP/1.1\r\nHost: %s:%s\r\n%sContent-Length: %s\r\nConnection: close\r\n\r\n"
                             .formatted(
                                     method,
                                     path,
@@ -113,7 +113,7 @@ public final class AdminClient {
                 throw connectionFailure(TlsFailures.describe(failure, options), false);
             }
             throw new AdminFailure(
-                    "The node at %s:%d did not answer: %s%s"
+                    "The node at %s:%s did not answer: %s%s"
                             .formatted(
                                     host,
                                     port,
@@ -175,7 +175,7 @@ public final class AdminClient {
 
     private AdminFailure connectionFailure(String problem, boolean isLoginRefused) {
         return new AdminFailure(
-                "Failed to connect to '%s:%d' - %s".formatted(host, port, problem), isLoginRefused);
+                "Failed to connect to '%s:%s' - %s".formatted(host, port, problem), isLoginRefused);
     }
 
     private InetAddress connect(Socket socket) throws AdminFailure {
@@ -187,7 +187,7 @@ public final class AdminClient {
             throw new AdminFailure("There is no host '%s'".formatted(host));
         } catch (IOException e) {
             throw new AdminFailure(
-                    "Failed to connect to '%s:%d' - %s: '%s'."
+                    "Failed to connect to '%s:%s' - %s: '%s'."
                             .formatted(host, port, e.getClass().getSimpleName(), e.getMessage()));
         }
     }
@@ -196,7 +196,7 @@ public final class AdminClient {
         int end = new String(response, StandardCharsets.ISO_8859_1).indexOf(HEAD_END);
         if (end < 0) {
             throw new AdminFailure(
-                    "The node at %s:%d closed the connection without a response%s"
+                    "The node at %s:%s closed the connection without a response%s"
                             .formatted(host, port, tlsAdvice()));
         }
         String head = new String(response, 0, end, StandardCharsets.US_ASCII);
@@ -208,7 +208,7 @@ public final class AdminClient {
                         StandardCharsets.UTF_8);
         if (!head.matches("(?s)HTTP/1\\.1 \\d{3} .*")) {
             throw new AdminFailure(
-                    "What listens at %s:%d is not a Helenus node".formatted(host, port));
+                    "What listens at %s:%s is not a Helenus node".formatted(host, port));
         }
         int status = Integer.parseInt(head, 9, 12, 10);
         Json parsed;
@@ -216,12 +216,12 @@ public final class AdminClient {
             parsed = Json.parse(body);
         } catch (IllegalArgumentException e) {
             throw new AdminFailure(
-                    "The response from %s:%d is truncated or %s"
+                    "The response from %s:%s is truncated or %s"
                             .formatted(host, port, e.getMessage()));
         }
         if (!(parsed instanceof Json.Members members)) {
             throw new AdminFailure(
-                    "What listens at %s:%d is not a Helenus node".formatted(host, port));
+                    "What listens at %s:%s is not a Helenus node".formatted(host, port));
         }
         if (status == STATUS_UNAUTHENTICATED) {
             TlsOptions options = security.tls();

@@ -94,7 +94,7 @@ public final class ConnectionOptions {
     private void requireValidPort(CommandLine line) {
         if (port < 1 || port > 65_535) {
             throw new ParameterException(
-                    line, "--port is %d, must be from 1 to 65535".formatted(port));
+                    line, "--port is %s, must be from 1 to 65535".formatted(port));
         }
     }
 

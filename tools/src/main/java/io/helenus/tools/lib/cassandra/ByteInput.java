@@ -144,7 +144,7 @@ final class ByteInput implements Closeable {
         long value = readVint();
         if (value < 0 || value > max) {
             throw corrupt(
-                    "%s is %s, the limit is %d".formatted(what, Long.toUnsignedString(value), max));
+                    "%s is %s, the limit is %s".formatted(what, Long.toUnsignedString(value), max));
         }
         return (int) value;
     }
@@ -161,7 +161,7 @@ final class ByteInput implements Closeable {
 
     CassandraFileException corrupt(String problem) {
         return new CassandraFileException(
-                file, "corrupt or truncated at byte %d: %s".formatted(position(), problem));
+                file, "corrupt or truncated at byte %s: %s".formatted(position(), problem));
     }
 
     @Override

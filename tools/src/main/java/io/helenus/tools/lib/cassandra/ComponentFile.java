@@ -80,7 +80,7 @@ final class ComponentFile implements Closeable {
         if (!expected.equals(Long.toString(digest.getValue()))) {
             throw new CassandraFileException(
                     path,
-                    "checksum mismatch: the file's CRC32 is %d, but %s has '%s'"
+                    "checksum mismatch: the file's CRC32 is %s, but %s has '%s'"
                             .formatted(digest.getValue(), digestFile.getFileName(), expected));
         }
     }

@@ -51,7 +51,7 @@ final class CompressedChunks implements ChunkSource {
     public int next() throws IOException {
         if (chunksLeft <= 0) {
             if (file.remaining() > 0) {
-                throw failure("CompressionInfo.db lists no chunk at byte %d", file.position());
+                throw failure("CompressionInfo.db lists no chunk at byte %s", file.position());
             }
             file.verifyDigest();
             return -1;
@@ -69,7 +69,7 @@ final class CompressedChunks implements ChunkSource {
         } else if (rawLength == 0
                 || decompressor.decompress(stored.array(), length, raw, rawLength) != rawLength) {
             throw failure(
-                    "the chunk at byte %d does not decompress to the length that CompressionInfo.db states",
+                    "the chunk at byte %s does not decompress to the length that CompressionInfo.db states",
                     start);
         }
         return rawLength;
@@ -81,11 +81,11 @@ final class CompressedChunks implements ChunkSource {
         chunksLeft--;
         long bytes = chunksLeft == 0 ? file.remaining() : offsets.readLong() - start;
         if (bytes > file.remaining() || chunksLeft == 0 && bytes < Integer.BYTES) {
-            throw failure("the file is truncated in the chunk at byte %d", start);
+            throw failure("the file is truncated in the chunk at byte %s", start);
         }
         if (bytes < Integer.BYTES || bytes > info.storedLengthMax()) {
             throw failure(
-                    "the chunk at byte %d does not match the offsets in CompressionInfo.db", start);
+                    "the chunk at byte %s does not match the offsets in CompressionInfo.db", start);
         }
         int length = (int) bytes - Integer.BYTES;
         file.read(stored.setLength((int) bytes).array(), (int) bytes);
@@ -93,7 +93,7 @@ final class CompressedChunks implements ChunkSource {
         crc.update(stored.array(), 0, length);
         if ((int) crc.getValue() != ByteWriter.getInt(stored.array(), length)) {
             throw failure(
-                    "checksum mismatch in the chunk at byte %d: the file is corrupt or truncated",
+                    "checksum mismatch in the chunk at byte %s: the file is corrupt or truncated",
                     start);
         }
         return length;

@@ -51,7 +51,7 @@ record CompressionInfo(
         if (dataLength < 0 || dataLength > (long) chunkCount * chunkLength) {
             throw new CassandraFileException(
                     file,
-                    "the file is corrupt: %d chunks of %d bytes cannot hold %d bytes"
+                    "the file is corrupt: %s chunks of %s bytes cannot hold %s bytes"
                             .formatted(chunkCount, chunkLength, dataLength));
         }
         if (className.endsWith("ZstdDictionaryCompressor")) {
@@ -82,7 +82,7 @@ record CompressionInfo(
             int length = in.readInt();
             if (length < 0 || length > CHUNK_BYTES_MAX) {
                 throw in.corrupt(
-                        "the dictionary has %d bytes, the limit is %d"
+                        "the dictionary has %s bytes, the limit is %s"
                                 .formatted(length, CHUNK_BYTES_MAX));
             }
             byte[] dictionary = in.readBytes(length);
@@ -99,7 +99,7 @@ record CompressionInfo(
         if (bytes < 1 || bytes > CHUNK_BYTES_MAX) {
             throw new CassandraFileException(
                     file,
-                    "the chunk length is %d bytes, must be from 1 to %d"
+                    "the chunk length is %s bytes, must be from 1 to %s"
                             .formatted(bytes, CHUNK_BYTES_MAX));
         }
         return bytes;

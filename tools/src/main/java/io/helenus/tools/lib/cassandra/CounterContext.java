@@ -68,7 +68,7 @@ final class CounterContext {
                 end - start < Short.BYTES ? 0 : (short) ByteWriter.getUnsignedShort(array, start);
         int first = start + Short.BYTES * (1 + Math.abs(flags));
         if (first > end || (end - first) % SHARD_BYTES != 0) {
-            throw corrupt(column, "it has %d bytes".formatted(end - start));
+            throw corrupt(column, "it has %s bytes".formatted(end - start));
         }
         for (int i = 1; i <= flags; i++) {
             if (array[start + i * Short.BYTES] >= 0) {

@@ -75,7 +75,7 @@ public final class DataDecoder {
             } catch (InvalidValueException e) {
                 throw new CassandraFileException(
                         mapping.sstable().dataFile(),
-                        "before byte %d: %s".formatted(in.position(), e.getMessage()),
+                        "before byte %s: %s".formatted(in.position(), e.getMessage()),
                         e);
             }
             return decoder.rowCount;
@@ -153,7 +153,7 @@ public final class DataDecoder {
         boolean opens = isBoundary || kind == INCLUSIVE_START || kind == EXCLUSIVE_START;
         if (!closes && !opens || closes != isRangeOpen || count > keys.clusteringSize()) {
             throw in.corrupt(
-                    "unexpected range tombstone marker of kind %d with %d values"
+                    "unexpected range tombstone marker of kind %s with %s values"
                             .formatted(kind, count));
         }
         boolean isBefore = kind <= EXCLUSIVE_END_INCLUSIVE_START;
@@ -206,7 +206,7 @@ public final class DataDecoder {
         if (size < 0 || size > ROW_BYTES_MAX) {
             throw new CassandraFileException(
                     mapping.sstable().dataFile(),
-                    ("the row at byte %d has %s bytes, the limit is %d (an eighth of the heap, at"
+                    ("the row at byte %s has %s bytes, the limit is %s (an eighth of the heap, at"
                                     + " most 256 MiB). If the file is not corrupt, raise --memory")
                             .formatted(in.position(), Long.toUnsignedString(size), ROW_BYTES_MAX));
         }

@@ -86,7 +86,7 @@ final class KeyEncoder {
             int next = at + length + 1;
             if (next > end || (next == end) != (i == partitionKey.length - 1)) {
                 throw in.corrupt(
-                        "the partition key does not have %d components"
+                        "the partition key does not have %s components"
                                 .formatted(partitionKey.length));
             }
             int lengthAt = values.length();
@@ -120,7 +120,7 @@ final class KeyEncoder {
                 if (length < 0) {
                     length = in.readVint("the length of a clustering value", VALUE_BYTES_MAX);
                 } else if (length > VALUE_BYTES_MAX) {
-                    throw in.corrupt("a clustering value has %d bytes".formatted(length));
+                    throw in.corrupt("a clustering value has %s bytes".formatted(length));
                 }
                 int at = in.take(length);
                 length = appendValue(partitionKey.length + i, column, in.array(), at, length);

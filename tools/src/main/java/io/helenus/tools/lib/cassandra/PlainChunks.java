@@ -52,7 +52,7 @@ final class PlainChunks implements ChunkSource {
             if ((int) crc.getValue() != checksums.readInt()) {
                 throw new CassandraFileException(
                         file.path(),
-                        "checksum mismatch in the chunk at byte %d: the file is corrupt or truncated"
+                        "checksum mismatch in the chunk at byte %s: the file is corrupt or truncated"
                                 .formatted(start));
             }
         }
@@ -65,7 +65,7 @@ final class PlainChunks implements ChunkSource {
             if (checksums.readInt() != 0) {
                 throw new CassandraFileException(
                         file.path(),
-                        "the file is truncated at byte %d: CRC.db lists more chunks"
+                        "the file is truncated at byte %s: CRC.db lists more chunks"
                                 .formatted(file.position()));
             }
         }

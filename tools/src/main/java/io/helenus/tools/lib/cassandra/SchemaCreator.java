@@ -131,7 +131,7 @@ public final class SchemaCreator {
         }
         return nodes.entrySet().stream()
                 .map(dc ->
-                        ", %s: %d"
+                        ", %s: %s"
                                 .formatted(
                                         CqlWords.string(dc.getKey()),
                                         Math.min(DEFAULT_REPLICAS, dc.getValue())))

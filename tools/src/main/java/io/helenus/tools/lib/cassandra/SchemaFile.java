@@ -66,7 +66,7 @@ public record SchemaFile(Path path, List<Statement> statements, @Nullable Create
         if (Files.size(path) > FILE_BYTES_MAX) {
             throw new CassandraFileException(
                     path,
-                    "the file is larger than the limit of %d bytes".formatted(FILE_BYTES_MAX));
+                    "the file is larger than the limit of %s bytes".formatted(FILE_BYTES_MAX));
         }
         // The definition of a compact table is approximate only if it was created with Thrift.
         // ColumnMapping refuses such a table if it does not match its files.

@@ -64,7 +64,7 @@ record SerializationHeader(
         long size = Files.size(file);
         if (size > FILE_BYTES_MAX) {
             throw new CassandraFileException(
-                    file, "the file has %d bytes, the limit is %d".formatted(size, FILE_BYTES_MAX));
+                    file, "the file has %s bytes, the limit is %s".formatted(size, FILE_BYTES_MAX));
         }
         try (ByteInput in = ByteInput.open(file)) {
             return findHeader(in, (int) size, version.hasStatisticsChecksums());
@@ -97,7 +97,7 @@ record SerializationHeader(
             long length = end - section.offset() - (hasChecksums ? Integer.BYTES : 0);
             if (section.offset() != in.position() || length < 0 || length > size) {
                 throw in.corrupt(
-                        "section %d is not at its stated offset".formatted(section.type()));
+                        "section %s is not at its stated offset".formatted(section.type()));
             }
             crc.reset();
             readPart(in, (int) length, hasChecksums, crc, part);
@@ -138,7 +138,7 @@ record SerializationHeader(
                                 .subTypes()
                         : List.of();
         if (components.size() > COLUMNS_MAX) {
-            throw in.corrupt("the partition key has %d columns".formatted(components.size()));
+            throw in.corrupt("the partition key has %s columns".formatted(components.size()));
         }
         List<Column> clustering = new ArrayList<>();
         for (int i = in.readVint("the number of columns", COLUMNS_MAX); i > 0; i--) {

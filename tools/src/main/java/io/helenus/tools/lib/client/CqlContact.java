@@ -33,7 +33,7 @@ public record CqlContact(InetSocketAddress address, CqlSession session) implemen
             return row.getInt(0);
         } catch (DriverException e) {
             throw new IOException(
-                    "%s:%d: %s"
+                    "%s:%s: %s"
                             .formatted(
                                     address.getHostString(),
                                     address.getPort(),

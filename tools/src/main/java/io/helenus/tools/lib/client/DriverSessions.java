@@ -63,7 +63,7 @@ public final class DriverSessions {
                                         mayNeedTls ? ", and does it require TLS (--ssl)" : "");
             }
             throw new IOException(
-                    "%s:%d: %s".formatted(node.getHostString(), node.getPort(), problem), e);
+                    "%s:%s: %s".formatted(node.getHostString(), node.getPort(), problem), e);
         }
     }
 
@@ -87,7 +87,7 @@ public final class DriverSessions {
             String problem =
                     switch (Objects.requireNonNullElse(e.getCause(), e)) {
                         case TimeoutException _ ->
-                                "no response within %d s".formatted(timeout.toSeconds());
+                                "no response within %s s".formatted(timeout.toSeconds());
                         case DriverException failure when failure.getCause() == null ->
                                 Objects.requireNonNullElse(
                                         DriverErrors.securityProblem(

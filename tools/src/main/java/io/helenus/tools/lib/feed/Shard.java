@@ -12,7 +12,7 @@ public record Shard(int number, int count) {
     String restriction(String token) {
         return count == 1
                 ? ""
-                : " WHERE %s > %d AND %s <= %d"
+                : " WHERE %s > %s AND %s <= %s"
                         .formatted(token, boundary(number - 1), token, boundary(number));
     }
 

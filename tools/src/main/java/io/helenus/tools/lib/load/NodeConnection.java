@@ -48,7 +48,7 @@ final class NodeConnection implements AutoCloseable {
 
     static String name(InetSocketAddress address) {
         String host = address.getHostString();
-        return (host.indexOf(':') < 0 ? "%s:%d" : "[%s]:%d").formatted(host, address.getPort());
+        return (host.indexOf(':') < 0 ? "%s:%s" : "[%s]:%s").formatted(host, address.getPort());
     }
 
     /// A failure for the user, beginning with the node's address.

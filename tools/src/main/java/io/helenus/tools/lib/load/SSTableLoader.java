@@ -184,11 +184,11 @@ public final class SSTableLoader {
             }
             if (round == ROUNDS_MAX) {
                 throw new LoadException(
-                        "the ring changed %d times during the load; run it again when the cluster is stable"
+                        "the ring changed %s times during the load; run it again when the cluster is stable"
                                 .formatted(round));
             }
             settings.report(
-                    "The replicas changed during the load (epoch %d); sending the missing ranges"
+                    "The replicas changed during the load (epoch %s); sending the missing ranges"
                             .formatted(map.epoch()));
         }
     }
@@ -286,7 +286,7 @@ public final class SSTableLoader {
         int all = active().size();
         if (all > 1) {
             lines.add(
-                    ("%d of %d replicas did not get all their rows. Run the load again to send what is"
+                    ("%s of %s replicas did not get all their rows. Run the load again to send what is"
                                     + " missing, or skip a replica with --ignore ADDRESS and repair it later")
                             .formatted(incomplete.size(), all));
         }

@@ -59,7 +59,7 @@ public final class ProgressReporter implements AutoCloseable {
     /// As in `[######    ] 60 %`.
     public static String bar(long done, long total) {
         int filled = (int) (BAR_WIDTH * done / Math.max(1, total));
-        return "[%s%s] %d %%"
+        return "[%s%s] %s %%"
                 .formatted(
                         "#".repeat(filled),
                         " ".repeat(BAR_WIDTH - filled),

@@ -88,13 +88,13 @@ final class PageCheck {
             throw damaged(
                     column,
                     offset,
-                    "states %d %s, expected 0 to %d".formatted(stated, unit, limit));
+                    "states %s %s, expected 0 to %s".formatted(stated, unit, limit));
         }
     }
 
     private static IOException damaged(ColumnMetaData column, long offset, String problem) {
         return new IOException(
-                "column %s is damaged: the page at byte %d %s"
+                "column %s is damaged: the page at byte %s %s"
                         .formatted(column.pathInSchema(), offset, problem));
     }
 }

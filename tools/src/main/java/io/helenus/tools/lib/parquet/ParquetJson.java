@@ -241,7 +241,7 @@ final class ParquetJson {
                         : durationUnits.get(node.columnIndex());
         if (unit == null) {
             throw new InconvertibleException(
-                    "the file has no unit for the duration %d; write it as text, such as '90s'"
+                    "the file has no unit for the duration %s; write it as text, such as '90s'"
                             .formatted(amount));
         }
         return new CqlDuration(0, 0, Duration.of(amount, unit).toNanos()).toString();

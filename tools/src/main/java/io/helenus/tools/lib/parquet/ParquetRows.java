@@ -129,7 +129,7 @@ public final class ParquetRows implements Rows {
                                 .sum();
                 if (read != stated) {
                     throw new IOException(
-                            "it is damaged: its footer states %d rows".formatted(stated));
+                            "it is damaged: its footer states %s rows".formatted(stated));
                 }
                 return null;
             }

@@ -274,7 +274,7 @@ public final class CsvRows implements Rows {
             int c = peek();
             if (c == END) {
                 endWithLine(opened, lineEnd);
-                return "the quote that opens in line %d is not closed".formatted(opened);
+                return "the quote that opens in line %s is not closed".formatted(opened);
             }
             at++;
             if (escapes && isEscape(c)) {
@@ -303,7 +303,7 @@ public final class CsvRows implements Rows {
             }
             if (field.length() == fieldCharsMax) {
                 endWithLine(opened, lineEnd);
-                return "the quote that opens in line %d is not closed within %d characters (%s)"
+                return "the quote that opens in line %s is not closed within %s characters (%s)"
                         .formatted(opened, fieldCharsMax, names.fieldCharsMax());
             }
             countLine(c);
@@ -326,7 +326,7 @@ public final class CsvRows implements Rows {
         }
         long closed = line;
         endWithLine(opened, lineEnd);
-        return "the quote that opens in line %d is not closed before line %d, where text follows it"
+        return "the quote that opens in line %s is not closed before line %s, where text follows it"
                 .formatted(opened, closed);
     }
 

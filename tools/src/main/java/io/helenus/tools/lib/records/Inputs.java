@@ -204,7 +204,7 @@ public final class Inputs {
                 long end = filledTo - inf.getRemaining() + TRAILER_BYTES;
                 if (source.count() > end) {
                     throw new IOException(
-                            "its gzip data ends at byte %d, and is followed by other data"
+                            "its gzip data ends at byte %s, and is followed by other data"
                                     .formatted(end));
                 }
             }

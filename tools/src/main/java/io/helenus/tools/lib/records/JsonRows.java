@@ -132,11 +132,11 @@ public final class JsonRows implements Rows {
             return null;
         }
         if (c < 0) {
-            throw new IOException("%s:%d: the array does not end".formatted(file, line));
+            throw new IOException("%s:%s: the array does not end".formatted(file, line));
         }
         if (c != '{') {
             throw new IOException(
-                    "%s:%d: expected an array of objects, found '%s'"
+                    "%s:%s: expected an array of objects, found '%s'"
                             .formatted(
                                     file, line, InvisibleCharacters.reveal(Character.toString(c))));
         }
@@ -152,7 +152,7 @@ public final class JsonRows implements Rows {
         while (depth > 0) {
             int c = take();
             if (c < 0) {
-                throw new IOException("%s:%d: an object does not end".formatted(file, first));
+                throw new IOException("%s:%s: an object does not end".formatted(file, first));
             }
             if (text.length() >= recordCharsMax) {
                 throw Rows.tooLong(file, first, recordCharsMax);
@@ -180,7 +180,7 @@ public final class JsonRows implements Rows {
         int c = skipBlanks();
         if (c != END) {
             throw new IOException(
-                    "%s:%d: unexpected '%s' after the end of the array"
+                    "%s:%s: unexpected '%s' after the end of the array"
                             .formatted(
                                     file, line, InvisibleCharacters.reveal(Character.toString(c))));
         }

@@ -19,7 +19,7 @@ public final class LocatedRows implements Rows {
             return rows.next();
         } catch (UnreadableException e) {
             throw new IOException(
-                    "%s: cannot be read after line %d: %s"
+                    "%s: cannot be read after line %s: %s"
                             .formatted(file, rows.line(), e.getMessage()),
                     e);
         }

@@ -15,7 +15,7 @@ public interface Rows extends AutoCloseable {
     /// What ends the reading at a record that memory is not enough for.
     static IOException tooLong(String file, long line, int charsMax) {
         return new IOException(
-                "%s:%d: a record is longer than %d characters; raise --memory to allow longer records"
+                "%s:%s: a record is longer than %s characters; raise --memory to allow longer records"
                         .formatted(file, line, charsMax));
     }
 

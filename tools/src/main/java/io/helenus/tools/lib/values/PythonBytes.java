@@ -52,6 +52,6 @@ final class PythonBytes {
     }
 
     private static BadRowException wrong(int at) {
-        return new BadRowException("invalid Python bytes literal at character %d".formatted(at));
+        return new BadRowException("invalid Python bytes literal at character %s".formatted(at));
     }
 }

@@ -250,7 +250,7 @@ public final class ValueReader {
         for (boolean more = !in.accept(close); more; more = in.next(close)) {
             if (count == tuple.components().size()) {
                 throw new BadRowException(
-                        "%s has %d components, but the value has more"
+                        "%s has %s components, but the value has more"
                                 .formatted(tuple.cqlName(), count));
             }
             boolean _ = sized(tuple.components().get(count++), close, true, out);
@@ -303,7 +303,7 @@ public final class ValueReader {
         }
         if (count != vector.dimension()) {
             throw new BadRowException(
-                    "%s has %d elements, but the value has %d"
+                    "%s has %s elements, but the value has %s"
                             .formatted(vector.cqlName(), vector.dimension(), count));
         }
     }

@@ -58,7 +58,7 @@ final class ValueScanner {
     BadRowException expected(String what) {
         int c = peek();
         return new BadRowException(
-                "%s is expected at character %d, %s"
+                "%s is expected at character %s, %s"
                         .formatted(
                                 what,
                                 at + 1,

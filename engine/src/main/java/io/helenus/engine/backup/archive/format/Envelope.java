@@ -71,7 +71,7 @@ public final class Envelope {
         int version = header.getInt(VERSION_AT);
         if (version < FIRST_VERSION || version > VERSION) {
             throw new IOException(
-                    "%s has format version %d, but this release reads only versions %d to %d"
+                    "%s has format version %s, but this release reads only versions %s to %s"
                             .formatted(name, version, FIRST_VERSION, VERSION));
         }
         try {

@@ -103,7 +103,7 @@ public final class ChunkFetcher extends ChunkSource {
 
     private ObjectStoreException overloaded() {
         return new ObjectStoreException(
-                "%d reads are already waiting for %s".formatted(WAITING_MAX, store.location()));
+                "%s reads are already waiting for %s".formatted(WAITING_MAX, store.location()));
     }
 
     private byte[] await(Stub stub, Fetch fetch) throws IOException {
@@ -134,7 +134,7 @@ public final class ChunkFetcher extends ChunkSource {
         throw Thread.currentThread().isInterrupted()
                 ? new InterruptedIOException("Interrupted while reading " + object)
                 : new ObjectStoreException(
-                        "Reading %s timed out after %d ms"
+                        "Reading %s timed out after %s ms"
                                 .formatted(object, TimeUnit.NANOSECONDS.toMillis(timeoutNanos)));
     }
 
@@ -185,7 +185,7 @@ public final class ChunkFetcher extends ChunkSource {
             throw new DamagedObjectException(
                     store,
                     stub.object().key(),
-                    "the %d bytes at offset %d have a wrong checksum"
+                    "the %s bytes at offset %s have a wrong checksum"
                             .formatted(content.length, stub.chunkStart(chunk)));
         }
         damagedChunks.remove(stub.object().sha256(), chunk);

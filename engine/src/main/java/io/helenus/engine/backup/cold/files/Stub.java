@@ -88,7 +88,7 @@ final class Stub {
         }
         Stub stub = new Stub(directory);
         if (stub.bytes() != size) {
-            throw corrupt(file, "has %d bytes, expected %d".formatted(size, stub.bytes()));
+            throw corrupt(file, "has %s bytes, expected %s".formatted(size, stub.bytes()));
         }
         return stub;
     }

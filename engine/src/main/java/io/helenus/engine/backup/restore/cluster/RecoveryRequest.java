@@ -60,7 +60,7 @@ record RecoveryRequest(
         byte[] key = Base64.getDecoder().decode(text);
         if (key.length != MasterKey.BYTES) {
             throw new IllegalArgumentException(
-                    "a key has %d bytes, must have %d".formatted(key.length, MasterKey.BYTES));
+                    "a key has %s bytes, must have %s".formatted(key.length, MasterKey.BYTES));
         }
         return key;
     }

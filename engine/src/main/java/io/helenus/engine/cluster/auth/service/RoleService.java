@@ -90,7 +90,7 @@ public final class RoleService implements Roles {
         public @Nullable ClusterTransformation plan(ClusterState state) {
             if (state.featureLevel() < FeatureLevel.THREE) {
                 throw CqlException.invalid(
-                        ("Roles need feature level %d, but the cluster is at level %d: upgrade all"
+                        ("Roles need feature level %s, but the cluster is at level %s: upgrade all"
                                         + " nodes first")
                                 .formatted(FeatureLevel.THREE, state.featureLevel()));
             }
@@ -116,7 +116,7 @@ public final class RoleService implements Roles {
             int bytes = RoleCodec.size(catalog.apply(changes));
             if (bytes > CATALOG_BYTES_MAX && bytes > RoleCodec.size(catalog)) {
                 throw CqlException.invalid(
-                        "Roles and permissions would take %d bytes, the limit is %d"
+                        "Roles and permissions would take %s bytes, the limit is %s"
                                 .formatted(bytes, CATALOG_BYTES_MAX));
             }
         }

@@ -142,7 +142,7 @@ final class Frame {
         int bytesMax = messageBytesMax + (routed ? Route.BYTES_MAX : 0);
         if (length < 0 || length > bytesMax || plain < 0 || plain > bytesMax) {
             throw new MessagingFormatException(
-                    "a message of %s bytes (%s before compression), the limit is %d"
+                    "a message of %s bytes (%s before compression), the limit is %s"
                             .formatted(
                                     Integer.toUnsignedString(length),
                                     Integer.toUnsignedString(plain),
@@ -157,7 +157,7 @@ final class Frame {
                         : length == plain;
         if (!possible) {
             throw new MessagingFormatException(
-                    "a payload of %d bytes cannot be of %d before compression"
+                    "a payload of %s bytes cannot be of %s before compression"
                             .formatted(length, plain));
         }
         int kindByte = in.getUnsignedByte(at + KIND_AT);
@@ -167,10 +167,10 @@ final class Frame {
         if (kind == null
                 || (kind == Message.Kind.ONE_WAY) != (id == 0)
                 || (serviceLevel != Message.NO_LEVEL && kind != Message.Kind.REQUEST)) {
-            throw new MessagingFormatException("kind %d with id %d".formatted(kindByte, id));
+            throw new MessagingFormatException("kind %s with id %s".formatted(kindByte, id));
         }
         if (routed && kind != Message.Kind.REQUEST) {
-            throw new MessagingFormatException("kind %d with a route".formatted(kind.number()));
+            throw new MessagingFormatException("kind %s with a route".formatted(kind.number()));
         }
         return new Header(
                 length,
@@ -208,7 +208,7 @@ final class Frame {
         int found = crc(ByteBuffer.wrap(bytes));
         if (found != expected) {
             throw new MessagingFormatException(
-                    "the checksum of a payload of %d bytes is 0x%08x, expected 0x%08x"
+                    "the checksum of a payload of %s bytes is 0x%08x, expected 0x%08x"
                             .formatted(bytes.length, found, expected));
         }
         return header.compressed()

@@ -126,7 +126,7 @@ final class Handshake {
         int length = in.getUnsignedShort(in.readerIndex());
         if (length < BYTES_MIN || length > BYTES_MAX) {
             throw new MessagingFormatException(
-                    "a handshake of %d bytes, must be from %d to %d"
+                    "a handshake of %s bytes, must be from %s to %s"
                             .formatted(length, BYTES_MIN, BYTES_MAX));
         }
         if (in.readableBytes() < Short.BYTES + length) {
@@ -151,7 +151,7 @@ final class Handshake {
         int newest = Byte.toUnsignedInt(greeting.get(1));
         return oldest <= MessagingVersion.CURRENT && newest >= MessagingVersion.OLDEST
                 ? null
-                : "it supports internode versions %d to %d, this node %d to %d"
+                : "it supports internode versions %s to %s, this node %s to %s"
                         .formatted(
                                 oldest, newest, MessagingVersion.OLDEST, MessagingVersion.CURRENT);
     }
@@ -187,7 +187,7 @@ final class Handshake {
             String reason = string(in);
             if (status >= Status.STATUSES.length) {
                 throw new MessagingFormatException(
-                        "it is refused with the unknown status %d: %s".formatted(status, reason));
+                        "it is refused with the unknown status %s: %s".formatted(status, reason));
             }
             UUID hostId = in.hasRemaining() ? new UUID(in.getLong(), in.getLong()) : null;
             return new Reply(Status.STATUSES[status], version, compress, reason, hostId);

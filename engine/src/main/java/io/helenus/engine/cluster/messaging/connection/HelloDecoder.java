@@ -81,14 +81,14 @@ final class HelloDecoder extends ByteToMessageDecoder {
                         : wanted == null ? Hello.UNKNOWN_KIND : Hello.ACCEPTED;
         ByteBuf answer = Unpooled.wrappedBuffer(Hello.answer(status, offered));
         if (wanted == null || status != Hello.ACCEPTED) {
-            log(context, "unsupported connection kind %d or version %d".formatted(kind, version));
+            log(context, "unsupported connection kind %s or version %s".formatted(kind, version));
             var _ = context.writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
             return;
         }
         if (!hasRoom(context, wanted)) {
             log(
                     context,
-                    "there are %d of kind %d already, the limit"
+                    "there are %s of kind %s already, the limit"
                             .formatted(wanted.connectionsMax(), kind));
             answer.release();
             var _ = context.close();

@@ -193,7 +193,7 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
             current = Frame.header(in, shared.options().messageBytesMax());
             if (current.version() > version) {
                 throw new MessagingFormatException(
-                        "a payload of version %d on a connection of version %d"
+                        "a payload of version %s on a connection of version %s"
                                 .formatted(current.version(), version));
             }
             header = current;

@@ -36,7 +36,7 @@ final class InboundHandshake extends ByteToMessageDecoder {
             refuse(
                     context,
                     Status.TOO_MANY,
-                    "it has reached its limit of %d unfinished handshakes"
+                    "it has reached its limit of %s unfinished handshakes"
                             .formatted(shared.options().inboundGreetingsMax()));
             return;
         }
@@ -100,7 +100,7 @@ final class InboundHandshake extends ByteToMessageDecoder {
             refuse(
                     context,
                     Status.TOO_MANY,
-                    "it has reached its limit of %d inbound connections from outside the cluster"
+                    "it has reached its limit of %s inbound connections from outside the cluster"
                             .formatted(shared.options().inboundConnectionsMax()));
             return;
         }

@@ -98,7 +98,7 @@ public final class InternodeServer implements AutoCloseable {
         Throwable cause = bound.cause();
         if (cause != null) {
             throw new IOException(
-                    "Cannot listen for other nodes at %s:%d (listen_address, storage_port): %s"
+                    "Cannot listen for other nodes at %s:%s (listen_address, storage_port): %s"
                             .formatted(
                                     address.getAddress().getHostAddress(),
                                     address.getPort(),

@@ -51,7 +51,7 @@ public record MessagingOptions(
     private static void atLeast(String name, long value, long min) {
         if (value < min) {
             throw new IllegalArgumentException(
-                    "%s is %d, must be at least %d".formatted(name, value, min));
+                    "%s is %s, must be at least %s".formatted(name, value, min));
         }
     }
 

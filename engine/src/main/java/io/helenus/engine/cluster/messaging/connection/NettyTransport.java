@@ -62,7 +62,7 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
         int nameBytes = clusterName.getBytes(StandardCharsets.UTF_8).length;
         if (nameBytes > Handshake.NAME_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "cluster_name has %d bytes, must have at most %d"
+                    "cluster_name has %s bytes, must have at most %s"
                             .formatted(nameBytes, Handshake.NAME_BYTES_MAX));
         }
         Bootstrap bootstrap =
@@ -187,7 +187,7 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
                                     shared.self(),
                                     message,
                                     DropReason.QUEUE_FULL,
-                                    "%d bytes of loopback messages are queued, the limit is %d"
+                                    "%s bytes of loopback messages are queued, the limit is %s"
                                             .formatted(ownBudget.used(), ownBudget.bytesMax()));
                         }
                     });

@@ -50,7 +50,7 @@ final class OutboundConnection extends ByteToMessageDecoder {
         } else if (reply.version() < MessagingVersion.OLDEST
                 || reply.version() > greeting.newest()) {
             throw new MessagingFormatException(
-                    "it chose internode version %d, this node offered %d to %d"
+                    "it chose internode version %s, this node offered %s to %s"
                             .formatted(
                                     reply.version(), MessagingVersion.OLDEST, greeting.newest()));
         } else {
@@ -78,7 +78,7 @@ final class OutboundConnection extends ByteToMessageDecoder {
         }
         if (status != Hello.ACCEPTED) {
             throw new MessagingFormatException(
-                    "it does not accept internode messages (status %d, version %d)"
+                    "it does not accept internode messages (status %s, version %s)"
                             .formatted(status, version));
         }
         accepted = true;

@@ -75,7 +75,7 @@ final class OutboundQueue {
             dropLater(
                     message,
                     DropReason.TOO_LARGE,
-                    "a message of %d bytes, the limit is %d"
+                    "a message of %s bytes, the limit is %s"
                             .formatted(message.payloadBytes(), limit));
             return;
         }
@@ -94,7 +94,7 @@ final class OutboundQueue {
     }
 
     private static String full(String whose, ByteBudget budget) {
-        return "%d bytes of messages are queued for %s, the limit is %d"
+        return "%s bytes of messages are queued for %s, the limit is %s"
                 .formatted(budget.used(), whose, budget.bytesMax());
     }
 

@@ -37,7 +37,7 @@ final class PayloadCompression {
         }
         if (length != plainLength) {
             throw new MessagingFormatException(
-                    "an LZ4 block has %d bytes, its header says %d".formatted(length, plainLength));
+                    "an LZ4 block has %s bytes, its header says %s".formatted(length, plainLength));
         }
         return ByteBuffer.wrap(plain);
     }

@@ -41,8 +41,8 @@ record TransportShared(
         int oldest = oldestVersion.get();
         return version >= oldest
                 ? null
-                : ("the Helenus release of %s is too old for this cluster: it supports internode version %d,"
-                                + " and the cluster's feature level requires version %d; upgrade that node")
+                : ("the Helenus release of %s is too old for this cluster: it supports internode version %s,"
+                                + " and the cluster's feature level requires version %s; upgrade that node")
                         .formatted(peer, version, oldest);
     }
 

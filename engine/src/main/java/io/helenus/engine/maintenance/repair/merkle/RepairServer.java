@@ -232,7 +232,7 @@ public final class RepairServer {
         if (slots.size() >= SESSIONS_MAX || slots.containsKey(id)) {
             throw new ReplicaSyncException(
                     Reason.UNREACHABLE,
-                    "it is busy with %d repair sessions, the limit is %d"
+                    "it is busy with %s repair sessions, the limit is %s"
                             .formatted(slots.size(), SESSIONS_MAX));
         }
         RowTree spare = spareTrees.poll();

@@ -51,7 +51,7 @@ final class Wire {
         long count = varint(in);
         if (count < 0 || count > in.remaining()) {
             throw new IllegalArgumentException(
-                    "A repair message has a list of %d items, but %d bytes remain"
+                    "A repair message has a list of %s items, but %s bytes remain"
                             .formatted(count, in.remaining()));
         }
         return (int) count;

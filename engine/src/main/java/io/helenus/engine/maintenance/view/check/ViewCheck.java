@@ -188,7 +188,7 @@ public final class ViewCheck {
                         (partition, row) -> {
                             if (row.isPartial()) {
                                 throw CqlException.invalid(
-                                        "The collections of a row with token %d in %s or %s take more than %d bytes, the limit is a sixteenth of the heap"
+                                        "The collections of a row with token %s in %s or %s take more than %s bytes, the limit is a sixteenth of the heap"
                                                 .formatted(
                                                         RowKeys.token(partition, 0),
                                                         base,

@@ -126,7 +126,7 @@ public final class ChangeCapture {
         int limit = recordBytes - Math.min(RECORD_RESERVE_BYTES, recordBytes / 8);
         if (bytes > limit) {
             throw CqlException.invalid(
-                    "The write to %s takes at least %d bytes with its copy and row images in the change feed, but the limit is %d"
+                    "The write to %s takes at least %s bytes with its copy and row images in the change feed, but the limit is %s"
                             .formatted(table.store(), bytes, limit));
         }
     }

@@ -4,7 +4,7 @@ package io.helenus.engine.replication.changefeed.horizon;
 final class FutureChangeTimeException extends RuntimeException {
     FutureChangeTimeException(long leadMicros) {
         super(
-                "A change time is %d s ahead of this node's clock, the limit is %d s"
+                "A change time is %s s ahead of this node's clock, the limit is %s s"
                         .formatted(leadMicros / 1_000_000, ChangeClock.LEAD_MICROS_MAX / 1_000_000),
                 null,
                 false,

@@ -31,7 +31,7 @@ record HoldEntry(UUID id, List<UUID> tables, ChangeHold.Kind kind, byte[] subjec
         int version = in.get();
         if (version != VERSION) {
             throw new IllegalArgumentException(
-                    "A change feed hold has version %d, must be %d".formatted(version, VERSION));
+                    "A change feed hold has version %s, must be %s".formatted(version, VERSION));
         }
         UUID id = Binary.readUuid(in);
         List<UUID> tables = new ArrayList<>();

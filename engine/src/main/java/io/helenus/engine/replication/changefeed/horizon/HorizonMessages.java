@@ -249,7 +249,7 @@ final class HorizonMessages {
                     from,
                     request,
                     FAILED,
-                    "Coordinator %s is at metadata epoch %d, and token ranges have moved since"
+                    "Coordinator %s is at metadata epoch %s, and token ranges have moved since"
                             .formatted(from, request.epoch()));
             return;
         }

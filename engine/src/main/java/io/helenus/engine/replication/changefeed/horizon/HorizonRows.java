@@ -57,7 +57,7 @@ record HorizonRows(StorageEngine storage, ReplicaWriter writes) {
         int version = cell.value().get();
         if (version != LIMIT_VERSION) {
             throw new IllegalStateException(
-                    "The change feed's clock limit has version %d, must be %d"
+                    "The change feed's clock limit has version %s, must be %s"
                             .formatted(version, LIMIT_VERSION));
         }
         return new Limit(cell.value().getLong(), cell.timestamp());
@@ -74,7 +74,7 @@ record HorizonRows(StorageEngine storage, ReplicaWriter writes) {
             int version = cell.value().get();
             if (version != FENCE_VERSION) {
                 throw new IllegalStateException(
-                        "A change feed's fence has version %d, must be %d"
+                        "A change feed's fence has version %s, must be %s"
                                 .formatted(version, FENCE_VERSION));
             }
             fences.put(Binary.readUuid(cell.value()), cell.value().getLong());

@@ -123,7 +123,7 @@ final class ChangeServer {
         }
         Trace trace = Trace.current();
         if (trace != null) {
-            trace.add("Read %d bytes of changes".formatted(response.length() - 1));
+            trace.add("Read %s bytes of changes".formatted(response.length() - 1));
         }
         requester.answered(response);
     }

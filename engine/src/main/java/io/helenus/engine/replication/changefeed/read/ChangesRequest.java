@@ -33,7 +33,7 @@ record ChangesRequest(
     static ChangesRequest decode(byte[] payload) {
         if (payload.length < HEADER_BYTES || (payload.length - HEADER_BYTES) % SPAN_BYTES != 0) {
             throw new ReplicaFormatException(
-                    "Change feed request has an invalid length of %d bytes"
+                    "Change feed request has an invalid length of %s bytes"
                             .formatted(payload.length));
         }
         ByteBuffer in = ByteBuffer.wrap(payload);

@@ -116,7 +116,7 @@ final class RemoteChanges implements ChangeCursor, ResponseHandler {
         return new ReplicaLostException(
                 node,
                 new ReplicaFormatException(
-                        "Change feed response of %d bytes is malformed at byte %d"
+                        "Change feed response of %s bytes is malformed at byte %s"
                                 .formatted(bytes.length, at)));
     }
 

@@ -116,7 +116,7 @@ public record ReadRequest(
         ByteBuffer in = payload.duplicate();
         if (in.remaining() < HEADER_BYTES) {
             throw new ReplicaFormatException(
-                    "Read request is too short: %d bytes".formatted(in.remaining()));
+                    "Read request is too short: %s bytes".formatted(in.remaining()));
         }
         UUID table = Binary.readUuid(in);
         int rows = in.getInt();
@@ -146,7 +146,7 @@ public record ReadRequest(
         int bytes = in.remaining() < Integer.BYTES ? 0 : in.getInt();
         if (bytes <= 0 || bytes > start.length - RowKeys.COLUMN_ID_BYTES) {
             throw new ReplicaFormatException(
-                    "Read request has a start key of %d bytes with an invalid row key length of %d"
+                    "Read request has a start key of %s bytes with an invalid row key length of %s"
                             .formatted(start.length, bytes));
         }
         return bytes;
@@ -179,7 +179,7 @@ public record ReadRequest(
         } while (b < 0);
         if (length > in.remaining()) {
             throw new ReplicaFormatException(
-                    "Read request has a field of %d bytes, but %d bytes remain"
+                    "Read request has a field of %s bytes, but %s bytes remain"
                             .formatted(length, in.remaining()));
         }
         byte[] bytes = new byte[length];

@@ -21,7 +21,7 @@ public final class ReadResponse {
         while (at < limit) {
             if (count == ranges) {
                 throw new ReplicaFormatException(
-                        "Read response has more than the %d requested sections".formatted(ranges));
+                        "Read response has more than the %s requested sections".formatted(ranges));
             }
             int restAt = part(at, limit);
             at = part(restAt, limit);
@@ -45,7 +45,7 @@ public final class ReadResponse {
         int length = limit - at < Integer.BYTES ? -1 : ByteWriter.getInt(array, at);
         if (length < 0 || length > limit - at - Integer.BYTES) {
             throw new ReplicaFormatException(
-                    "Read response has a part of %d bytes at byte %d of %d"
+                    "Read response has a part of %s bytes at byte %s of %s"
                             .formatted(length, at, limit));
         }
         return at + Integer.BYTES + length;
@@ -59,7 +59,7 @@ public final class ReadResponse {
         int rowBytes = keyBytes > 0 ? ByteWriter.getInt(array, end - Integer.BYTES) : -1;
         if (rowBytes < 0 || rowBytes >= keyBytes) {
             throw new ReplicaFormatException(
-                    "Read response has a resume key of %d bytes with an invalid row key length of %d"
+                    "Read response has a resume key of %s bytes with an invalid row key length of %s"
                             .formatted(keyBytes, rowBytes));
         }
     }

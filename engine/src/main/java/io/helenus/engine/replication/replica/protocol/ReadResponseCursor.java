@@ -78,7 +78,7 @@ public final class ReadResponseCursor extends ValueCursor {
         readKey();
         if (item > ReadResponseWriter.BOUNDARY) {
             throw new ReplicaFormatException(
-                    "Read response has an unknown item kind: %d".formatted(item));
+                    "Read response has an unknown item kind: %s".formatted(item));
         }
         kind = KINDS[item];
         if (kind != Kind.BOUNDARY) {
@@ -96,7 +96,7 @@ public final class ReadResponseCursor extends ValueCursor {
         int rest = length();
         if (shared > key.length()) {
             throw new ReplicaFormatException(
-                    "Read response has a shared prefix of %d bytes after a key of %d bytes"
+                    "Read response has a shared prefix of %s bytes after a key of %s bytes"
                             .formatted(shared, key.length()));
         }
         key.setLength(shared).writeBytes(array, at, rest);
@@ -108,7 +108,7 @@ public final class ReadResponseCursor extends ValueCursor {
         int length = number();
         if (length > end - at) {
             throw new ReplicaFormatException(
-                    "Read response has a length of %d, but %d bytes remain"
+                    "Read response has a length of %s, but %s bytes remain"
                             .formatted(length, end - at));
         }
         return length;

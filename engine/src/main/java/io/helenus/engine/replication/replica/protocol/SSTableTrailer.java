@@ -30,7 +30,7 @@ public record SSTableTrailer(int responseBytes, Set<Long> generations) {
         int count = end < 0 ? -1 : ByteWriter.getInt(response, end);
         if (count < 0 || count > end / Long.BYTES) {
             throw new ReplicaFormatException(
-                    "Profiled read response of %d bytes lists %d SSTables"
+                    "Profiled read response of %s bytes lists %s SSTables"
                             .formatted(length, count));
         }
         int start = end - count * Long.BYTES;

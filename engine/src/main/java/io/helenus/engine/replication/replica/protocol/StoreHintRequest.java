@@ -31,7 +31,7 @@ record StoreHintRequest(UUID host, long begunMillis, int graceSeconds, byte[] pa
     public static StoreHintRequest decode(byte[] bytes) {
         if (bytes.length <= HEADER_BYTES) {
             throw new ReplicaFormatException(
-                    "Store-hint request is too short: %d bytes".formatted(bytes.length));
+                    "Store-hint request is too short: %s bytes".formatted(bytes.length));
         }
         ByteBuffer in = ByteBuffer.wrap(bytes);
         return new StoreHintRequest(

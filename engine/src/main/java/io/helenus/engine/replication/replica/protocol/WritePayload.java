@@ -178,7 +178,7 @@ public final class WritePayload {
             int length = in.getInt();
             if (length < 0 || length > in.remaining()) {
                 throw new ReplicaFormatException(
-                        "Write request has a mutation of %d bytes, but %d bytes remain"
+                        "Write request has a mutation of %s bytes, but %s bytes remain"
                                 .formatted(length, in.remaining()));
             }
             TableStore table = tables.apply(id);

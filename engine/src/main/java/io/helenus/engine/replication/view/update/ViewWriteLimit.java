@@ -49,8 +49,8 @@ public final class ViewWriteLimit {
         long limit = (long) RECORDS_MAX * table.engine().recordBytesMax();
         if (baseBytes + viewBytes > limit) {
             throw CqlException.invalid(
-                    ("The write to %s has %d bytes including its materialized view updates (%d bytes without),"
-                                    + " the limit is %d bytes (about twice commitlog_segment_size). Split the"
+                    ("The write to %s has %s bytes including its materialized view updates (%s bytes without),"
+                                    + " the limit is %s bytes (about twice commitlog_segment_size). Split the"
                                     + " write, or select fewer large columns in the views")
                             .formatted(table.name(), baseBytes + viewBytes, baseBytes, limit));
         }

@@ -69,7 +69,7 @@ public record CidrRoutes(Roles roles) {
         int bytes = group.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > RoleCatalog.NAME_BYTES_MAX) {
             throw AdminException.invalid(
-                    "The name of a CIDR group has %d bytes, the limit is %d"
+                    "The name of a CIDR group has %s bytes, the limit is %s"
                             .formatted(bytes, RoleCatalog.NAME_BYTES_MAX));
         }
         List<Cidr> cidrs;

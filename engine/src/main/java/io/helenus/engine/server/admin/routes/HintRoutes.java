@@ -196,7 +196,7 @@ public record HintRoutes(NodeControl node, Hints hints) {
         long value = request.whole(name).orElseThrow(() -> AdminException.missing(name));
         if (value < 0 || value > max) {
             throw AdminException.invalid(
-                    "parameter '%s' is %d, must be from 0 to %d".formatted(name, value, max));
+                    "parameter '%s' is %s, must be from 0 to %s".formatted(name, value, max));
         }
         return value;
     }

@@ -105,7 +105,7 @@ public final class LimitRoutes {
         Duration limit = type.value.apply(configured);
         if (type.limit != null && wanted.compareTo(limit) > 0) {
             throw AdminException.conflict(
-                    "The %s timeout cannot exceed %s (%d ms), which topology changes and repair wait for; raise that setting on all nodes and restart them"
+                    "The %s timeout cannot exceed %s (%s ms), which topology changes and repair wait for; raise that setting on all nodes and restart them"
                             .formatted(type.text(), type.limit, limit.toMillis()));
         }
         RequestTimeouts before = replicas.timeouts();

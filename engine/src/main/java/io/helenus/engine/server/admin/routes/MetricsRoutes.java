@@ -137,7 +137,7 @@ public final class MetricsRoutes {
         int capacity = (int) request.positive("capacity", Math.max(CAPACITY, top), CAPACITY_MAX);
         if (capacity < top) {
             throw AdminException.invalid(
-                    "parameter 'capacity' is %d, must be at least that of 'top', %d"
+                    "parameter 'capacity' is %s, must be at least that of 'top', %s"
                             .formatted(capacity, top));
         }
         Set<Sampler> samplers = samplers(request.texts("samplers"));

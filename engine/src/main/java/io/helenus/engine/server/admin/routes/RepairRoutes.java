@@ -123,12 +123,12 @@ public final class RepairRoutes {
         long end = token(request, "end_token", Long.MAX_VALUE);
         if (start == end) {
             throw AdminException.invalid(
-                    "The start and end tokens are both %d, but must differ".formatted(start));
+                    "The start and end tokens are both %s, but must differ".formatted(start));
         }
         long threads = request.whole("threads").orElse(1L);
         if (threads < 1 || threads > RepairRequest.THREADS_MAX) {
             throw AdminException.invalid(
-                    "The number of job threads is %d, must be from 1 to %d"
+                    "The number of job threads is %s, must be from 1 to %s"
                             .formatted(threads, RepairRequest.THREADS_MAX));
         }
         List<String> datacenters = request.texts("datacenters");
@@ -157,7 +157,7 @@ public final class RepairRoutes {
             return Long.parseLong(text);
         } catch (NumberFormatException _) {
             throw AdminException.invalid(
-                    "The %s is '%s', must be a whole number from %d to %d"
+                    "The %s is '%s', must be a whole number from %s to %s"
                             .formatted(
                                     name.replace('_', ' '), text, Long.MIN_VALUE, Long.MAX_VALUE));
         }
@@ -182,7 +182,7 @@ public final class RepairRoutes {
             case CANCELLED ->
                     throw new AdminException(
                             AdminException.Reason.FAILED,
-                            "Repair %d was cancelled".formatted(job.id()));
+                            "Repair %s was cancelled".formatted(job.id()));
         };
     }
 

@@ -147,7 +147,7 @@ public record SSTableRoutes(TableSelection tables, Compactions compactions) {
                 || key.length() / 2 > RowKeys.PARTITION_KEY_BYTES_MAX
                 || !key.chars().allMatch(HexFormat::isHexDigit)) {
             throw AdminException.invalid(
-                    "key is '%s', must be from 1 to %d bytes in hexadecimal"
+                    "key is '%s', must be from 1 to %s bytes in hexadecimal"
                             .formatted(key, RowKeys.PARTITION_KEY_BYTES_MAX));
         }
         return HexFormat.of().parseHex(key);

@@ -190,7 +190,7 @@ public final class SnapshotRoutes {
     private static Duration duration(long seconds) {
         if (seconds < SECONDS_MIN || seconds > SECONDS_MAX) {
             throw AdminException.invalid(
-                    "ttl_seconds is %d, must be from %d to %d"
+                    "ttl_seconds is %s, must be from %s to %s"
                             .formatted(seconds, SECONDS_MIN, SECONDS_MAX));
         }
         return Duration.ofSeconds(seconds);
@@ -293,7 +293,7 @@ public final class SnapshotRoutes {
         }
         if (seconds < 0 || seconds > SECONDS_MAX) {
             throw AdminException.invalid(
-                    "older_than_seconds is %d, must be from 0 to %d"
+                    "older_than_seconds is %s, must be from 0 to %s"
                             .formatted(seconds, SECONDS_MAX));
         }
         return Instant.ofEpochMilli(wallMillis.getAsLong()).minusSeconds(seconds);

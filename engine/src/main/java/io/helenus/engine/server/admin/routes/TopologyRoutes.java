@@ -159,7 +159,7 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
             token = Long.parseLong(text);
         } catch (NumberFormatException e) {
             throw AdminException.invalid(
-                    "token is '%s', must be a whole number from %d to %d"
+                    "token is '%s', must be a whole number from %s to %s"
                             .formatted(text, Long.MIN_VALUE + 1, Long.MAX_VALUE));
         }
         if (!Set.of("NORMAL", "MOVING").contains(node.mode())) {

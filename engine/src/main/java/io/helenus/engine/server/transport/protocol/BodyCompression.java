@@ -106,7 +106,7 @@ public enum BodyCompression {
         int plain = claimedBytes(array, at, length);
         if (plain < 0 || plain > (long) ratioMax * length) {
             throw CqlException.protocol(
-                    "Compressed body of %d bytes claims to hold %d".formatted(length, plain));
+                    "Compressed body of %s bytes claims to hold %s".formatted(length, plain));
         }
         return plain;
     }

@@ -104,7 +104,7 @@ public final class RequestDecoder {
         int known = version >= Protocol.V5 ? FLAGS_V5 : FLAGS_V4;
         if ((flags & ~known) != 0) {
             throw CqlException.protocol(
-                    "Unknown query flags 0x%x in protocol version %d"
+                    "Unknown query flags 0x%x in protocol version %s"
                             .formatted(flags & ~known, version));
         }
         return flags;
@@ -129,7 +129,7 @@ public final class RequestDecoder {
             request.defaultTimestamp = in.readLong();
             if (request.defaultTimestamp == Request.NO_TIMESTAMP) {
                 throw CqlException.protocol(
-                        "Out of bound timestamp, must be in [%d, %d] (got %d)"
+                        "Out of bound timestamp, must be in [%s, %s] (got %s)"
                                 .formatted(Long.MIN_VALUE + 1, Long.MAX_VALUE, Long.MIN_VALUE));
             }
         }

@@ -75,7 +75,7 @@ public final class ColumnIndex implements IndexedTerms {
         partitionColumns = table.partitionKey().size();
         clustering = table.clustering();
         description =
-                "%s %d %s %s %s"
+                "%s %s %s %s %s"
                         .formatted(
                                 part,
                                 column.id(),

@@ -33,7 +33,7 @@ public final class GraphFile implements AutoCloseable {
     ///
     /// @param checksum of the vectors' file
     public static String description(IndexedTerms index, VectorIndex vectors, int checksum) {
-        return "%s graph %d %d %08x"
+        return "%s graph %s %s %08x"
                 .formatted(index.description(), vectors.links(), vectors.beam(), checksum);
     }
 

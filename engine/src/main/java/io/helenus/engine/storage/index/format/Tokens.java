@@ -124,7 +124,7 @@ final class Tokens {
     /// As a part of an index's description.
     @Override
     public String toString() {
-        return "%s %d %s %s %s %s"
+        return "%s %s %s %s %s %s"
                 .formatted(division, (int) delimiter, lowers, raises, skipsStopWords, stems);
     }
 }

@@ -16,7 +16,7 @@ public final class Histogram {
     public Histogram(double[] bounds, long[] counts, double sum) {
         if (bounds.length != counts.length) {
             throw new IllegalArgumentException(
-                    "%d bounds for %d buckets".formatted(bounds.length, counts.length));
+                    "%s bounds for %s buckets".formatted(bounds.length, counts.length));
         }
         this.bounds = bounds;
         this.counts = counts;

@@ -88,6 +88,6 @@ final class ResultCheck {
 
     private MismatchException mismatch(long partition, String problem) {
         return new MismatchException(
-                "query %s of partition number %d returned %s".formatted(query, partition, problem));
+                "query %s of partition number %s returned %s".formatted(query, partition, problem));
     }
 }

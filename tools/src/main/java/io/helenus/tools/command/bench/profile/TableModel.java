@@ -126,7 +126,7 @@ final class TableModel {
         }
         if (!isEnough) {
             throw new CommandFailure(
-                    "the %s of table %s can have %d distinct values, but %s is %d"
+                    "the %s of table %s can have %s distinct values, but %s is %s"
                             .formatted(
                                     isPartitionKey ? "partition key" : "clustering key",
                                     key.getFirst().getParent().asInternal(),

@@ -116,7 +116,7 @@ record ValueGenerator(long cardinality, LongFunction<Object> values) {
         Profile.Range range = given == null ? new Profile.Range(0, maximum) : given;
         if (range.first() < -maximum - 1 || range.last() > maximum) {
             throw new IllegalArgumentException(
-                    "range must be within %d..%d".formatted(-maximum - 1, maximum));
+                    "range must be within %s..%s".formatted(-maximum - 1, maximum));
         }
         return new ValueGenerator(range.count(), n -> box.apply(range.first() + n));
     }

@@ -108,7 +108,7 @@ final class YamlMapping {
                 return new Profile.Range(first, last);
             }
         }
-        throw invalid(key, "is '%s', must be from %d to %d".formatted(text, minimum, maximum));
+        throw invalid(key, "is '%s', must be from %s to %s".formatted(text, minimum, maximum));
     }
 
     CommandFailure invalid(String key, String problem) {

@@ -49,7 +49,7 @@ public final class ResultFile {
                 }
             } catch (IllegalArgumentException e) {
                 throw new CommandFailure(
-                        "%s, line %d, is not a result of helenus bench: %s"
+                        "%s, line %s, is not a result of helenus bench: %s"
                                 .formatted(file, i + 1, e.getMessage()),
                         e);
             }
@@ -102,7 +102,7 @@ public final class ResultFile {
         }
         if (json.whole("version") != VERSION) {
             throw new IllegalArgumentException(
-                    "it has version %d, and this release reads version %d"
+                    "it has version %s, and this release reads version %s"
                             .formatted(json.whole("version"), VERSION));
         }
         Json.Members settings = json.object("settings");

@@ -117,7 +117,7 @@ public final class Runner {
         }
         if (errors.count() > 0) {
             warnings.accept(
-                    "%d requests of the warm-up failed; the first: %s"
+                    "%s requests of the warm-up failed; the first: %s"
                             .formatted(errors.count(), errors.first()));
         }
         return mismatches;

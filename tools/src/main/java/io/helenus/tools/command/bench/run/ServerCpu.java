@@ -44,7 +44,7 @@ public final class ServerCpu {
                             .filter(process -> process.info().totalCpuDuration().isPresent())
                             .orElseThrow(() ->
                                     new CommandFailure(
-                                            "--server-pid %d: there is no such process on this machine, or its CPU time is not readable"
+                                            "--server-pid %s: there is no such process on this machine, or its CPU time is not readable"
                                                     .formatted(pid))));
         }
     }

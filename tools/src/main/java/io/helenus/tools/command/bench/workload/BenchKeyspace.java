@@ -37,7 +37,7 @@ public final class BenchKeyspace {
                     session.getMetadata().getNodes().values().stream()
                             .map(node -> String.valueOf(node.getDatacenter()).replace("'", "''"))
                             .distinct()
-                            .map(datacenter -> ", '%s': %d".formatted(datacenter, replicas))
+                            .map(datacenter -> ", '%s': %s".formatted(datacenter, replicas))
                             .collect(Collectors.joining());
             define(
                     "CREATE KEYSPACE IF NOT EXISTS %s WITH replication = {'class': 'NetworkTopologyStrategy'%s}"

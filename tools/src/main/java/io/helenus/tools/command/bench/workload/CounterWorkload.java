@@ -53,7 +53,7 @@ final class CounterWorkload implements Workload {
             long growth = values[i] - initial[i];
             if (growth < acknowledged.get(i) || growth > sent.get(i)) {
                 throw new MismatchException(
-                        "counter %d grew by %d, but %d increments were sent and %d acknowledged"
+                        "counter %s grew by %s, but %s increments were sent and %s acknowledged"
                                 .formatted(firstKey + i, growth, sent.get(i), acknowledged.get(i)));
             }
         }

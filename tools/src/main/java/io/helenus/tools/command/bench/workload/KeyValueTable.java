@@ -66,7 +66,7 @@ final class KeyValueTable {
         if (shape.checks()) {
             if (row.getInt(1) != 0) {
                 throw new MismatchException(
-                        "row %d of kv has ck = %d, expected 0".formatted(key, row.getInt(1)));
+                        "row %s of kv has ck = %s, expected 0".formatted(key, row.getInt(1)));
             }
             checkValue(key, row.getBytesUnsafe(2));
         }
@@ -95,7 +95,7 @@ final class KeyValueTable {
                     Row row = page.one();
                     if (row == null) {
                         throw new MismatchException(
-                                "row %d of kv is missing; run the workload 'load' with the same --rows first"
+                                "row %s of kv is missing; run the workload 'load' with the same --rows first"
                                         .formatted(key));
                     }
                     checkValue(key, row.getBytesUnsafe(0));
@@ -106,12 +106,12 @@ final class KeyValueTable {
         int bytes = value == null ? 0 : value.remaining();
         if (value == null || bytes != shape.valueBytes()) {
             throw new MismatchException(
-                    "row %d of kv has a value of %d bytes, expected %d (--value-size)"
+                    "row %s of kv has a value of %s bytes, expected %s (--value-size)"
                             .formatted(key, bytes, shape.valueBytes()));
         }
         if (!CheckedValues.matches(key, value, bytes)) {
             throw new MismatchException(
-                    "row %d of kv has a value that was not written for it".formatted(key));
+                    "row %s of kv has a value that was not written for it".formatted(key));
         }
     }
 }

@@ -52,7 +52,7 @@ final class LwtWorkload implements Workload {
     private void check(String operation, long key, AsyncResultSet page) {
         if (checks && !page.wasApplied()) {
             throw new MismatchException(
-                    "the conditional %s of row %d of lwt was not applied"
+                    "the conditional %s of row %s of lwt was not applied"
                             .formatted(operation, key));
         }
     }

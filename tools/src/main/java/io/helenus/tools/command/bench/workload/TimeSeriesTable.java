@@ -98,7 +98,7 @@ final class TimeSeriesTable {
         UUID id = Hashing.uuid(user);
         if (page.remaining() != NEWEST_ROWS && !page.hasMorePages()) {
             throw new MismatchException(
-                    "partition %s of inbox returned %d rows, expected %d; run the workload 'timeseries' with the same --partitions first"
+                    "partition %s of inbox returned %s rows, expected %s; run the workload 'timeseries' with the same --partitions first"
                             .formatted(id, page.remaining(), NEWEST_ROWS));
         }
         ByteBuffer idBytes = bytes(id);

@@ -29,9 +29,9 @@ final class TransactionWorkload implements Workload {
         keyspace.createTable(
                 "accounts",
                 "(pk bigint PRIMARY KEY, balance int) WITH transactional_mode = 'full'");
-        String insert = "INSERT INTO accounts (pk, balance) VALUES (?, %d); ".formatted(size);
+        String insert = "INSERT INTO accounts (pk, balance) VALUES (?, %s); ".formatted(size);
         open = prepare(keyspace, "a IS NULL", insert.repeat(size));
-        String debit = "UPDATE accounts SET balance -= %d WHERE pk = ?; ".formatted(size - 1);
+        String debit = "UPDATE accounts SET balance -= %s WHERE pk = ?; ".formatted(size - 1);
         String credit = "UPDATE accounts SET balance += 1 WHERE pk = ?; ";
         transfer = prepare(keyspace, "a.balance = " + size, debit + credit.repeat(size - 1));
     }
@@ -79,7 +79,7 @@ final class TransactionWorkload implements Workload {
     private void check(String operation, long first, AsyncResultSet page) {
         if (checks && !page.wasApplied()) {
             throw new MismatchException(
-                    "the %s transaction of account %d was not applied".formatted(operation, first));
+                    "the %s transaction of account %s was not applied".formatted(operation, first));
         }
     }
 }

@@ -20,7 +20,7 @@ final class VerifyWorkload implements Workload {
     VerifyWorkload(KeyValueTable table, DataShape shape) {
         if (shape.rows() > Integer.MAX_VALUE) {
             throw new CommandFailure(
-                    "verify checks at most %d rows at a time, --rows is %d; use --first-row for the rest"
+                    "verify checks at most %s rows at a time, --rows is %s; use --first-row for the rest"
                             .formatted(Integer.MAX_VALUE, shape.rows()));
         }
         this.table = table;
@@ -60,7 +60,7 @@ final class VerifyWorkload implements Workload {
                 continue; // another generator's range
             }
             if (seen.get((int) offset)) {
-                throw new MismatchException("the scan returned row %d of kv twice".formatted(key));
+                throw new MismatchException("the scan returned row %s of kv twice".formatted(key));
             }
             seen.set((int) offset);
         }
@@ -75,7 +75,7 @@ final class VerifyWorkload implements Workload {
         long missing = shape.rows() - seen.cardinality();
         if (isComplete && missing > 0) { // an incomplete scan has reported its reason
             throw new MismatchException(
-                    "%d of %d rows of kv are missing; the first is row %d"
+                    "%s of %s rows of kv are missing; the first is row %s"
                             .formatted(
                                     missing,
                                     shape.rows(),
