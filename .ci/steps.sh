@@ -188,7 +188,7 @@ step_old_cpu() {
   test/old-cpu.sh "$PWD/.cache/packages"
 }
 
-step nine-nodes 900 'three data centres through three drivers, at every consistency level'
+extended_step nine-nodes 900 'three data centres through three drivers, at every consistency level'
 step_nine_nodes() { PATH=$PATH:/usr/bin short_lived test/cluster/nine-nodes.sh; }
 
 step manual 1800 "the manual's examples; with --all, from the tarball unpacked outside the checkout"
@@ -211,19 +211,19 @@ step_site() {
 extended_step soak 1800 'two minutes of all features under random operations and faults, with a fresh seed'
 step_soak() { test/cluster/soak.py --minutes 2 --seed "$SRANDOM"; }
 
-step operations 1200 'every topology operation under load'
+extended_step operations 1200 'every topology operation under load'
 step_operations() { test/cluster/operations.py --first-address 127.0.30.1; }
 
-step resize 900 'three nodes grow to six and shrink to three under load'
+extended_step resize 900 'three nodes grow to six and shrink to three under load'
 step_resize() { short_lived test/cluster/resize.sh --rows 50000 --first-address 127.0.31.1; }
 
-step scaling 1200 'a rolling restart, balancing and a spare, under four drivers'
+extended_step scaling 1200 'a rolling restart, balancing and a spare, under four drivers'
 step_scaling() { test/cluster/scaling.py; }
 
-step compression 600 'dictionary compression through bootstrap, cold storage and restore'
+extended_step compression 600 'dictionary compression through bootstrap, cold storage and restore'
 step_compression() { short_lived test/cluster/compression.sh 127.0.48.1; }
 
-step backup 1200 'backups to S3, restored into two nodes and into five'
+extended_step backup 1200 'backups to S3, restored into two nodes and into five'
 step_backup() { test/cluster/backup.py s3; }
 
 step backups-1.0 900 'restores a backup and an archive that release 1.0 wrote'
@@ -241,19 +241,19 @@ step_upgrade_0.2() { test/cluster/upgrade.sh --release 0.2 --first-address 127.0
 extended_step upgrade-0.3 900 'a rolling upgrade from release 0.3 under load'
 step_upgrade_0.3() { test/cluster/upgrade.sh --release 0.3 --first-address 127.0.22.1; }
 
-step secure-switch 900 "the manual's switch of a running cluster to TLS and passwords"
+extended_step secure-switch 900 "the manual's switch of a running cluster to TLS and passwords"
 step_secure_switch() { test/cluster/secure.sh --first-address 127.0.23.1; }
 
 step secure-clients 900 'drivers and tools against a secure cluster'
 step_secure_clients() { test/cluster/secure_clients.py --first-address 127.0.24.1; }
 
-step migration 900 'helenus migrate between two clusters, and back'
+extended_step migration 900 'helenus migrate between two clusters, and back'
 step_migration() { test/cluster/migrate.sh --first-address 127.0.28.1; }
 
 step encryption 600 'encryption at rest on a cluster'
 step_encryption() { test/cluster/encryption.py 127.0.25.; }
 
-step cold 600 'cold storage in S3'
+extended_step cold 600 'cold storage in S3'
 step_cold() { test/cluster/cold.py --network 127.0.32; }
 
 step changes 600 'a change feed through four drivers'
@@ -262,7 +262,7 @@ step_changes() { test/cluster/changes.py; }
 extended_step kafka 1200 'the connector in a Kafka Connect worker, with a node and the worker killed'
 step_kafka() { test/cluster/kafka_connect.py; }
 
-step large-requests 600 'generated requests with enlarged parts, on a small heap'
+extended_step large-requests 600 'generated requests with enlarged parts, on a small heap'
 step_large_requests() { test/cluster/large_requests.py; }
 
 extended_step chart 300 'the Helm chart, and three nodes with its settings'

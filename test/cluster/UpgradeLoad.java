@@ -65,6 +65,9 @@ public final class UpgradeLoad {
     private volatile List<Node> coordinators = nodes; // of requests that are not idempotent
     private volatile boolean stopping;
 
+    /// At full speed, the load would leave a starting JVM little of a small machine.
+    private volatile boolean isNodeStarting;
+
     /// Runs rounds 1, 2, 3... of one kind of request.
     private record Workload(Thread thread, AtomicInteger acknowledged) {}
 
@@ -96,6 +99,7 @@ public final class UpgradeLoad {
         BufferedReader steps = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = steps.readLine(); line != null; line = steps.readLine()) {
             String[] step = line.split(" ", 2);
+            load.isNodeStarting = false;
             switch (step[0]) {
                 case "avoid" -> load.avoid(step[1].split(" ")[0]);
                 case "old" -> load.oldRelease.add(load.node(step[1].split(" ")[0]));
@@ -111,6 +115,7 @@ public final class UpgradeLoad {
                 case "restore" -> load.verifyRestores();
                 default -> throw new IllegalArgumentException("Unknown step " + line);
             }
+            load.isNodeStarting = step[0].equals("down");
             long slowestMillis = Duration.ofNanos(load.slowestNanos.getAndSet(0)).toMillis();
             System.out.printf("%s; slowest round %d ms; rounds %s%n", step[1], slowestMillis, load.rounds());
         }
@@ -211,7 +216,7 @@ public final class UpgradeLoad {
                         round.accept(acknowledged.get() + 1);
                         slowestNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
                         acknowledged.incrementAndGet();
-                        pause(PAUSE);
+                        pause(isNodeStarting ? PAUSE.multipliedBy(20) : PAUSE);
                     }
                 };
         workloads.put(name, new Workload(Thread.ofPlatform().name(name).start(loop), acknowledged));

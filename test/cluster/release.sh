@@ -37,4 +37,5 @@ if [ ! -e "$checkout/tools/target/built" ]; then
     -pl tools -am package) </dev/null >&2
   touch "$checkout/tools/target/built"
 fi
+HELENUS_BUILDING='' "$checkout/tools/bin/helenus" version </dev/null >&2 # makes the start-up caches once
 echo "$checkout"
