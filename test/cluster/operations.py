@@ -245,7 +245,7 @@ class Run:
 
     def move(self) -> None:
         self.first.tool("move", "5", code=1, prints="more than one token")
-        self.limit_streaming(SLOW_BYTES_PER_SECOND)
+        self.limit_streaming(SLOW_BYTES_PER_SECOND // 5)  # one token's rows must outlast two commands
         command = self.mover.begin("move", "--", "-4611686018427387904")
         self.await_operation("move")
         self.mover.tool("decommission", code=1, prints="is moving")
