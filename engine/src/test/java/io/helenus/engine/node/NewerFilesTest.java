@@ -116,7 +116,7 @@ class NewerFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"metadata, 7", "prepared, 1"})
+    @CsvSource({"metadata, 8", "prepared, 1"})
     void metadataOfALaterReleaseEndTheStart(String name, int readable) throws IOException {
         Path path = file("metadata/" + name + "[.]log");
         makeLater(path, 4, 16);

@@ -44,7 +44,7 @@ final class HandshakeTest {
                 .isEqualTo(
                         "0028" // what follows
                                 + "02" // oldest
-                                + "07" // newest
+                                + "08" // newest
                                 + "02" // large
                                 + "0201" // connection 513
                                 + "01" // compressed
@@ -118,8 +118,8 @@ final class HandshakeTest {
 
     @Test
     void otherVersionsAreNamed() {
-        assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {8, 9})))
-                .isEqualTo("it supports internode versions 8 to 9, this node 2 to 7");
+        assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {9, 10})))
+                .isEqualTo("it supports internode versions 9 to 10, this node 2 to 8");
         assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {0, 0}))).isNotNull();
         assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {0, 9}))).isNull();
     }
