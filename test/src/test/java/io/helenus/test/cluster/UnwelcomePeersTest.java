@@ -112,7 +112,7 @@ final class UnwelcomePeersTest {
                         "messages of later versions only",
                         hello + greetingOfVersions(9, 12),
                         accepted,
-                        "it supports internode versions 9 to 12, this node 2 to 7"),
+                        "it supports internode versions 9 to 12, this node 2 to 8"),
                 new Stranger(
                         "garbage after a good beginning",
                         hello + "\0(Dear Sir or Madam, may I ask for a moment of your time?",
