@@ -50,6 +50,7 @@ public final class SimulatedJvm {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(FLAGS);
         command.add("-XX:TieredStopAtLevel=" + (isLong ? 4 : 1));
+        command.add("-Dhelenus.root=" + System.getProperty("helenus.root", "."));
         command.add("-javaagent:" + writeAgent(directory));
         command.addAll(List.of("-cp", classPath(), main.getName()));
         command.addAll(arguments);
