@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,9 @@ final class NodeProcesses {
 
     private final Path directory;
     private final Map<String, String> variables;
+
+    /// Known by their start time alone: a command line that is read while the launcher becomes Java can be cut off.
+    private final Set<Long> children = new HashSet<>();
 
     /// @param directory of the cluster
     /// @param variables of this process
@@ -70,6 +75,7 @@ final class NodeProcesses {
                 .remove(ContainerVariables.ENABLED); // local nodes have their own settings
         builder.environment().putAll(added);
         Process process = builder.start();
+        children.add(process.pid());
         Shown shown = shown(process.pid());
         return node.running(process.pid(), shown == null ? 0 : shown.started());
     }
@@ -87,7 +93,8 @@ final class NodeProcesses {
         if (shown == null || shown.state() == 'Z' || shown.state() == 'X') {
             return State.GONE;
         }
-        if (shown.started() != node.started() || !isOfNode(node)) {
+        if (shown.started() != node.started()
+                || !(children.contains(node.pid()) || isOfNode(node))) {
             return State.FOREIGN;
         }
         return shown.state() == 'T' ? State.PAUSED : State.RUNNING;
