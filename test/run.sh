@@ -73,8 +73,8 @@ case $1 in
     ;;
 esac
 
-options=("-Dhelenus.root=$PWD" -Dhelenus.jars-current=true -Djqwik.database= -Dio.netty.leakDetection.level=paranoid
-  -Dio.netty.leakDetection.acquireAndReleaseOnly=true)
+options=("-Dhelenus.root=$PWD" -Dhelenus.jars-current=true -Djqwik.database=target/jqwik.database
+  -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.acquireAndReleaseOnly=true)
 sources=$(find ./*/src/test/java test/kit/src/test/java -name '*.java' | sort)
 selected= # lines of a module and a selector
 for argument; do

@@ -23,6 +23,8 @@ trap 'rm -f "$begun"' EXIT
 if needs_maven; then
   echo 'Building Helenus and its tests with Maven; this takes a few minutes.' >&2
   JAVA_HOME=$java_home mvn -q -DskipTests -pl test -am package </dev/null >&2
+  # A source that was edited meanwhile may be older than its outdated class.
+  find "${modules[@]/%//src}" -name '*.java' -newer "$begun" -exec touch {} +
 fi
 sources=test/kit/src/main/java/io/helenus/testing/build
 program=test/kit/target/classes

@@ -68,7 +68,13 @@ final class EarlierLevelMetadataTest {
 
     @ParameterizedTest
     @ValueSource(
-            ints = {FeatureLevel.TWO, FeatureLevel.THREE, FeatureLevel.FOUR, FeatureLevel.FIVE, FeatureLevel.SIX})
+            ints = {
+                FeatureLevel.TWO,
+                FeatureLevel.THREE,
+                FeatureLevel.FOUR,
+                FeatureLevel.FIVE,
+                FeatureLevel.SIX
+            })
     void itIsWrittenAsTheGoldenFile(int level) throws IOException {
         ClusterState state = snapshot(level);
         try (MetadataLog log = MetadataLog.open(new NioMetadataFiles(directory), new Random(1))) {
@@ -117,7 +123,13 @@ final class EarlierLevelMetadataTest {
 
     @ParameterizedTest
     @ValueSource(
-            ints = {FeatureLevel.TWO, FeatureLevel.THREE, FeatureLevel.FOUR, FeatureLevel.FIVE, FeatureLevel.SIX})
+            ints = {
+                FeatureLevel.TWO,
+                FeatureLevel.THREE,
+                FeatureLevel.FOUR,
+                FeatureLevel.FIVE,
+                FeatureLevel.SIX
+            })
     void aNodeStartsFromTheGoldenFile(int level) throws IOException {
         Path node = Files.createDirectory(directory.resolve("1"));
         Files.write(node.resolve(MetadataLog.NAME), GoldenFile.read(golden(level)));
