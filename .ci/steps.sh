@@ -191,15 +191,17 @@ step_old_cpu() {
 extended_step nine-nodes 900 'three data centres through three drivers, at every consistency level'
 step_nine_nodes() { PATH=$PATH:/usr/bin short_lived test/cluster/nine-nodes.sh; }
 
-step manual 1800 "the manual's examples; with --all, from the tarball unpacked outside the checkout"
+step manual 1800 "the manual's examples on one cluster; with --all every page, from the unpacked tarball"
 step_manual() {
-  local home=()
+  local arguments
   if [ -n "$all" ]; then
     [ -d .cache/packages ] || step_example
     tar -xf .cache/packages/helenus-*-linux-*.tar.gz -C "$work"
-    home=(--home "$work"/helenus-*)
+    arguments=(--home "$work"/helenus-*)
+  else
+    mapfile -t arguments < <(git grep -LF '<!-- starts its own nodes -->' README.md 'tools/manual/*.md')
   fi
-  short_lived test/manual/examples.py "${home[@]}"
+  short_lived test/manual/examples.py "${arguments[@]}"
 }
 
 step site 600 "the links of all pages, and the manual's site"
