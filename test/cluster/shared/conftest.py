@@ -41,9 +41,9 @@ def cluster(running_cluster: SecureCluster, cleanup: ExitStack) -> SecureCluster
 
 @pytest.fixture(scope="session")
 def node(work: Path) -> Iterator[Server]:
-    """A single node with the default settings."""
+    """A single node with the default settings and heap, which the drivers' largest pages need."""
     with ExitStack() as stack:
-        server = Server(stack, work, "127.0.27.10").spawn().ready()
-        yield server
+        server = Server(stack, work, "127.0.27.10").spawn(HELENUS_JVM_OPTS="-XX:TieredStopAtLevel=1")
+        yield server.ready()
         server.process.terminate()
         assert server.process.wait() == 0
