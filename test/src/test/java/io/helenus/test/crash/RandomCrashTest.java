@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What [CrashProgram] does, a few times.
-@Tag("ci")
+@Tag("extended")
 final class RandomCrashTest {
     private static final int KILLS = Boolean.getBoolean("helenus.thorough") ? 200 : 10;
 

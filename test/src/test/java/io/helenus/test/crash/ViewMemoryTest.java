@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A server with a heap of 256 MiB survives writes whose view updates are larger than that.
-@Tag("ci")
+@Tag("extended")
 final class ViewMemoryTest {
     private static final int VIEWS = 40;
     private static final int CELLS = 5;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Three nodes with replication factor 2 go through a random [History]. Then tables are restored to random moments and
 /// compared with the model: with all nodes up, with one down, and in a new cluster. `-Dhelenus.seed=N` tries another
 /// history.
-@Tag("ci")
+@Tag("extended")
 @Timeout(900)
 @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
 final class RestoreModelTest {
