@@ -9,7 +9,7 @@ import io.helenus.shell.ClientSecurity;
 import io.helenus.tools.lib.cli.ByteSize;
 import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.client.DriverSessions;
-import io.helenus.tools.lib.client.PageReader;
+import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.client.Retries;
 import io.helenus.tools.lib.output.ProgressReporter;
 import io.helenus.tools.lib.parquet.ParquetOutput;
@@ -169,7 +169,8 @@ final class ExportCommand extends BulkAction {
             throw usage("--output is -, must be a file: exports do not go to standard output");
         }
         Duration timeout = Duration.ofSeconds(requestTimeout);
-        PageReader pages = new PageReader(consistency, new Retries(node.retries(), err()::println));
+        PagingOptions pages =
+                new PagingOptions(consistency, new Retries(node.retries(), err()::println));
         ExportJob job = new ExportJob(output, split.orElse(0L), pages);
         ExportJob.Result result;
         try (CqlSession session = DriverSessions.connect(address, security, timeout)) {

@@ -14,8 +14,11 @@ import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.client.DriverFailures;
-import io.helenus.tools.lib.client.PageReader;
+import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.output.ProgressReporter;
+import io.helenus.tools.lib.scan.Parallel;
+import io.helenus.tools.lib.scan.Partitioner;
+import io.helenus.tools.lib.scan.RangeScan;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -32,7 +35,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 /// beside the output. When all are complete, they are joined in token order into one file, or into a directory of files
 /// of a given size. A resumed export does not read finished ranges again.
 final class ExportJob {
-    private static final int RANGES = 64;
+    private static final int RANGES = Partitioner.RANGES;
     private static final int BUFFER_BYTES = 64 << 10;
     private static final String PARTS_ENDING = ".parts";
     private static final String TEMPORARY_ENDING = ".tmp";
@@ -57,7 +59,7 @@ final class ExportJob {
     private final Path output;
     private final Path parts;
     private final long splitBytes;
-    private final PageReader pages;
+    private final PagingOptions pages;
     private final AtomicLong rows = new AtomicLong();
     private final AtomicInteger rangesDone = new AtomicInteger();
     private volatile long startNanos = System.nanoTime();
@@ -67,8 +69,15 @@ final class ExportJob {
     /// What came of it.
     record Result(long rows, int files, int rangesKept, double seconds) {}
 
+    /// Carries a format's rejection of a row out of the scan.
+    private static final class UnwritableRow extends RuntimeException {
+        UnwritableRow(BulkFailure cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
     /// @param splitBytes of each file of a directory; 0 for one file
-    ExportJob(Path output, long splitBytes, PageReader pages) {
+    ExportJob(Path output, long splitBytes, PagingOptions pages) {
         this.pages = pages;
         this.output = output.toAbsolutePath().normalize();
         this.splitBytes = splitBytes;
@@ -180,11 +189,20 @@ final class ExportJob {
                                     + "\n"
                                     + format.description()
                                     + consistencyNote());
-            if (limit > 0) {
-                inOrder(session, query, limit, format);
-            } else {
-                inParallel(statement, session, format, threads);
-                requireAll();
+            try {
+                if (limit > 0) {
+                    inOrder(session, query, limit, format);
+                } else {
+                    inParallel(statement, session, format, threads);
+                    requireAll();
+                }
+            } catch (UnwritableRow e) {
+                throw new BulkFailure(String.valueOf(e.getMessage()), e);
+            } catch (DriverException e) {
+                throw new BulkFailure(
+                        "%s; what was read is kept in %s: run the same command to resume"
+                                .formatted(DriverFailures.describe(e), parts),
+                        e);
             }
             try {
                 files = join(table, format);
@@ -301,45 +319,18 @@ final class ExportJob {
 
     private void inParallel(
             PreparedStatement statement, CqlSession session, ExportFormat format, int threads)
-            throws IOException, BulkFailure, InterruptedException {
-        AtomicInteger next = new AtomicInteger();
-        AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-        List<Thread> workers = new ArrayList<>();
-        for (int i = 0; i < threads; i++) {
-            workers.add(
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name("helenus-bulk-export-" + i)
-                            .start(() -> {
-                                try {
-                                    int range = next.getAndIncrement();
-                                    while (range < RANGES && failure.get() == null) {
-                                        if (finished(range) == null) {
-                                            export(range, statement, session, format);
-                                        }
-                                        range = next.getAndIncrement();
-                                    }
-                                } catch (InterruptedException e) {
-                                    Thread.currentThread().interrupt();
-                                } catch (Throwable e) { // also of memory: its range is missing
-                                    var _ = failure.compareAndSet(null, e);
-                                }
-                            }));
-        }
+            throws IOException, InterruptedException {
         try {
-            for (Thread worker : workers) {
-                worker.join();
-            }
-        } finally {
-            workers.forEach(Thread::interrupt);
-        }
-        switch (failure.get()) {
-            case null -> {}
-            case BulkFailure known ->
-                    throw new BulkFailure(String.valueOf(known.getMessage()), known);
-            case IOException known -> throw new IOException(known.getMessage(), known);
-            case OutOfMemoryError known -> throw new IOException(known); // explained by the tool
-            case Throwable other -> throw new IllegalStateException(other);
+            Parallel.export(
+                    RANGES,
+                    threads,
+                    range -> {
+                        if (finished(range) == null) {
+                            export(range, statement, session, format);
+                        }
+                    });
+        } catch (OutOfMemoryError e) {
+            throw new IOException(e); // explained by the tool
         }
     }
 
@@ -352,19 +343,19 @@ final class ExportJob {
         }
     }
 
-    private static long bound(int range) {
-        return range == RANGES
-                ? Long.MAX_VALUE
-                : Long.MIN_VALUE + range * (Long.MIN_VALUE / RANGES * -2);
+    /// The part files of every release end at multiples of 2^58, one token above the partitioner's boundaries.
+    static long bound(int range) {
+        long boundary = Partitioner.MURMUR3.boundary(range).longValueExact();
+        return range == 0 || range == RANGES ? boundary : boundary + 1;
     }
 
     private void export(
             int range, PreparedStatement statement, CqlSession session, ExportFormat format)
-            throws IOException, BulkFailure, InterruptedException {
+            throws IOException, InterruptedException {
         Path temporary = parts.resolve(range + TEMPORARY_ENDING);
         long count = 0;
         BoundStatement bound = statement.bind(bound(range), bound(range + 1));
-        int pageRows = PageReader.FIRST_PAGE_ROWS;
+        RangeScan scan = RangeScan.adaptive(session, bound, pages, PagingOptions.MAX_PAGE_ROWS);
         try (FileChannel file =
                         FileChannel.open(
                                 temporary,
@@ -375,36 +366,34 @@ final class ExportJob {
                         new DataOutputStream(
                                 new BufferedOutputStream(
                                         Channels.newOutputStream(file), BUFFER_BYTES))) {
-            boolean more = true;
-            while (more) {
-                AsyncResultSet page = pages.next(session, bound.setPageSize(pageRows));
-                int pageCount = page.remaining();
-                long pageBytes = 0;
-                for (Row row : page.currentPage()) {
-                    pageBytes += format.write(values(row), out);
-                    if (Thread.interrupted()) {
-                        throw new InterruptedException();
-                    }
-                }
-                count += pageCount;
-                rows.addAndGet(pageCount);
-                ByteBuffer next = page.getExecutionInfo().getPagingState();
-                more = next != null;
-                bound = bound.setPagingState(next);
-                pageRows = PageReader.nextPageRows(page, pageCount, pageBytes);
+            while (scan.hasNext()) {
+                int pageRows = scan.readPage(page -> write(page, format, out));
+                count += pageRows;
+                rows.addAndGet(pageRows);
             }
             out.flush();
             file.force(true); // before its name says that it is whole
         } catch (IOException e) {
             throw FileFailures.named(temporary, e);
-        } catch (DriverException e) {
-            throw new BulkFailure(
-                    "%s; what was read is kept in %s: run the same command to resume"
-                            .formatted(DriverFailures.describe(e), parts),
-                    e);
         }
         Files.move(temporary, parts.resolve(range + "-" + count), StandardCopyOption.ATOMIC_MOVE);
         rangesDone.incrementAndGet();
+    }
+
+    private static long write(AsyncResultSet page, ExportFormat format, DataOutputStream out)
+            throws IOException, InterruptedException {
+        long bytes = 0;
+        for (Row row : page.currentPage()) {
+            try {
+                bytes += format.write(values(row), out);
+            } catch (BulkFailure e) {
+                throw new UnwritableRow(e);
+            }
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+        }
+        return bytes;
     }
 
     private static List<byte @Nullable []> values(Row row) {

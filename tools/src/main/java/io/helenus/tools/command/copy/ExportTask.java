@@ -9,17 +9,21 @@ import io.helenus.shell.copy.CopyConsole;
 import io.helenus.shell.copy.CopyRequest;
 import io.helenus.tools.command.copy.CopyColumn.Kind;
 import io.helenus.tools.command.copy.OrderedOutput.Rows;
+import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.scan.Parallel;
+import io.helenus.tools.lib.scan.Partitioner;
+import io.helenus.tools.lib.scan.RangeScan;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -114,27 +118,18 @@ final class ExportTask {
     private void export(OrderedOutput out) throws IOException, InterruptedException {
         List<Range> ranges = ranges();
         int threads = Math.min(ranges.size(), Math.min(options.threads + 1, options.requestsMax));
-        AtomicInteger next = new AtomicInteger();
-        AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
-        List<Thread> workers = new ArrayList<>();
-        for (int i = 0; i < threads; i++) {
-            workers.add(
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name("helenus-copy-to-" + i)
-                            .start(() -> work(ranges, next, out, failure)));
-        }
-        try {
-            for (Thread worker : workers) {
-                worker.join();
-            }
-        } finally {
-            workers.forEach(Thread::interrupt);
-        }
-        IOException failed = failure.get();
-        if (failed != null) {
-            throw failed;
-        }
+        Parallel.export(
+                ranges.size(),
+                threads,
+                i -> {
+                    try {
+                        export(i, ranges.get(i), out);
+                        out.end(i);
+                    } catch (IOException | RuntimeException | Error e) {
+                        out.abort(); // later ranges may be waiting for this one
+                        throw e;
+                    }
+                });
         if (rangesDone.get() < ranges.size()) {
             console.error(
                     "Exported %s ranges out of %s total ranges, some records might be missing"
@@ -142,66 +137,68 @@ final class ExportTask {
         }
     }
 
-    private void work(
-            List<Range> ranges,
-            AtomicInteger next,
-            OrderedOutput out,
-            AtomicReference<@Nullable IOException> failure) {
-
+    /// As in cqlsh, a range that fails is reported and the others continue.
+    private void export(int number, Range range, OrderedOutput out)
+            throws IOException, InterruptedException {
+        RangeRetries retries = new RangeRetries(range);
+        RangeScan scan = RangeScan.fixed(session, statement(range, select), retries);
+        long rows = 0;
         try {
-            for (int i = next.getAndIncrement(); i < ranges.size(); i = next.getAndIncrement()) {
-                export(i, ranges.get(i), out);
-                out.end(i);
+            while (scan.hasNext()) {
+                if (out.isClosed()) {
+                    return;
+                }
+                rows +=
+                        scan.readPage(page -> {
+                            Rows text = text(page);
+                            if (out.add(number, text)) {
+                                meter.add(text.count());
+                            }
+                            return 0;
+                        });
             }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } catch (IOException e) {
-            failure.compareAndSet(null, e);
-            next.set(ranges.size());
+            rangesDone.incrementAndGet();
+        } catch (RuntimeException e) {
+            console.error(
+                    "%s (permanently given up after %s rows and %s attempts)"
+                            .formatted(problem(range, e), rows, retries.attempt));
         }
     }
 
-    private void export(int number, Range range, OrderedOutput out)
-            throws IOException, InterruptedException {
-        SimpleStatement statement = statement(range, select);
-        long rows = 0;
-        int attempt = 0;
-        while (true) {
-            attempt++;
-            try {
-                CompletionStage<AsyncResultSet> next = session.executeAsync(statement);
-                while (next != null) {
-                    AsyncResultSet page = next.toCompletableFuture().get();
-                    ByteBuffer rest = page.getExecutionInfo().getPagingState();
-                    next = page.hasMorePages() ? page.fetchNextPage() : null;
-                    Rows text = text(page);
-                    if (!out.add(number, text)) {
-                        return;
+    /// Retries a page after any failure, up to `MAXATTEMPTS`.
+    private final class RangeRetries implements RangeScan.RetryPolicy {
+        private final Range range;
+        private int attempt;
+
+        RangeRetries(Range range) {
+            this.range = range;
+        }
+
+        @Override
+        public AsyncResultSet run(Retries.Attempt<AsyncResultSet> page)
+                throws InterruptedException {
+            for (attempt = 1; ; attempt++) {
+                try {
+                    return page.run(attempt - 1);
+                } catch (RuntimeException e) {
+                    if (attempt >= options.attemptsMax) {
+                        throw e;
                     }
-                    rows += text.count();
-                    meter.add(text.count());
-                    statement = statement.setPagingState(rest); // from where it would go on
-                    attempt = 1;
+                    console.warn(
+                            "%s (will try again later attempt %s of %s)"
+                                    .formatted(problem(range, e), attempt, options.attemptsMax));
+                    Thread.sleep(BACKOFF.millis(attempt - 1));
                 }
-                rangesDone.incrementAndGet();
-                return;
-            } catch (ExecutionException e) {
-                Throwable cause = e.getCause() == null ? e : e.getCause();
-                String problem =
-                        "Error for (%s, %s): %s"
-                                .formatted(range.from, range.to, console.explain(cause));
-                if (attempt >= options.attemptsMax) {
-                    console.error(
-                            "%s (permanently given up after %s rows and %s attempts)"
-                                    .formatted(problem, rows, attempt));
-                    return;
-                }
-                console.warn(
-                        "%s (will try again later attempt %s of %s)"
-                                .formatted(problem, attempt, options.attemptsMax));
-                Thread.sleep(BACKOFF.millis(attempt - 1));
             }
         }
+    }
+
+    private String problem(Range range, RuntimeException failure) {
+        Throwable cause =
+                failure.getCause() instanceof ExecutionException wrapper
+                        ? Objects.requireNonNullElse(wrapper.getCause(), wrapper)
+                        : failure;
+        return "Error for (%s, %s): %s".formatted(range.from, range.to, console.explain(cause));
     }
 
     private Rows text(AsyncResultSet page) {
@@ -278,23 +275,23 @@ final class ExportTask {
         if (!(last instanceof Long lastToken)) {
             return List.of(all);
         }
-        double from = all.from == null ? Long.MIN_VALUE : all.from;
-        double to = all.to == null ? Long.MAX_VALUE : all.to;
-        double total = rows * (to - from) / Math.max(1, lastToken - from);
+        long from = all.from == null ? Long.MIN_VALUE : all.from;
+        long to = all.to == null ? Long.MAX_VALUE : all.to;
+        double total = rows * ((double) to - from) / Math.max(1, lastToken - (double) from);
         int count =
                 (int)
                         Math.clamp(
                                 total / ((double) PAGES_PER_RANGE * options.pageRows),
                                 1,
                                 RANGES_MAX);
-        return ranges(all, from, (to - from) / count, count);
+        return ranges(all, BigInteger.valueOf(from), BigInteger.valueOf(to), count);
     }
 
-    private static List<Range> ranges(Range all, double from, double size, int count) {
+    private static List<Range> ranges(Range all, BigInteger from, BigInteger to, int count) {
         List<Range> ranges = new ArrayList<>(count);
         Long begin = all.from;
         for (int i = 1; i < count; i++) {
-            long end = (long) (from + i * size);
+            long end = Partitioner.boundary(from, to, i, count).longValueExact();
             ranges.add(new Range(begin, end));
             begin = end;
         }

@@ -133,10 +133,19 @@ final class OrderedOutput implements AutoCloseable {
         return files;
     }
 
-    @Override
-    public synchronized void close() throws IOException {
+    /// Rejects further rows, and releases the readers that wait for buffer space.
+    synchronized void abort() {
         isClosed = true;
         notifyAll();
+    }
+
+    synchronized boolean isClosed() {
+        return isClosed;
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        abort();
         if (file == null) {
             out.flush();
         } else {

@@ -3,6 +3,7 @@ package io.helenus.tools.command.migrate;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.CheckpointFile;
 import io.helenus.tools.lib.client.Cql;
+import io.helenus.tools.lib.scan.Partitioner;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;

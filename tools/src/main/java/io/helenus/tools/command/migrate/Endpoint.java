@@ -9,8 +9,9 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.tls.TlsOptions;
-import io.helenus.tools.lib.client.PageReader;
+import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.scan.Partitioner;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +28,7 @@ record Endpoint(
         String name,
         CqlSession session,
         ClientSecurity security,
-        PageReader pages,
+        PagingOptions pages,
         int maxPageRows,
         ScanThrottle throttle)
         implements AutoCloseable {
@@ -39,7 +40,12 @@ record Endpoint(
     /// The same session at another consistency level.
     Endpoint at(DefaultConsistencyLevel level) {
         return new Endpoint(
-                name, session, security, new PageReader(level, retries()), maxPageRows, throttle);
+                name,
+                session,
+                security,
+                new PagingOptions(level, retries()),
+                maxPageRows,
+                throttle);
     }
 
     /// Executes a write, without a retry.
@@ -101,7 +107,7 @@ record Endpoint(
         SimpleStatement statement =
                 SimpleStatement.newInstance(cql)
                         .setConsistencyLevel(level)
-                        .setPageSize(PageReader.MAX_PAGE_ROWS)
+                        .setPageSize(PagingOptions.MAX_PAGE_ROWS)
                         .setIdempotent(true);
         return retries()
                 .run(_ -> session.execute(statement).all().stream().map(SystemRow::of).toList());

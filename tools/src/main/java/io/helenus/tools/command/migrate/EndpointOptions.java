@@ -8,7 +8,7 @@ import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.DriverSessions;
 import io.helenus.tools.lib.client.HostAddress;
-import io.helenus.tools.lib.client.PageReader;
+import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.client.Retries;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -137,8 +137,8 @@ final class EndpointOptions {
                 security(address == null ? contact : address.getHostString(), environment, report);
         Duration timeout = Duration.ofSeconds(limits.requestTimeout);
         Level level = parsed("-consistency").getValue();
-        PageReader pages =
-                new PageReader(
+        PagingOptions pages =
+                new PagingOptions(
                         DefaultConsistencyLevel.valueOf(level.name()),
                         new Retries(limits.retries, line -> report.warning(name + ": " + line)));
         try {

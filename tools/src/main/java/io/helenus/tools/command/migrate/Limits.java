@@ -1,6 +1,6 @@
 package io.helenus.tools.command.migrate;
 
-import io.helenus.tools.lib.client.PageReader;
+import io.helenus.tools.lib.client.PagingOptions;
 import picocli.CommandLine.Option;
 
 /// The options that bound the load on both clusters.
@@ -31,7 +31,7 @@ final class Limits {
             paramLabel = "ROWS",
             description =
                     "The largest page of a scan; pages of large rows are smaller (default: ${DEFAULT-VALUE}).")
-    int pageRows = PageReader.MAX_PAGE_ROWS;
+    int pageRows = PagingOptions.MAX_PAGE_ROWS;
 
     @Option(
             names = "--request-timeout",

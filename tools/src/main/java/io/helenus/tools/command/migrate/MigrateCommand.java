@@ -10,8 +10,9 @@ import io.helenus.tools.command.migrate.SchemaObject.Kind;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Cql;
 import io.helenus.tools.lib.client.DriverFailures;
-import io.helenus.tools.lib.client.PageReader;
+import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.output.ProgressReporter;
+import io.helenus.tools.lib.scan.Partitioner;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -146,7 +147,7 @@ public final class MigrateCommand {
             throw new ParameterException(line, "--verify and --print-schema exclude each other");
         }
         checkRange(line, "--parallel", 1, Partitioner.RANGES);
-        checkRange(line, "--page-size", 1, PageReader.MAX_PAGE_ROWS);
+        checkRange(line, "--page-size", 1, PagingOptions.MAX_PAGE_ROWS);
         List.of("--request-timeout", "--max-differences")
                 .forEach(option -> checkRange(line, option, 1, Integer.MAX_VALUE));
         List.of("--max-rows-per-second", "--max-mib-per-second", "--retries", "--ttl-tolerance")

@@ -6,6 +6,7 @@ import io.helenus.cql.CqlWords;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.scan.Parallel;
 import java.util.Set;
 
 /// Copies or verifies the rows of the selected tables, one table after the other.

@@ -1,6 +1,8 @@
 package io.helenus.tools.command.migrate;
 
 import io.helenus.tools.lib.output.ProgressReporter;
+import io.helenus.tools.lib.scan.Parallel;
+import io.helenus.tools.lib.scan.Partitioner;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,8 +13,10 @@ import io.helenus.tools.command.migrate.RowImage.Cell;
 import io.helenus.tools.command.migrate.TableDefinition.Column;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Cql;
-import io.helenus.tools.lib.client.PageReader;
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.scan.Parallel;
+import io.helenus.tools.lib.scan.Partitioner;
+import io.helenus.tools.lib.scan.RangeScan;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -273,32 +275,27 @@ final class TableReader {
 
     /// A throttled scan of one token range. A partition's static row comes once, before its regular rows. One thread.
     final class Scan {
-        private @Nullable BoundStatement next;
+        private final RangeScan pages;
         private List<ByteBuffer> lastStaticKey = List.of();
 
         private Scan(BoundStatement statement) {
-            next =
-                    statement.setPageSize(
-                            Math.min(PageReader.FIRST_PAGE_ROWS, cluster.maxPageRows()));
+            pages =
+                    RangeScan.adaptive(
+                            cluster.session(), statement, cluster.pages(), cluster.maxPageRows());
         }
 
         /// @return empty at the end of the range
         List<RowImage> nextPage() throws InterruptedException {
             List<RowImage> rows = new ArrayList<>();
-            for (BoundStatement statement = next;
-                    statement != null && rows.isEmpty();
-                    statement = next) {
+            while (pages.hasNext() && rows.isEmpty()) {
                 cluster.throttle().await();
                 long requestNanos = System.nanoTime();
-                AsyncResultSet page = cluster.pages().next(cluster.session(), statement);
-                int count = page.remaining();
-                long bytes = decodePage(page, rows);
-                cluster.throttle().charge(count, bytes, System.nanoTime() - requestNanos);
-                ByteBuffer state = page.getExecutionInfo().getPagingState();
-                int pageRows =
-                        Math.min(
-                                cluster.maxPageRows(), PageReader.nextPageRows(page, count, bytes));
-                next = state == null ? null : statement.setPagingState(state).setPageSize(pageRows);
+                pages.readPage(page -> {
+                    int count = page.remaining();
+                    long bytes = decodePage(page, rows);
+                    cluster.throttle().charge(count, bytes, System.nanoTime() - requestNanos);
+                    return bytes;
+                });
             }
             return joinSiblings(rows);
         }

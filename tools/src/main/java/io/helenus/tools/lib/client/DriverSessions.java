@@ -109,7 +109,7 @@ public final class DriverSessions {
                 // A node that comes back is found before a page is given up.
                 .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, RECONNECTION_FIRST)
                 .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, RECONNECTION_MAX)
-                .withInt(DefaultDriverOption.REQUEST_PAGE_SIZE, PageReader.FIRST_PAGE_ROWS)
+                .withInt(DefaultDriverOption.REQUEST_PAGE_SIZE, PagingOptions.FIRST_PAGE_ROWS)
                 .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)
                 .withBoolean(DefaultDriverOption.NETTY_DAEMON, true)
                 // Milliseconds in which tasks of an ending session may still come.

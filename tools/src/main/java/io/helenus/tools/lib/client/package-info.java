@@ -1,5 +1,5 @@
 /// What `helenus bulk export`, `migrate`, `changes` and `bench` share as clients of the Java driver: addresses, login options,
-/// sessions, retries with backoff, paged reads and checkpoint files. Any thread may use these classes, except the driver's own, because they block.
+/// sessions, retries with backoff, paging options and checkpoint files. Any thread may use these classes, except the driver's own, because they block.
 @NullMarked
 package io.helenus.tools.lib.client;
 

@@ -9,7 +9,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.shell.ClientSecurity;
 import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.client.DriverSessions;
-import io.helenus.tools.lib.client.PageReader;
+import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.client.Retries;
 import io.helenus.tools.lib.records.CsvDialect;
 import java.io.IOException;
@@ -171,7 +171,8 @@ class ExportFaultTest {
                 new ExportJob(
                         file,
                         0,
-                        new PageReader(DefaultConsistencyLevel.LOCAL_ONE, new Retries(0, _ -> {})));
+                        new PagingOptions(
+                                DefaultConsistencyLevel.LOCAL_ONE, new Retries(0, _ -> {})));
         AtomicInteger calls = new AtomicInteger();
         try (CqlSession session = DriverSessions.connect(client, ClientSecurity.NONE, timeout)) {
             CqlSession failing =

@@ -48,6 +48,22 @@ class CopyTest {
         shell.variables.clear();
     }
 
+    @Test
+    void aRangeThatKeepsFailingIsRetriedAndReported() {
+        shell.execute("CREATE TABLE " + table + " (k int PRIMARY KEY)");
+
+        assertThat(
+                        shell.run(
+                                "CONSISTENCY THREE; COPY %s TO 'failed.csv' WITH MAXATTEMPTS = 2"
+                                        .formatted(table)))
+                .isNotZero();
+        assertThat(shell.err)
+                .contains(
+                        "(will try again later attempt 1 of 2)",
+                        "(permanently given up after 0 rows and 2 attempts)",
+                        "Exported 0 ranges out of 1 total ranges");
+    }
+
     /// Cassandra's `cqlsh` writes the same, but for the quotes around times in a set.
     @Test
     void everyTypeIsWrittenAsCqlshDoesAndReadBack() throws IOException {

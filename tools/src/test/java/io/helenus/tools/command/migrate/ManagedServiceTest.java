@@ -11,8 +11,9 @@ import io.helenus.engine.Helenus;
 import io.helenus.shell.ClientSecurity;
 import io.helenus.testing.TestAuthority;
 import io.helenus.tools.lib.client.DriverSessions;
-import io.helenus.tools.lib.client.PageReader;
+import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.scan.Partitioner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -180,7 +181,7 @@ class ManagedServiceTest {
                                 new Class<?>[] {CqlSession.class},
                                 handler),
                 ClientSecurity.NONE,
-                new PageReader(DefaultConsistencyLevel.LOCAL_QUORUM, new Retries(0, _ -> {})),
+                new PagingOptions(DefaultConsistencyLevel.LOCAL_QUORUM, new Retries(0, _ -> {})),
                 100,
                 new Limits().newThrottle());
     }

@@ -13,7 +13,7 @@ import com.datastax.oss.driver.api.core.servererrors.SyntaxError;
 import io.helenus.engine.Helenus;
 import io.helenus.shell.ClientSecurity;
 import io.helenus.tools.lib.client.DriverSessions;
-import io.helenus.tools.lib.client.PageReader;
+import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.client.Retries;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -86,7 +86,7 @@ class MigrateFaultTest {
                 DriverSessions.connect(
                         node.nativeAddress().orElseThrow(), security, Duration.ofMinutes(1)),
                 security,
-                new PageReader(DefaultConsistencyLevel.LOCAL_QUORUM, new Retries(1, _ -> {})),
+                new PagingOptions(DefaultConsistencyLevel.LOCAL_QUORUM, new Retries(1, _ -> {})),
                 2,
                 new Limits().newThrottle());
     }

@@ -3,6 +3,7 @@ package io.helenus.tools.command.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.tools.lib.scan.Partitioner;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.math.BigInteger;

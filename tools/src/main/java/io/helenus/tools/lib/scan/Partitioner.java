@@ -1,19 +1,19 @@
-package io.helenus.tools.command.migrate;
+package io.helenus.tools.lib.scan;
 
 import io.helenus.tools.lib.cli.CommandFailure;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 
 /// The partitioners whose token space can be split evenly.
-enum Partitioner {
+public enum Partitioner {
     MURMUR3(
             "Murmur3Partitioner",
             BigInteger.valueOf(Long.MIN_VALUE),
             BigInteger.valueOf(Long.MAX_VALUE)),
     RANDOM("RandomPartitioner", BigInteger.ONE.negate(), BigInteger.TWO.pow(127));
 
-    /// The number of ranges of each table. A range is resumed from a token within it, so the size of the table does not matter.
-    static final int RANGES = 64;
+    /// The number of ranges of a resumable scan.
+    public static final int RANGES = 64;
 
     private final String className;
     private final BigInteger minimum; // no key has it
@@ -26,7 +26,7 @@ enum Partitioner {
     }
 
     /// @param name the class name in `system.local`
-    static Partitioner of(String name) {
+    public static Partitioner of(String name) {
         for (Partitioner each : values()) {
             if (name.endsWith("." + each.className)) {
                 return each;
@@ -42,15 +42,20 @@ enum Partitioner {
     }
 
     /// Range `i` has the tokens above `boundary(i)`, up to and including `boundary(i + 1)`.
-    BigInteger boundary(int index) {
-        return maximum.subtract(minimum)
+    public BigInteger boundary(int index) {
+        return boundary(minimum, maximum, index, RANGES);
+    }
+
+    /// The same for `count` equal ranges of the tokens above `start`, up to and including `end`.
+    public static BigInteger boundary(BigInteger start, BigInteger end, int index, int count) {
+        return end.subtract(start)
                 .multiply(BigInteger.valueOf(index))
-                .divide(BigInteger.valueOf(RANGES))
-                .add(minimum);
+                .divide(BigInteger.valueOf(count))
+                .add(start);
     }
 
     /// The bound value: a bigint or a varint.
-    ByteBuffer serialize(BigInteger token) {
+    public ByteBuffer serialize(BigInteger token) {
         return this == MURMUR3
                 ? ByteBuffer.allocate(Long.BYTES).putLong(0, token.longValueExact())
                 : ByteBuffer.wrap(token.toByteArray());
