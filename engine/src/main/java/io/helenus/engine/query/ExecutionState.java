@@ -1,170 +1,45 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.query.guardrails.GuardrailCheck;
-import io.helenus.engine.replication.read.AsyncRead;
-import io.helenus.engine.replication.request.RequestDeadline;
-import io.helenus.engine.udf.RequestCalls;
 import io.helenus.engine.util.budget.RequestAccount;
-import io.helenus.engine.util.budget.RequestBudget;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What the engine records while it executes a [Request]. This type is internal, and new execution state belongs here.
-/// It is the superclass of a request, and not a field of it, because released programs link to these members through
-/// `Request`. One thread at a time.
-public abstract sealed class ExecutionState permits Request {
-    public Recipient recipient = Recipient.ANY;
+/// What the engine records while it executes a [Request], outside the released API. It is created on first use, so a
+/// request that completes on its event loop without warnings or a trace has none. [Request#reset] drops the whole
+/// object, so no field can leak into the next request. One thread at a time.
+final class ExecutionState {
+    @Nullable RequestAccount account;
+    @Nullable UUID tracingId;
 
-    /// What the request draws on when it runs off the event loops; null for the node's own statements.
-    public @Nullable RequestBudget budget;
-
-    private @Nullable RequestAccount account;
-
-    /// When it was first tried, in microseconds since 1970, if it is tried again; 0 if it is not.
-    public long begunMicros;
-
-    /// Set by an execution that completes at once, which saves the transport two clock reads.
-    public long elapsedMicros;
-
-    /// What others were asked for when it was tried first; null if they were not, or to ask them anew.
-    public @Nullable AsyncRead asked;
-
-    /// Set by the transport for the first attempt on an event loop; null if the request must not share a read.
-    public @Nullable SharedReads sharedReads;
-
-    /// Its part in a group of identical reads; null if it has none.
-    public @Nullable SharedRead shared;
-
-    /// An earlier attempt has been counted and charged to the per-partition rate limit.
-    public boolean isPartitionAdmitted;
-
-    /// For how long it has waited for its service level's turn.
-    public long queuedNanos;
-
-    /// An earlier attempt has been counted against the quota, and has set the deadline.
-    public boolean isAdmitted;
-
-    /// Null if only the node's timeouts apply.
-    public @Nullable RequestDeadline deadline;
-
-    /// It is traced although the client did not ask for it.
-    public boolean isSampled;
-
-    /// Set by the execution; null if no guardrail applies to it.
-    public @Nullable GuardrailCheck guardrails;
-
-    /// Set by the execution: texts for the frame's warnings, in order.
+    /// Texts for the frame's warnings, in order.
     private @Nullable List<String> warnings;
 
-    /// Those of user-defined functions.
-    public final RequestCalls functionCalls = new RequestCalls(this::warn);
-
-    /// Set by the execution.
-    private @Nullable UUID tracingId;
-
-    ExecutionState() {}
-
-    /// The role or connection whose share of the memory budget the request uses.
-    abstract Object accountOwner();
-
-    final void resetExecution() {
-        recipient = Recipient.ANY;
-        budget = null;
-        account = null;
-        begunMicros = 0;
-        elapsedMicros = 0;
-        asked = null;
-        sharedReads = null;
-        shared = null;
-        isPartitionAdmitted = false;
-        queuedNanos = 0;
-        isAdmitted = false;
-        deadline = null;
-        isSampled = false;
-        guardrails = null;
-        warnings = null;
-        functionCalls.reset();
-        tracingId = null;
-    }
-
-    /// Copies what a later attempt continues from.
-    final void copyExecutionTo(ExecutionState copy) {
-        copy.budget = budget;
-        copy.account = account;
-        copy.begunMicros = begunMicros;
-        copy.asked = asked;
-        copy.shared = shared;
-        copy.isPartitionAdmitted = isPartitionAdmitted;
-        copy.queuedNanos = queuedNanos;
-        copy.isAdmitted = isAdmitted;
-        copy.deadline = deadline;
-        copy.isSampled = isSampled;
-        copy.guardrails = guardrails;
-    }
-
-    /// Opens an account for one run off the event loops. The caller closes it.
-    public RequestAccount openAccount() {
-        account =
-                new RequestAccount(
-                        Objects.requireNonNull(budget),
-                        accountOwner(),
-                        () -> recipient.requireWaiting(deadline));
-        return account;
-    }
-
-    /// Runs a continuation of the request, on a thread that may wait.
-    public <T> T charged(Supplier<T> work) {
-        if (account != null) { // a second one could wait for the memory of the first
-            return account.run(work);
+    /// The state of a detached request, which shares only the memory account; null if there is none.
+    @Nullable ExecutionState forNextAttempt() {
+        if (account == null) {
+            return null;
         }
-        if (budget == null) {
-            return work.get();
-        }
-        try (RequestAccount opened = openAccount()) {
-            return opened.run(work);
-        } finally {
-            account = null;
-        }
+        ExecutionState next = new ExecutionState();
+        next.account = account;
+        return next;
     }
 
-    /// Forgets what an execution has said that was given up and is repeated.
-    public void startOver() {
-        warnings = null;
-        guardrails = null;
-    }
-
-    public void warn(String text) {
+    void warn(String text) {
         if (warnings == null) {
             warnings = new ArrayList<>();
         }
         warnings.add(text);
     }
 
-    /// Keeps only the first `max` distinct warnings that were passed to [#warn].
-    public void trimWarnings(int max) {
+    void trimWarnings(int max) {
         if (warnings != null) {
             warnings = new ArrayList<>(warnings.stream().distinct().limit(max).toList());
         }
     }
 
-    public List<String> warnings() {
-        List<String> own = warnings == null ? List.of() : warnings;
-        if (guardrails == null || guardrails.warnings().isEmpty()) {
-            return own;
-        }
-        return Stream.concat(guardrails.warnings().stream(), own.stream()).distinct().toList();
-    }
-
-    public @Nullable UUID tracingId() {
-        return tracingId;
-    }
-
-    public void tracingId(UUID id) {
-        tracingId = id;
+    List<String> warnings() {
+        return warnings == null ? List.of() : warnings;
     }
 }

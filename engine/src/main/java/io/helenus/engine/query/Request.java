@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The options of one request, decoded by the transport. Reused. Slices (bound values, paging state) point into the
 /// frame and are valid until the handler returns; asynchronous work uses a [#detach]ed copy.
-public final class Request extends ExecutionState {
+public final class Request extends RequestCompatibility {
     /// No value given.
     public static final long NO_TIMESTAMP = Long.MIN_VALUE;
 

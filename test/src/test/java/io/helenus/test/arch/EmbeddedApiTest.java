@@ -2,8 +2,8 @@ package io.helenus.test.arch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.query.ExecutionState;
 import io.helenus.engine.query.Request;
+import io.helenus.engine.query.RequestCompatibility;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.junit.HelenusTest;
@@ -53,7 +53,7 @@ class EmbeddedApiTest {
         for (var type : RELEASED.entrySet()) {
             Set<String> internal =
                     type.getKey().equals(Request.class.getName())
-                            ? PublicMembers.of(ExecutionState.class)
+                            ? PublicMembers.of(RequestCompatibility.class)
                             : Set.of();
             PublicMembers.of(Class.forName(type.getKey())).stream()
                     .filter(EmbeddedApiTest::namesOnlyStableTypes)
