@@ -106,7 +106,7 @@ public final class FlushScheduler implements MemtableMemory.Flusher {
             if (table != null) {
                 var _ = table.flush();
             } else {
-                engine.releaseDropped(id);
+                engine.releaseLogOfDropped(id);
             }
         }
     }

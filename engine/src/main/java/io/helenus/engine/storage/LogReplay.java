@@ -109,7 +109,7 @@ final class LogReplay {
             flush();
         }
         // An SSTable that cannot be written now would be missed by those to come.
-        engine.flushes().refuseIfFull();
+        engine.flushScheduler().refuseIfFull();
         for (int part = 0; part < replayed.parts(); part++) {
             lookUp(replayed.tableIdHigh(part), replayed.tableIdLow(part));
             TableStore to = table;
@@ -180,14 +180,14 @@ final class LogReplay {
     /// decides.
     private void flush() {
         if (flushFailed) {
-            var _ = engine.flushes().flushLargest();
+            var _ = engine.flushScheduler().flushLargest();
             return;
         }
         flushed.acquireUninterruptibly();
         boolean begun = false;
         try {
             Callbacks.whenComplete(
-                    engine.flushes().flushLargest(),
+                    engine.flushScheduler().flushLargest(),
                     (_, thrown) -> {
                         if (thrown != null) {
                             flushFailed = true;

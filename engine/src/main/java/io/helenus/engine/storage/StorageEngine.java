@@ -460,7 +460,7 @@ public final class StorageEngine implements AutoCloseable {
     }
 
     /// Lets go of what the log has of a table that was dropped while a write was on its way.
-    public void releaseDropped(UUID id) {
+    void releaseLogOfDropped(UUID id) {
         if (started && !refused.contains(id)) {
             markClean(id, logPosition());
         }
@@ -527,7 +527,7 @@ public final class StorageEngine implements AutoCloseable {
         return memory;
     }
 
-    public FlushScheduler flushes() {
+    FlushScheduler flushScheduler() {
         return flushes;
     }
 
@@ -601,6 +601,17 @@ public final class StorageEngine implements AutoCloseable {
 
     // ---- Only for programs that were compiled against release 0.3
 
+    @Deprecated
+    public FlushScheduler flushes() {
+        return flushes;
+    }
+
+    @Deprecated
+    public void releaseDropped(UUID id) {
+        releaseLogOfDropped(id);
+    }
+
+    @Deprecated
     public void markClean(TableStore table, long upTo) {
         markClean(table.name().id(), upTo);
     }

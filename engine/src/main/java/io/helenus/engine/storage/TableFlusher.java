@@ -179,7 +179,7 @@ public final class TableFlusher {
     /// @return the one that was active
     private CountedMemtable switchMemtable() {
         View view = tracker.view();
-        tracker.setView(view.withActive(table.newMemtable()));
+        tracker.setView(view.withActive(table.createMemtable()));
         view.memtables[0].markFlushing();
         return view.memtables[0];
     }
@@ -218,7 +218,7 @@ public final class TableFlusher {
         synchronized (tracker.viewLock()) {
             steps.remove(step);
         }
-        engine.flushes().noteEnd(null);
+        engine.flushScheduler().noteEnd(null);
         step.done.complete(null);
     }
 
@@ -272,12 +272,12 @@ public final class TableFlusher {
             of.done.completeExceptionally(failure); // and nothing of it is needed any more
         } else {
             failed = true;
-            engine.flushes().watch(table);
+            engine.flushScheduler().watch(table);
             for (Step step : takeTruncationsBack()) {
                 step.done.completeExceptionally(failure);
             }
         }
-        engine.flushes().noteEnd(met);
+        engine.flushScheduler().noteEnd(met);
         engine.listener().onFlushFailure(table, met);
     }
 
@@ -352,7 +352,7 @@ public final class TableFlusher {
                 published = publish(flushed, List.of(), edit);
                 if (published) {
                     engine.listener().onFlushed(table, added);
-                    table.copies().backUp(added);
+                    table.snapshotWriter().backUp(added);
                 }
             }
             if (published) {
@@ -459,7 +459,7 @@ public final class TableFlusher {
                                 .truncated(engine.wallMicros(), position)
                                 .replayPosition(position);
                 if (incarnation == null) {
-                    table.noteTruncation();
+                    table.recordTruncationTime();
                 } else {
                     edit.incarnation(incarnation.schemaEpoch());
                 }
@@ -472,7 +472,7 @@ public final class TableFlusher {
                     }
                     engine.unloggedChanges().reset(table);
                     if (added != null) {
-                        table.copies().backUp(added);
+                        table.snapshotWriter().backUp(added);
                     }
                     engine.markClean(table.name().id(), position);
                 }
@@ -511,7 +511,7 @@ public final class TableFlusher {
                         flushed == null ? null : flushed.file(),
                         from.memtable().group().lateTo(),
                         released);
-        engine.flushes().watch(table);
+        engine.flushScheduler().watch(table);
     }
 
     /// Under the file lock: keeps what a truncation takes away.
@@ -524,7 +524,7 @@ public final class TableFlusher {
         }
         try {
             if (!kept.isEmpty()) {
-                table.copies().beforeRemoval("truncated", kept);
+                table.snapshotWriter().beforeRemoval("truncated", kept);
             }
         } finally {
             table.giveUp(parting == null ? List.of() : List.of(parting));

@@ -90,7 +90,7 @@ public final class TableStore extends TableStoreCompatibility {
         idHigh = name.id().getMostSignificantBits();
         idLow = name.id().getLeastSignificantBits();
         TableEvents events = new TableEvents(this, engine);
-        tracker = new Tracker(engine.resources(), directory, manifest, events, newMemtable());
+        tracker = new Tracker(engine.resources(), directory, manifest, events, createMemtable());
         flusher = new TableFlusher(this);
         parts = new IndexParts(tracker, events);
         indexes = new TableIndexes(tracker, events, parts);
@@ -150,9 +150,9 @@ public final class TableStore extends TableStoreCompatibility {
     /// Takes effect with the next write and the next file.
     public void alter(TableSettings changed) {
         mayHaveUnlogged |= !changed.durableWrites();
-        engine.flushes().watch(this); // also before the first unlogged write
+        engine.flushScheduler().watch(this); // also before the first unlogged write
         settings = changed;
-        engine.flushes().watch(this);
+        engine.flushScheduler().watch(this);
     }
 
     /// What has to be written along with it; null if nothing has.
@@ -288,7 +288,7 @@ public final class TableStore extends TableStoreCompatibility {
         return isTruncated ? engine.nanoTime() - truncatedNanos : Long.MAX_VALUE;
     }
 
-    public void noteTruncation() {
+    void recordTruncationTime() {
         truncatedNanos = engine.nanoTime();
         isTruncated = true;
     }
@@ -376,7 +376,7 @@ public final class TableStore extends TableStoreCompatibility {
         }
     }
 
-    public CountedMemtable newMemtable() {
+    CountedMemtable createMemtable() {
         return engine.memory().newMemtable(engine.nanoTime(), settings.indexes());
     }
 
@@ -552,7 +552,7 @@ public final class TableStore extends TableStoreCompatibility {
         return copies.snapshot(tag, timeToLive);
     }
 
-    public SnapshotWriter copies() {
+    SnapshotWriter snapshotWriter() {
         return copies;
     }
 
@@ -565,7 +565,7 @@ public final class TableStore extends TableStoreCompatibility {
                 return;
             }
             verification.saveIfPossible();
-            tracker.close(newMemtable());
+            tracker.close(createMemtable());
         }
     }
 

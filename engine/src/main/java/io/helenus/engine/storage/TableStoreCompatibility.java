@@ -5,6 +5,7 @@ import io.helenus.engine.storage.lifecycle.View;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.engine.storage.manifest.Manifest;
 import io.helenus.engine.storage.manifest.MissingRanges;
+import io.helenus.engine.storage.memtable.CountedMemtable;
 import io.helenus.engine.storage.write.ReplayableWrites;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,6 +35,21 @@ public abstract sealed class TableStoreCompatibility permits TableStore {
     @Deprecated
     public Object viewLock() {
         return table().tracker().viewLock();
+    }
+
+    @Deprecated
+    public CountedMemtable newMemtable() {
+        return table().createMemtable();
+    }
+
+    @Deprecated
+    public SnapshotWriter copies() {
+        return table().snapshotWriter();
+    }
+
+    @Deprecated
+    public void noteTruncation() {
+        table().recordTruncationTime();
     }
 
     @Deprecated
