@@ -28,13 +28,13 @@ final class BomTest {
         bom = pom("tools/bom");
     }
 
-    private static Document pom(String folder) throws Exception {
+    static Document pom(String folder) throws Exception {
         return DocumentBuilderFactory.newDefaultInstance()
                 .newDocumentBuilder()
                 .parse(ROOT.resolve(folder).resolve("pom.xml").toFile());
     }
 
-    private static List<String> texts(Document document, String path) throws Exception {
+    static List<String> texts(Document document, String path) throws Exception {
         XPath reader = XPathFactory.newDefaultInstance().newXPath();
         NodeList found = (NodeList) reader.evaluate(path, document, XPathConstants.NODESET);
         List<String> texts = new ArrayList<>();
