@@ -5,7 +5,6 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.NodeState;
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,15 +27,11 @@ final class BackupCoordinator {
     private final BackupEnvironment environment;
     private final BackupRepository repository;
     private final NodeBackups local;
-    private final @Nullable Messenger messages;
     private volatile List<Participant> participants = List.of();
 
-    /// @param messages null if internode messaging is disabled
-    BackupCoordinator(
-            BackupEnvironment environment, NodeBackups local, @Nullable Messenger messages) {
+    BackupCoordinator(BackupEnvironment environment, NodeBackups local) {
         this.environment = environment;
         this.local = local;
-        this.messages = messages;
         repository = environment.repository();
     }
 
@@ -98,7 +92,7 @@ final class BackupCoordinator {
                 if (environment.isSelf(participant.node())) {
                     participant.update(local.startOrPoll(attempt, state.epoch(), allowed));
                 } else {
-                    participant.poll(messages, request);
+                    participant.poll(request);
                 }
             }
             environment.sleeper().sleep(Duration.ofMillis(pauseMillis));

@@ -3,6 +3,8 @@ package io.helenus.engine.backup;
 import io.helenus.engine.backup.objects.SSTableUploader;
 import io.helenus.engine.backup.objects.Sleeper;
 import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.encryption.EncryptedBytes;
@@ -11,7 +13,6 @@ import io.helenus.gossip.Endpoint;
 import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -30,13 +31,14 @@ public record BackupEnvironment(
         Throttle throttle,
         Executor workers,
         Predicate<Endpoint> isUp,
-        LongSupplier nanoTime,
-        LongSupplier wallMicros,
+        Timing timing,
+        Messenger messenger,
         Sleeper sleeper,
-        Supplier<UUID> ids) {
+        Supplier<UUID> ids)
+        implements Timing.Source {
 
     Instant now() {
-        return Instant.ofEpochMilli(wallMicros.getAsLong() / 1_000);
+        return Instant.ofEpochMilli(wallMicros().getAsLong() / 1_000);
     }
 
     boolean isSelf(ClusterNode node) {

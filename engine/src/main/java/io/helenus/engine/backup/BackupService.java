@@ -1,6 +1,5 @@
 package io.helenus.engine.backup;
 
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.json.Json;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +26,6 @@ public final class BackupService implements MetricSource {
     private final BackupMetrics metrics = new BackupMetrics();
     private final NodeBackups local;
     private final Map<Key, Operation> operations = new LinkedHashMap<>(); // guarded by itself
-    private volatile @Nullable Messenger messenger;
 
     /// Requests with equal keys share one operation.
     private record Key(String operation, String name, boolean option) {}
@@ -43,12 +40,7 @@ public final class BackupService implements MetricSource {
     public BackupService(BackupEnvironment environment) {
         this.environment = environment;
         local = new NodeBackups(environment, metrics);
-    }
-
-    /// Registers the verb, before the node listens for other nodes.
-    public void connect(Messenger messages) {
-        local.register(messages);
-        messenger = messages;
+        local.register(environment.messenger());
     }
 
     /// Starts the schedule.
@@ -63,7 +55,7 @@ public final class BackupService implements MetricSource {
     ///
     /// @return its [BackupSummary]
     CompletionStage<Json> create(String name, boolean isScheduled) {
-        BackupCoordinator coordinator = new BackupCoordinator(environment, local, messenger);
+        BackupCoordinator coordinator = new BackupCoordinator(environment, local);
         return start(
                 new Key("create", name, false),
                 coordinator::progress,

@@ -3,14 +3,12 @@ package io.helenus.engine.backup;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.util.json.Json;
 import io.helenus.gossip.Endpoint;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /// The coordinator's view of one node during an attempt. The coordinator polls it; responses arrive on event loops.
 final class Participant implements ResponseHandler {
@@ -52,19 +50,19 @@ final class Participant implements ResponseHandler {
     }
 
     /// Sends the request to another node, unless the last one is still pending.
-    ///
-    /// @param messages null if internode messaging is disabled
-    void poll(@Nullable Messenger messages, Json.Members request) {
-        if (messages == null || !environment.isReachable(node)) {
+    void poll(Json.Members request) {
+        if (!environment.isReachable(node)) {
             update(progress().failed("it is down"));
         } else if (beginRequest()) {
-            messages.request(
-                    node.endpoint(),
-                    Verb.BACKUP,
-                    MessagingVersion.V5,
-                    NodeBackups.encode(request),
-                    REQUEST_NANOS,
-                    this);
+            environment
+                    .messenger()
+                    .request(
+                            node.endpoint(),
+                            Verb.BACKUP,
+                            MessagingVersion.V5,
+                            NodeBackups.encode(request),
+                            REQUEST_NANOS,
+                            this);
         }
     }
 

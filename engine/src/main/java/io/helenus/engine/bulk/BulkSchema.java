@@ -46,7 +46,7 @@ public final class BulkSchema {
                 new DdlContext(
                         Map.of(),
                         1,
-                        wallMicros,
+                        wallMicros::getAsLong,
                         () -> new UUID(0, 0),
                         true,
                         FunctionSupport.WITHOUT_MASKS,

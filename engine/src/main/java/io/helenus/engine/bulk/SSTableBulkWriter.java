@@ -58,7 +58,7 @@ public final class SSTableBulkWriter implements AutoCloseable {
         this.environment = options.environment;
         this.statements = List.copyOf(statements);
         tasks = new BulkTasks(environment.executor(), target);
-        timeUuids = new TimeUuids(environment.wallMicros(), environment.random());
+        timeUuids = new TimeUuids(environment.wallMicros()::getAsLong, environment.random());
         nowSeconds = environment.wallMicros().getAsLong() / 1_000_000;
         directory = BulkDirectory.create(environment.files(), target);
         BulkFiles files = new BulkFiles(environment, directory, table(), options.fileBytes);

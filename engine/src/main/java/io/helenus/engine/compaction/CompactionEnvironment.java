@@ -2,11 +2,12 @@ package io.helenus.engine.compaction;
 
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.PurgeLimits;
+import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.clock.WallClock;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// The injected dependencies of a node's compactions.
@@ -20,8 +21,8 @@ import java.util.function.Supplier;
 public record CompactionEnvironment(
         Executor executor,
         Timer timer,
-        LongSupplier nanoClock,
-        LongSupplier wallMicros,
+        MonotonicClock nanoClock,
+        WallClock wallMicros,
         Supplier<UUID> uuids,
         OwnedTokens owned,
         Function<TableStore, PurgeLimits> purgeLimits,

@@ -2,6 +2,7 @@ package io.helenus.engine.compaction;
 
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,7 +17,7 @@ final class DiskSpaceBudget {
 
     private final LongSupplier bytesAhead;
     private final CompactionListener listener;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private long nextReportNanos; // of the planning thread
 
     /// @param bytesAhead what those that run may still write

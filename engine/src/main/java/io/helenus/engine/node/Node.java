@@ -1,12 +1,21 @@
 package io.helenus.engine.node;
 
+import static io.helenus.engine.node.service.ShutdownPhase.ADMIN;
+import static io.helenus.engine.node.service.ShutdownPhase.CLIENTS;
+import static io.helenus.engine.node.service.ShutdownPhase.CONSENSUS;
+import static io.helenus.engine.node.service.ShutdownPhase.FLUSH;
+import static io.helenus.engine.node.service.ShutdownPhase.JOBS;
+import static io.helenus.engine.node.service.ShutdownPhase.REQUESTS;
+
 import io.helenus.engine.cluster.clock.ClockWatch;
 import io.helenus.engine.cluster.disk.DiskMeter;
+import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.compaction.Compactions;
-import io.helenus.engine.config.Setting;
+import io.helenus.engine.maintenance.repair.RepairSettings;
+import io.helenus.engine.maintenance.standby.StandbyNodes;
 import io.helenus.engine.maintenance.topology.Membership;
 import io.helenus.engine.node.automation.DriverRingRefresh;
 import io.helenus.engine.node.automation.NodeAutomation;
@@ -37,20 +46,19 @@ import io.helenus.engine.node.tables.NodeVirtualTables;
 import io.helenus.engine.node.tables.SystemTables;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.query.RequestHandler;
-import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.transaction.Transactions;
 import io.helenus.engine.server.admin.service.AdminService;
 import io.helenus.engine.server.monitoring.Readiness;
-import io.helenus.engine.server.monitoring.sources.NodeSources;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.RequestBudget;
+import io.helenus.engine.util.metrics.NodeMetrics;
 import io.helenus.engine.util.metrics.registry.MetricRegistry;
+import io.helenus.engine.util.throttle.LatencyPacer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -60,8 +68,8 @@ import org.slf4j.LoggerFactory;
 
 /// One node: an ordered list of [NodeService]s on top of its storage and cluster metadata. Several may run in one JVM.
 ///
-/// [OpenedNode] reads the disk, the constructor creates the services, and [#serve] opens the ports. Closing ends
-/// everything in the reverse order, and continues if a step fails. One thread starts and closes the node.
+/// [OpenedNode] reads the disk, the constructor creates the services, and [#serve] opens the ports. Closing runs
+/// each `ShutdownPhase`, and continues if a step fails. One thread starts and closes the node.
 public final class Node implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
@@ -74,7 +82,6 @@ public final class Node implements AutoCloseable {
     private final NodePeers peers;
     private final LocalNode local;
     private final NodeStatistics statistics;
-    private final NodeViewBuilds views;
     private final NodeQueries queries;
     private final NodeRepair repair;
     private final RollbackRecovery rollback;
@@ -113,7 +120,7 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /// The list of services. They are prepared and started in this order, and stopped and closed in the reverse.
+    /// The list of services. They are prepared and started in this order, and stopped in the reverse.
     private Node(OpenedNode opened, NodeParts parts, NodePorts ports) throws IOException {
         this.opened = opened;
         this.parts = parts;
@@ -121,92 +128,66 @@ public final class Node implements AutoCloseable {
         NodeOptions options = opened.options();
         NodeFiles files = opened.environment().files();
         NodeThreads threads = opened.threads();
+        NodeStorage stored = opened.stored();
         services = new NodeServices(parts);
 
         // From a request to its replicas.
-        access = services.add("logins and audit log", new NodeAccess(opened, ports.tls()));
-        NodeHints hints = services.add("hints", NodeHints.open(opened, parts));
+        access = services.add(REQUESTS, new NodeAccess(opened, ports.tls()));
+        NodeHints hints = services.add(REQUESTS, NodeHints.open(opened, parts));
         NodeReplicas replicas = NodeReplicas.follow(opened.agreed(), options, threads.requests());
-        NodeCatalog catalog = opened.newCatalog(replicas);
-        peers = services.add("peers", new NodePeers(opened, parts, ports));
-        DiskMeter disk = opened.newDiskMeter();
-        node =
-                opened.newContext(
-                        ports.loops(), replicas, catalog, hints, disk.measure(), peers::isUp);
-        services.add("disk usage", new DiskMonitor(node, disk));
-        local = new LocalNode(options, node, ports::nativeAddress, peers::epochOf);
-        services.add("system tables", new SystemTables(node, local));
-        Duration slow = options.settings().get(Setting.SLOW_QUERY_LOG_TIMEOUT);
-        statistics =
-                services.add("statistics", new NodeStatistics(node, slow, threads, ports::clients));
-        views =
-                services.add(
-                        "materialized view builds",
-                        new NodeViewBuilds(
-                                node, catalog, local, threads.queuedWrites(), opened.events()));
-        NodeRestore restore =
-                new NodeRestore(node, files, options.dataDirectory(), opened.archive());
-        parts.add("transactions", node.coordinator().transactions());
-        queries =
-                services.add(
-                        "queries",
-                        new NodeQueries(
-                                opened,
-                                node,
-                                catalog,
-                                access,
-                                restore.service(),
-                                local,
-                                statistics.metrics()));
+        NodeCatalog catalog = opened.schema().newCatalog(stored.engine(), replicas);
+        peers = services.add(REQUESTS, new NodePeers(opened, parts, ports));
+        DiskMeter disk =
+                DiskMonitor.newMeter(options, stored.engine(), opened.compacting().compactions());
+        var replication =
+                new NodeReplication(
+                        opened, ports.loops(), peers, replicas, catalog, hints, disk.measure());
+        node = services.add(REQUESTS, replication).context();
+        services.add(REQUESTS, new DiskMonitor(node, disk));
+        local = new LocalNode(options, node, ports::nativeAddress);
+        services.add(REQUESTS, new SystemTables(node, local));
+        statistics = services.add(REQUESTS, new NodeStatistics(node, threads, ports::clients));
+        NodeMetrics metrics = statistics.metrics();
+        var views =
+                new NodeViewBuilds(node, catalog, local, threads.queuedWrites(), stored.events());
+        services.add(REQUESTS, views);
+        var restore = new NodeRestore(node, files, options.dataDirectory(), stored.archive());
+        parts.add(REQUESTS, "transactions", node.coordinator().transactions());
+        queries = new NodeQueries(opened, node, catalog, access, restore.service(), local, metrics);
+        services.add(REQUESTS, queries);
         queries.guardrails().onChange(limits -> disk.setMaxBytes(limits.maxDiskBytes()));
-        parts.add("unlogged tables", opened.stored()::flushUnlogged);
+        parts.add(FLUSH, "unlogged tables", stored::flushUnlogged);
+        parts.add(CONSENSUS, "agreement", opened.agreed()::end);
         NodeUpkeep upkeep = new NodeUpkeep(threads, node.tasks());
         upkeep.watch(
-                statistics.metrics(),
-                new ClockWatch(opened.clock()::systemMicros, node.nanoTime(), LOG::warn));
-        upkeep.begin(node.storage(), opened.compacting(), opened.guard(), queries::saveTimestamp);
-        parts.add("agreement", opened.agreed()::end);
+                metrics, new ClockWatch(opened.clock()::systemMicros, node.nanoTime(), LOG::warn));
+        upkeep.begin(node.storage(), opened.compacting(), stored.guard(), queries::saveTimestamp);
 
-        // Background jobs and administration. They close before the metadata service ends.
-        repair = services.add("repair", new NodeRepair(node, options.cluster().repair()));
-        rollback = services.add("rollback recovery", newRollbackRecovery());
-        services.add("backups", new BackupWiring(node, files.location(), opened.archive()));
-        services.add("restores", restore);
-        admin =
-                services.add(
-                        "administration",
-                        new NodeAdmin(
-                                opened,
-                                node,
-                                parts,
-                                peers,
-                                statistics,
-                                queries,
-                                services::notices));
-        services.add("activation", new NodeActivation(node, peers::transfers));
-        services.add("snapshot expiry", new SnapshotExpiry(node));
-        services.add("pacing", new NodePacing(node, ports::clients));
+        // Background jobs and administration.
+        LatencyPacer pacer = new LatencyPacer(node.nanoTime(), node.timer()::sleep);
+        RepairSettings repairs = options.cluster().repair();
+        repair = new NodeRepair(node, repairs, pacer, statistics.series(), peers::movements);
+        services.add(JOBS, repair);
+        rollback = services.add(JOBS, newRollbackRecovery());
+        services.add(JOBS, new BackupWiring(node, files.location(), stored.archive()));
+        services.add(JOBS, restore);
+        admin = new NodeAdmin(opened, node, parts, peers, statistics, queries, services::notices);
+        services.add(JOBS, admin);
+        services.add(JOBS, new NodeActivation(node, peers::transfers));
+        services.add(JOBS, new SnapshotExpiry(node, threads.storage()));
+        services.add(JOBS, new NodePacing(node, ports::clients, pacer));
         Membership membership = opened.agreed().membership();
-        NodeAutomation automation =
-                services.add(
-                        "groups and spares", new NodeAutomation(node, membership, peers::epochOf));
+        NodeAutomation automation = services.add(JOBS, new NodeAutomation(node, membership));
         opened.agreed().joinBy(automation.newAdmission(options.cluster().gossip().intervalNanos()));
-        services.add(
-                "balancing",
-                new NodeBalancing(node, membership, statistics.metrics().topPartitions()));
-        services.add("ring refresh of drivers", new DriverRingRefresh(node, ports::server));
-        safeStop = services.add("safe stop", new SafeStop(node, automation.peers(), ports::server));
-        services.add("task status", new NodeTaskStatus(node));
-        peers.wire(
-                node,
-                local,
-                views.status(),
-                repair.service(),
-                automation.standby(),
-                List.of(replicas, rollback, hints, node.disks(), automation.standby()),
-                services::connect);
+        services.add(JOBS, new NodeBalancing(node, membership, metrics.topPartitions()));
+        services.add(JOBS, new DriverRingRefresh(node, ports::server));
+        safeStop = services.add(JOBS, new SafeStop(node, automation.peers(), ports::server));
+        services.add(JOBS, new NodeTaskStatus(node));
+        StandbyNodes standby = automation.standby();
+        List<GossipListener> listeners = List.of(replicas, rollback, hints, node.disks(), standby);
+        peers.wire(node, local, views.status(), repair.service(), standby, listeners, pacer);
         upkeep.finishBatches(node.coordinator());
-        services.add("cold storage", new NodeColdStorage(node, files));
+        services.add(JOBS, new NodeColdStorage(node, files, opened.compacting().coldOffload()));
 
         catalog.setVirtualTables(
                 NodeVirtualTables.of(node.schemas()::current, services.virtualTables()));
@@ -226,8 +207,9 @@ public final class Node implements AutoCloseable {
     private void serve() throws IOException {
         NodeMetadata metadata = opened.agreed();
         services.prepare();
-        ports.createClients(opened, access, queries.traced());
-        AdminService control = admin.newControl(local, views.status(), ports.clients());
+        ports.createClients(
+                opened, access, queries.traced(), node.coordinator().environment().scheduler());
+        AdminService control = admin.newControl(local, ports.clients());
         exportMetrics(control);
         boolean isJoining = metadata.isJoining();
         if (isJoining) { // a bootstrap may take hours, and operators watch or abort it
@@ -249,7 +231,8 @@ public final class Node implements AutoCloseable {
         if (!isJoining) {
             admin.listen(control, services, access, ports.clients());
         }
-        parts.moveLast(admin);
+        // A start that fails keeps the port open until JOBS, for the response to abortbootstrap.
+        parts.add(ADMIN, "admin port", admin);
         access.awaitLogins(metadata.servingStop());
         metadata.servingStop().started(this::closePorts);
         safeStop.serving(control);
@@ -258,27 +241,7 @@ public final class Node implements AutoCloseable {
     private void exportMetrics(AdminService control) {
         MetricRegistry registry = statistics.metrics().registry();
         registry.register(services::collect);
-        opened.registerMetrics(registry);
-        NodeOptions options = opened.options();
-        Coordinator coordinator = node.coordinator();
-        NodeSources.Components components =
-                new NodeSources.Components(
-                        control,
-                        node.cluster(),
-                        node.storage(),
-                        options.dataDirectory(),
-                        options.commitLog().directory(),
-                        node.compactions(),
-                        statistics.metrics(),
-                        statistics.views(),
-                        ports.clients(),
-                        node.hints(),
-                        peers.transfers(),
-                        repair.service(),
-                        coordinator.paxosStatistics(),
-                        coordinator.transactions().statistics(),
-                        coordinator.changeOrder(),
-                        node.wallMicros());
+        registry.register(opened::collect);
         Readiness readiness =
                 new Readiness(
                         control,
@@ -287,14 +250,14 @@ public final class Node implements AutoCloseable {
                         opened.clock(),
                         opened.agreed().service().fence,
                         opened.agreed().servingStop()::reason);
-        ports.monitoring().attach(components, readiness, requestBudget());
+        ports.monitoring().attach(registry, readiness, requestBudget());
     }
 
     private void serveClients() throws IOException {
         access.prepareLogins();
         ClientService clients = ports.clients();
         if (clients != null) {
-            opened.guard().serving(parts.add("native protocol server", clients));
+            opened.stored().guard().serving(parts.add(CLIENTS, "native protocol server", clients));
             if (!cluster().state().hasDepartedInGroup(cluster().hostId())) {
                 clients.start();
             }
@@ -321,15 +284,14 @@ public final class Node implements AutoCloseable {
         return internode.gossip();
     }
 
-    /// Null until internode messaging has begun; for tests and tools in this process.
-    public @Nullable Messenger messenger() {
-        NodeInternode internode = peers.internode();
-        return internode == null ? null : internode.messenger();
+    /// For tests and tools in this process.
+    public Messenger messenger() {
+        return node.messenger();
     }
 
     /// Empty if the node does not archive; for tests and tools in this process.
     public Optional<NodeArchive> archive() {
-        return Optional.ofNullable(opened.archive());
+        return Optional.ofNullable(opened.stored().archive());
     }
 
     public ClusterMetadata cluster() {

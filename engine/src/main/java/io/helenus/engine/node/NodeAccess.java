@@ -29,6 +29,8 @@ import io.helenus.engine.server.authentication.AuthenticatorKind;
 import io.helenus.engine.server.authentication.RoleAuthenticator;
 import io.helenus.engine.server.authentication.SuperuserSetup;
 import io.helenus.engine.server.bulkload.StreamSecurity;
+import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.tls.TlsOptions;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -42,7 +44,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -66,7 +67,7 @@ final class NodeAccess implements NodeService {
     private final RoleStatements roles;
     private final Authorizer authorizer;
     private final SecureRandom random;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final LogLimiter logLimiter;
     private final AuditLog auditLog;
     private final Authenticator authenticator;
@@ -79,9 +80,9 @@ final class NodeAccess implements NodeService {
     NodeAccess(OpenedNode opened, NodeTls tls) throws IOException {
         this.tls = tls;
         NodeEnvironment environment = opened.environment();
-        LongSupplier nanoTime = environment.nanoTime();
+        MonotonicClock nanoTime = environment.nanoTime();
         options = opened.options();
-        schema = opened.definitions()::current;
+        schema = opened.schema().service()::current;
         wallMicros = opened.wallMicros();
         random = environment.random();
         threads = environment.executors().onDemand("helenus-access", IDLE_SECONDS);

@@ -1,6 +1,7 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.cluster.messaging.Messenger;
+import static io.helenus.engine.node.service.ShutdownPhase.JOBS;
+
 import io.helenus.engine.maintenance.streaming.Transfers;
 import io.helenus.engine.node.environment.NodeEncryption;
 import io.helenus.engine.node.monitoring.NodeStatistics;
@@ -37,11 +38,10 @@ import io.helenus.engine.server.admin.routes.SSTableRoutes;
 import io.helenus.engine.server.admin.routes.SnapshotRoutes;
 import io.helenus.engine.server.admin.routes.TableRoutes;
 import io.helenus.engine.server.admin.routes.TracingRoutes;
-import io.helenus.engine.server.admin.routes.ViewRoutes;
 import io.helenus.engine.server.admin.service.AdminService;
-import io.helenus.engine.server.admin.service.ViewBuildStatus;
 import io.helenus.engine.server.console.ClusterCollector;
 import io.helenus.engine.server.console.WebConsole;
+import io.helenus.engine.server.monitoring.sources.ClusterSource;
 import io.helenus.engine.util.metrics.NodeMetrics;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -92,33 +92,25 @@ final class NodeAdmin implements NodeService {
         this.statistics = statistics;
         this.queries = queries;
         workers = node.executors().bounded("helenus-admin", WORKERS, QUEUE, IDLE_SECONDS);
-        collector = new ClusterCollector(workers);
+        collector = new ClusterCollector(workers, node.messenger());
     }
 
     /// Creates what carries out drain, decommission and the other commands for the whole node; after [NodePeers#wire].
-    AdminService newControl(
-            LocalNode local, ViewBuildStatus viewBuilds, @Nullable ClientService clients) {
-        return new AdminService(
-                opened.options().settings().clusterName(),
-                node.storage(),
-                opened.events()::failures,
-                local::info,
-                local.cluster(),
-                clients,
-                node.cluster(),
-                opened.agreed().membership(),
-                peers.movements(),
-                peers.internode(),
-                viewBuilds::statuses,
-                new ChangeEvents(node.coordinator()),
-                workers,
-                node.executors().virtualThreadPerTask("helenus-repair"),
-                node.wallMicros());
-    }
-
-    @Override
-    public void connect(Messenger messenger) {
-        collector.connect(messenger);
+    AdminService newControl(LocalNode local, @Nullable ClientService clients) {
+        AdminService control =
+                new AdminService(
+                        opened.options().settings().clusterName(),
+                        node.storage(),
+                        local::info,
+                        local.cluster(),
+                        clients,
+                        node.cluster(),
+                        opened.agreed().membership(),
+                        peers.internode(),
+                        workers,
+                        node.wallMicros());
+        statistics.metrics().registry().register(new ClusterSource(control, node.cluster()));
+        return control;
     }
 
     @Override
@@ -127,16 +119,24 @@ final class NodeAdmin implements NodeService {
         NodeMetrics metrics = statistics.metrics();
         LongSupplier wallMillis = () -> node.wallMicros().getAsLong() / 1_000;
         ClusterOptions cluster = opened.options().cluster();
+        ChangeEvents loads = new ChangeEvents(node.coordinator());
         Transfers transfers = peers.transfers();
         return Stream.of(
-                        new NodeRoutes(control, node.storage(), tables).routes(),
+                        new NodeRoutes(
+                                        control,
+                                        node.storage(),
+                                        tables,
+                                        opened.stored().events()::failures,
+                                        peers.movements())
+                                .routes(),
                         new RingRoutes(control, notices).routes(),
                         new GossipRoutes(
                                         control,
                                         node.coordinator().replicaClient().readRepairs()::sum)
                                 .routes(),
                         new MembershipRoutes(control).routes(),
-                        new SnapshotRoutes(control, node.storage(), tables, wallMillis).routes(),
+                        new SnapshotRoutes(control, node.storage(), tables, wallMillis, loads)
+                                .routes(),
                         new TableRoutes(node.storage(), tables, metrics, wallMillis).routes(),
                         new MetricsRoutes(tables, metrics, statistics.views()::pools, node.timer())
                                 .routes(),
@@ -145,7 +145,6 @@ final class NodeAdmin implements NodeService {
                         new LoggingRoutes().routes(),
                         new DamageRoutes(node.storage(), tables).routes(),
                         new IndexRoutes(tables).routes(),
-                        new ViewRoutes(control, tables).routes(),
                         new CompactionRoutes(node.compactions(), tables).routes(),
                         NodeEncryption.routes(
                                 opened.environment(), opened.options(), node.storage()),
@@ -158,7 +157,7 @@ final class NodeAdmin implements NodeService {
                                 .routes(),
                         new RangeRoutes(control).routes(),
                         new ProcessRoutes(
-                                        parts.add("GC statistics", new GcStatistics()),
+                                        parts.add(JOBS, "GC statistics", new GcStatistics()),
                                         cluster.seedsOtherThan(opened.agreed().self()))
                                 .routes())
                 .flatMap(Collection::stream)
@@ -207,6 +206,9 @@ final class NodeAdmin implements NodeService {
 
     @Override
     public void close() {
+        if (workers.isShutdown()) {
+            return; // in the first phase of the shutdown
+        }
         if (server != null) {
             server.close();
         }

@@ -1,7 +1,7 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.compaction.ColdOffload;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.compaction.ColdOffload;
 import io.helenus.engine.compaction.CompactionEnvironment;
 import io.helenus.engine.compaction.CompactionManager;
 import io.helenus.engine.compaction.Compactions;
@@ -21,6 +21,8 @@ import io.helenus.engine.server.schema.TableCompactions;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.PurgeLimits;
+import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.clock.WallClock;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -28,7 +30,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,11 +52,11 @@ final class NodeCompaction implements AutoCloseable {
             NodeEnvironment environment,
             StorageEngine storage,
             ScheduledExecutorService timer,
-            LongSupplier wallMicros,
+            WallClock wallMicros,
             TimeUuids uuids,
             OwnedTokens owned) {
         this.settings = settings;
-        LongSupplier nanoTime = environment.nanoTime();
+        MonotonicClock nanoTime = environment.nanoTime();
         threads = environment.executors().onDemand("helenus-compaction", IDLE_SECONDS);
         manager =
                 new CompactionManager(

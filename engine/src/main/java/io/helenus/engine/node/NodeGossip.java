@@ -1,14 +1,15 @@
 package io.helenus.engine.node;
 
-import java.util.List;
 import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.gossip.LocalState;
 import io.helenus.engine.cluster.messaging.connection.NettyTransport;
 import io.helenus.engine.schema.system.NodeInfo;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.gossip.exchange.StateKey;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -26,7 +27,7 @@ final class NodeGossip implements LocalState {
     private final BooleanSupplier servesClients;
     private final Supplier<String> unbuiltViews;
     private final List<LocalState> services;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private boolean hasToldViews;
     private long loadBytes = -1;
     private long loadNanos;
@@ -39,7 +40,7 @@ final class NodeGossip implements LocalState {
             BooleanSupplier servesClients,
             Supplier<String> unbuiltViews,
             List<LocalState> services,
-            LongSupplier nanoTime) {
+            MonotonicClock nanoTime) {
         this.unbuiltViews = unbuiltViews;
         this.services = services;
         this.info = info;

@@ -1,5 +1,7 @@
 package io.helenus.engine.node;
 
+import static io.helenus.engine.node.service.ShutdownPhase.RESOURCES;
+
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
@@ -17,6 +19,9 @@ import io.helenus.engine.replication.hints.PendingHints;
 import io.helenus.engine.replication.replica.HintSink;
 import io.helenus.engine.schema.system.PendingHintsTable;
 import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.server.monitoring.sources.HintSource;
+import io.helenus.engine.util.clock.WallClock;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.GossipEffect.DownReason;
 import java.io.IOException;
@@ -32,7 +37,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +51,7 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
     private final ExecutorService owner;
     private final Hints hints;
     private final ClusterMetadata cluster;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final SyncMode syncMode;
     private final Set<Endpoint> upEndpoints = new HashSet<>(); // guarded by this
     private final Map<UUID, Endpoint> endpoints = new HashMap<>(); // guarded by this
@@ -58,7 +62,7 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
             ExecutorService owner,
             Hints hints,
             ClusterMetadata cluster,
-            LongSupplier wallMicros,
+            WallClock wallMicros,
             SyncMode syncMode) {
         this.syncMode = syncMode;
         this.owner = owner;
@@ -79,10 +83,10 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
                         || directory.equals(options.commitLog().directory().normalize());
         if (!isLocked) {
             DataDirectory.requireNotWithinAnother(directory, options.dataDirectory());
-            parts.add("hints directory", DataDirectory.open(directory));
+            parts.add(RESOURCES, "hints directory", DataDirectory.open(directory));
         }
         ClusterMetadata cluster = opened.agreed().service();
-        LongSupplier wallMicros = opened.wallMicros();
+        WallClock wallMicros = opened.wallMicros();
         ExecutorService owner =
                 environment
                         .executors()
@@ -90,13 +94,7 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
         Hints hints =
                 Hints.open(
                         configured.in(directory),
-                        new HintsEnvironment(
-                                environment.files().storage(),
-                                owner,
-                                opened.timer(),
-                                environment.nanoTime(),
-                                wallMicros,
-                                environment.random()),
+                        new HintsEnvironment(environment.files().storage(), owner, opened.timing()),
                         new Members(cluster));
         NodeHints made =
                 new NodeHints(owner, hints, cluster, wallMicros, options.commitLog().syncMode());
@@ -154,6 +152,11 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
     @Override
     public List<VirtualTable> virtualTables() {
         return List.of(PendingHintsTable.of(this::rows));
+    }
+
+    @Override
+    public void collect(MetricSnapshot out) {
+        new HintSource(hints, cluster).collect(out);
     }
 
     private List<PendingHintsTable.Row> rows() {

@@ -15,6 +15,7 @@ import io.helenus.engine.cluster.identity.SeedResolver;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.PeerStatistics;
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.messaging.VerbStatistics;
 import io.helenus.engine.cluster.messaging.connection.Hello;
 import io.helenus.engine.cluster.messaging.connection.HostDirectory;
@@ -53,8 +54,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -83,10 +82,8 @@ final class NodeInternode implements Internode, AutoCloseable {
     private final NodeMetadata agreed;
     private final NodeFiles.Metadata metadata;
     private final Path directory;
-    private final LongSupplier nanoTime;
-    private final LongSupplier wallMicros;
-    private final RandomGenerator random;
-    private final Consumer<Messenger> requests;
+    private final Timing timing;
+    private final Messenger messenger;
     private final ScheduledExecutorService owner;
     private final Timer timer;
     private final SeedResolver seeds;
@@ -94,33 +91,31 @@ final class NodeInternode implements Internode, AutoCloseable {
     private final PeerDirectory peers;
     private @Nullable InternodeServer server; // guarded by this
     private volatile @Nullable NettyTransport transport; // made under a lock on this
-    private volatile @Nullable Messenger messenger; // set by the owner
     private volatile @Nullable AddressClaims claims; // set by the owner
     private volatile @Nullable GossipService gossip; // set by the owner
 
     /// @param directory of the node's metadata
+    /// @param timing its timer runs on `owner`
     /// @param listeners hear all that gossip finds out
-    /// @param requests get messages for and from replicas, before the first one comes
     NodeInternode(
             Identity identity,
             ClusterOptions options,
             NodeMetadata agreed,
             NodeEnvironment environment,
             Path directory,
-            LongSupplier wallMicros,
-            List<GossipListener> listeners,
-            Consumer<Messenger> requests) {
+            ScheduledExecutorService owner,
+            Timing timing,
+            Messenger messenger,
+            List<GossipListener> listeners) {
         this.identity = identity;
         this.options = options;
         this.agreed = agreed;
         metadata = environment.files().metadata();
         this.directory = directory;
-        nanoTime = environment.nanoTime();
-        this.wallMicros = wallMicros;
-        random = environment.random();
-        this.requests = requests;
-        owner = environment.executors().scheduler("helenus-gossip");
-        timer = NodeThreads.timer(owner);
+        this.owner = owner;
+        this.timing = timing;
+        this.messenger = messenger;
+        timer = timing.timer();
         seeds = new SeedResolver(options.seeds(), options.seedNames(), identity.self());
         resolving = environment.executors().scheduler("helenus-seeds");
         peers =
@@ -138,7 +133,7 @@ final class NodeInternode implements Internode, AutoCloseable {
     /// @throws IOException if the port cannot be had, and the node has others to talk to
     void listen(InetSocketAddress address, Sockets sockets, Consumer<ChannelPipeline> streams)
             throws IOException {
-        InternodeServer made = new InternodeServer(sockets, timer, nanoTime);
+        InternodeServer made = new InternodeServer(sockets, timer, timing.nanoTime());
         made.register(Hello.MESSAGES, this::accept);
         made.register(Hello.STREAMING, StreamService.CONNECTIONS_MAX, streams);
         synchronized (this) {
@@ -180,9 +175,9 @@ final class NodeInternode implements Internode, AutoCloseable {
                         new Hosts(),
                         options.messaging(),
                         server.sockets(),
-                        nanoTime,
+                        timing.nanoTime(),
                         timer,
-                        random,
+                        timing.random(),
                         this::contacted);
         transport = made;
         return made;
@@ -230,45 +225,29 @@ final class NodeInternode implements Internode, AutoCloseable {
                         new ClusterIdentity(identity.clusterName(), identity.partitioner(), null),
                         identity.self(),
                         identity.hostId(),
-                        generations.next(wallMicros.getAsLong()),
+                        generations.next(timing.wallMicros().getAsLong()),
                         contacts(),
-                        random,
+                        timing.random(),
                         GossipRules.STANDARD);
-        Messenger messages =
-                new Messenger(
-                        transport(),
-                        nanoTime,
-                        timer,
-                        agreed.service()::messageEpoch,
-                        endpoint -> peers.registeredAt(endpoint) != null,
-                        random);
+        NettyTransport sockets = transport();
         GossipService made =
                 new GossipService(
                         gossiper,
                         options.gossip().intervalNanos(),
                         new GossipEnvironment(
-                                messages,
-                                owner,
-                                timer,
-                                nanoTime,
-                                wallMicros,
-                                generations,
-                                identity.local()));
+                                messenger, owner, timing, generations, identity.local()));
         agreed.service().locateWith(peers::locate);
-        agreed.service().connect(messages, peers::isUp);
         made.addListener(new Epochs());
         made.addListener(peers);
         claims =
                 new AddressClaims(
-                        messages,
+                        messenger,
                         agreed.service()::current,
                         address -> seeds.latest().addresses().contains(address),
                         peers::isUp,
                         agreed.servingStop()::stopAndBlockRestart);
         made.addListener(claims);
-        requests.accept(messages);
-        messages.start();
-        messenger = messages;
+        messenger.start(sockets);
         gossip = made;
         peers.messagingStarted();
         if (!hasOthers()) {
@@ -414,7 +393,7 @@ final class NodeInternode implements Internode, AutoCloseable {
                                         this::contacts,
                                         transport()::lastFailure,
                                         timer,
-                                        nanoTime),
+                                        timing.nanoTime()),
                                 options,
                                 identity.self(),
                                 known)
@@ -425,7 +404,7 @@ final class NodeInternode implements Internode, AutoCloseable {
             service.join(known.clusterId());
             if (found != null) {
                 service.exchangeWith(found.answered());
-                agreed.follow(found.answered(), epochOf(found.answered()));
+                agreed.follow(found.answered(), messenger.epochOf(found.answered()));
                 agreed.servingStop().requireServing();
                 agreed.registerAddress();
             }
@@ -516,14 +495,8 @@ final class NodeInternode implements Internode, AutoCloseable {
         return active().thenCompose(GossipService::nodes);
     }
 
-    @Nullable Messenger messenger() {
-        return messenger;
-    }
-
-    /// Up to which another node has applied the metadata log, as far as is known here.
-    long epochOf(Endpoint node) {
-        Messenger messages = messenger;
-        return messages == null ? 0 : messages.epochOf(node);
+    boolean isMember(Endpoint address) {
+        return peers.registeredAt(address) != null;
     }
 
     @Override
@@ -534,13 +507,12 @@ final class NodeInternode implements Internode, AutoCloseable {
 
     @Override
     public List<VerbStatistics> verbs() {
-        Messenger messages = messenger;
-        return messages == null ? List.of() : messages.statistics();
+        return messenger.isStarted() ? messenger.statistics() : List.of();
     }
 
     @Override
     public boolean isUp(Endpoint endpoint) {
-        return gossip != null && peers.isUp(endpoint);
+        return messenger.isStarted() && peers.isUp(endpoint);
     }
 
     @Override
@@ -566,10 +538,7 @@ final class NodeInternode implements Internode, AutoCloseable {
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn("Could not announce this node's shutdown to its peers", e);
         }
-        Messenger messages = messenger;
-        if (messages != null) {
-            messages.close();
-        }
+        messenger.close();
         NettyTransport sockets = transport;
         if (sockets != null) {
             sockets.close();

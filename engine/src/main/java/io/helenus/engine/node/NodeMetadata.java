@@ -9,6 +9,7 @@ import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.identity.AddressAnnouncer;
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.metadata.ClusterListener;
 import io.helenus.engine.cluster.metadata.MemberBalancer;
 import io.helenus.engine.cluster.metadata.MetadataEnvironment;
@@ -26,6 +27,7 @@ import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.options.ClusterOptions;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.service.ServingStop;
+import io.helenus.engine.node.tables.NodeVirtualTables;
 import io.helenus.engine.node.threads.ExecutorFactory;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.node.threads.PauseTolerantWait;
@@ -61,7 +63,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -107,21 +108,21 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
             MetadataHistory history,
             NodeIdentity identity,
             List<TableSchema> views,
-            NodeEnvironment environment,
+            NodeEnvironment machine,
+            Timing timing,
             BackgroundTasks tasks) {
         this.options = options;
         this.log = log;
         this.history = history;
         this.identity = identity;
-        RandomGenerator random = environment.random();
-        LongSupplier nanoTime = environment.nanoTime();
-        ExecutorFactory executors = environment.executors();
+        var nanoTime = timing.nanoTime();
+        ExecutorFactory executors = machine.executors();
         joinMarker = new JoinMarker(files);
         owner = executors.scheduler("helenus-metadata");
         timer = NodeThreads.timer(owner);
         this.tasks = tasks.withTimer(timer);
         applier = executors.bounded("helenus-metadata-apply", 1, Integer.MAX_VALUE, 0);
-        Consumer<String> prepare = new DirectoryParts(options, environment.files())::addKeyspace;
+        Consumer<String> prepare = new DirectoryParts(options, machine.files())::addKeyspace;
         service =
                 new MetadataService(
                         log,
@@ -130,8 +131,8 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                         views,
                         options.cluster().agreement(),
                         new MetadataEnvironment(
-                                owner, applier, timer, nanoTime, random, this.tasks, prepare));
-        member = new LocalMember(options, identity, service, random);
+                                owner, applier, timing.withTimer(timer), this.tasks, prepare));
+        member = new LocalMember(options, identity, service, timing.random());
         servingStop = new ServingStop(files, this::leaveLog, options.death());
         service.whenForked(servingStop::stopAndBlockRestart);
         restoreGuard =
@@ -192,22 +193,20 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     ///
     /// @throws IOException if the directory cannot be read or is of another cluster
     static NodeMetadata open(
-            NodeOptions options,
-            NodeEnvironment environment,
-            BackgroundTasks tasks,
-            List<TableSchema> views)
+            NodeOptions options, NodeEnvironment machine, Timing timing, BackgroundTasks tasks)
             throws IOException {
-        RandomGenerator random = environment.random();
-        MetadataFiles directory = environment.files().metadata().in(options.metadataDirectory());
-        ServingStop.requireUnblocked(directory);
-        MetadataLog log = MetadataLog.open(directory, random);
+        List<TableSchema> views = NodeVirtualTables.systemViews();
+        RandomGenerator random = machine.random();
+        MetadataFiles files = machine.files().metadata().in(options.metadataDirectory());
+        ServingStop.requireUnblocked(files);
+        MetadataLog log = MetadataLog.open(files, random);
         NodeMetadata made = null;
         try {
             MetadataHistory history = new MetadataHistory(log, views);
             NodeIdentity identity = LocalMember.identity(history.identity(), options, random);
             made =
                     new NodeMetadata(
-                            options, directory, log, history, identity, views, environment, tasks);
+                            options, files, log, history, identity, views, machine, timing, tasks);
             made.begin();
             return made;
         } catch (IOException | RuntimeException e) {

@@ -1,9 +1,15 @@
 package io.helenus.engine.node;
 
+import static io.helenus.engine.node.service.ShutdownPhase.INBOUND;
+import static io.helenus.engine.node.service.ShutdownPhase.JOBS;
+import static io.helenus.engine.node.service.ShutdownPhase.MESSAGING;
+
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.gossip.LocalState;
 import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.messaging.connection.InternodeTls;
+import io.helenus.engine.cluster.metadata.MetadataService;
 import io.helenus.engine.maintenance.repair.RepairService;
 import io.helenus.engine.maintenance.streaming.TransferEnvironment;
 import io.helenus.engine.maintenance.streaming.Transfers;
@@ -24,6 +30,9 @@ import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.server.admin.routes.StreamRoutes;
 import io.helenus.engine.server.admin.service.ViewBuildStatus;
 import io.helenus.engine.server.bulkload.StreamSecurity;
+import io.helenus.engine.server.monitoring.sources.StreamingSource;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
+import io.helenus.engine.util.throttle.LatencyPacer;
 import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -31,11 +40,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Consumer;
+import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
-/// Wires what connects a node with other nodes: internode messaging, streaming and the storage port. None of it exists if
-/// that port is disabled. Wired by the thread that starts the node; the accessors are for any thread.
+/// Wires what connects a node with other nodes: internode messaging, streaming and the storage port. If that port is
+/// disabled, only the messenger exists, and never starts. Wired by the thread that starts the node; the accessors are
+/// for any thread.
 final class NodePeers implements NodeService {
     private static final long STREAMING_IDLE_SECONDS = 60;
     private static final long STREAMING_END_SECONDS = 5;
@@ -44,6 +54,9 @@ final class NodePeers implements NodeService {
     private final NodeOptions options;
     private final NodeParts parts;
     private final NodePorts ports;
+    private final ScheduledExecutorService gossipThread;
+    private final Timing timing;
+    private final Messenger messenger;
     private boolean isAlone = true;
     private volatile @Nullable RangeMovements movements;
     private volatile @Nullable NodeInternode internode;
@@ -53,12 +66,21 @@ final class NodePeers implements NodeService {
         this.parts = parts;
         this.ports = ports;
         options = opened.options();
+        gossipThread = opened.environment().executors().scheduler("helenus-gossip");
+        timing =
+                opened.timing()
+                        .withTimer(NodeThreads.timer(gossipThread))
+                        .withWallClock(opened.clock()::systemMicros);
+        MetadataService metadata = opened.agreed().service();
+        messenger =
+                new Messenger(
+                        opened.agreed().self(), timing, metadata::messageEpoch, this::isMember);
+        messenger.onStart(() -> metadata.connect(messenger, this::isUp));
     }
 
-    /// Creates messaging and streaming. Nothing runs before [#listen].
+    /// Creates gossip and streaming. Nothing runs before [#listen].
     ///
     /// @param listeners are notified when gossip finds a node up or down
-    /// @param whenConnected registers the verbs of the services
     void wire(
             NodeContext node,
             LocalNode local,
@@ -66,7 +88,7 @@ final class NodePeers implements NodeService {
             RepairService repairs,
             LocalState standby,
             List<GossipListener> listeners,
-            Consumer<Messenger> whenConnected)
+            LatencyPacer pacer)
             throws IOException {
         NodeMetadata agreed = opened.agreed();
         if (options.settings().storagePort() == 0) {
@@ -80,7 +102,7 @@ final class NodePeers implements NodeService {
         allListeners.addAll(listeners);
         NodeInternode.Identity identity = newIdentity(node, local, viewBuilds, standby);
         Coordinator coordinator = node.coordinator();
-        RangeMovements moves = newMovements(node);
+        RangeMovements moves = newMovements(node, pacer);
         agreed.membership().movesRowsWith(moves, () -> coordinator.handOver(node.hints()));
         internode =
                 new NodeInternode(
@@ -89,18 +111,12 @@ final class NodePeers implements NodeService {
                         agreed,
                         opened.environment(),
                         options.metadataDirectory(),
-                        opened.clock()::systemMicros,
-                        List.copyOf(allListeners),
-                        messages -> {
-                            coordinator.connect(messages);
-                            whenConnected.accept(messages);
-                            if (opened.archive() != null) {
-                                opened.archive().clusterSync().connect(messages, this::isUp);
-                            }
-                            node.hints().deliverWith(coordinator::deliver);
-                            moves.fetcher().compareWith(repairs::pull);
-                            moves.connect(messages, this::isUp);
-                        });
+                        gossipThread,
+                        timing,
+                        messenger,
+                        List.copyOf(allListeners));
+        moves.fetcher().compareWith(repairs::pull);
+        messenger.onStart(() -> node.hints().deliverWith(coordinator::deliver));
         driveReplicationChanges(moves);
         isAlone = !agreed.hasOthers();
     }
@@ -129,10 +145,11 @@ final class NodePeers implements NodeService {
                         node.nanoTime()));
     }
 
-    private RangeMovements newMovements(NodeContext node) throws IOException {
+    private RangeMovements newMovements(NodeContext node, LatencyPacer pacer) throws IOException {
         ExecutorService workers =
                 node.executors().onDemand("helenus-transfer", STREAMING_IDLE_SECONDS);
         parts.add(
+                JOBS,
                 "streaming threads",
                 () -> {
                     workers.shutdown();
@@ -144,20 +161,21 @@ final class NodePeers implements NodeService {
                                 node.cluster(),
                                 node.storage(),
                                 workers,
-                                node.timer(),
-                                node.nanoTime(),
+                                node.timing(),
+                                messenger,
+                                node.isUp(),
                                 options.cluster().timeouts(),
                                 options.cluster().streamBytesPerSecond(),
                                 options.settings().freeSpaceMin(),
                                 node.disks(),
                                 node.health(),
-                                node.coldOffload(),
-                                node.pacer(),
+                                opened.compacting().coldOffload(),
+                                pacer,
                                 node.tasks()),
                         node.coordinator().sync(),
                         node.compactions(),
                         node.metadataFiles());
-        node.cluster().addListener(parts.add("streaming", streaming));
+        node.cluster().addListener(parts.add(JOBS, "streaming", streaming));
         movements = streaming.movements();
         return streaming.movements();
     }
@@ -191,9 +209,9 @@ final class NodePeers implements NodeService {
                             security,
                             opened.threads().requests().budget(),
                             options.settings().freeSpaceMin());
-            parts.add("streams", streams);
-            parts.add("replica request handlers", ports.loops()::await);
-            parts.add("messages", others);
+            parts.add(INBOUND, "streams", streams);
+            parts.add(INBOUND, "replica request handlers", ports.loops()::await);
+            parts.add(MESSAGING, "messages", others);
             InternodeTls tls =
                     ports.tls()
                             .internode(
@@ -218,6 +236,18 @@ final class NodePeers implements NodeService {
         return new PeerTableSource(this::internode, opened.agreed().service()::state).tables();
     }
 
+    @Override
+    public void collect(MetricSnapshot out) {
+        Transfers transfers = transfers();
+        if (transfers != null) {
+            new StreamingSource(transfers).collect(out);
+        }
+    }
+
+    Messenger messenger() {
+        return messenger;
+    }
+
     @Nullable NodeInternode internode() {
         return internode;
     }
@@ -236,8 +266,16 @@ final class NodePeers implements NodeService {
         return others != null && others.isUp(other);
     }
 
-    long epochOf(Endpoint other) {
+    private boolean isMember(Endpoint other) {
         NodeInternode others = internode;
-        return others == null ? 0 : others.epochOf(other);
+        return others != null && others.isMember(other);
+    }
+
+    /// [NodeInternode] ends the thread earlier, if the storage port was opened.
+    @Override
+    public void close() {
+        if (!gossipThread.isShutdown()) {
+            gossipThread.shutdown();
+        }
     }
 }

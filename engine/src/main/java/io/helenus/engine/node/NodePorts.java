@@ -1,5 +1,8 @@
 package io.helenus.engine.node;
 
+import static io.helenus.engine.node.service.ShutdownPhase.RESOURCES;
+
+import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.monitoring.NodeMonitoring;
 import io.helenus.engine.node.options.NodeOptions;
@@ -30,6 +33,7 @@ final class NodePorts {
         monitoring = new NodeMonitoring(options);
         tls =
                 parts.add(
+                        RESOURCES,
                         "TLS",
                         new NodeTls(
                                 options.settings().clientTls(),
@@ -50,7 +54,11 @@ final class NodePorts {
     }
 
     /// Creates the native protocol server, if the node is to have one. It does not listen yet.
-    void createClients(OpenedNode opened, NodeAccess access, RequestHandler requests) {
+    void createClients(
+            OpenedNode opened,
+            NodeAccess access,
+            RequestHandler requests,
+            ServiceLevelScheduler scheduler) {
         InetSocketAddress address = options.nativeAddress();
         if (address != null) {
             clients =
@@ -61,7 +69,7 @@ final class NodePorts {
                             opened.threads().requests(),
                             access.audited(requests),
                             access.authenticator(),
-                            opened.scheduler(),
+                            scheduler,
                             opened.environment().nanoTime(),
                             address);
         }

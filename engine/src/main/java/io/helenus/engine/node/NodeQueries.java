@@ -10,6 +10,7 @@ import io.helenus.engine.node.tables.NodeCatalog;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.guardrails.Guardrails;
+import io.helenus.engine.query.processor.Preparation;
 import io.helenus.engine.query.processor.QueryProcessor;
 import io.helenus.engine.query.processor.TraceTables;
 import io.helenus.engine.query.processor.TracedRequests;
@@ -50,28 +51,30 @@ final class NodeQueries implements NodeService {
         guardrails =
                 new Guardrails(GuardrailSettings.parse(node.settings().texts()), node.nanoTime());
         sampling = new TraceSampling(node.random());
-        processor =
-                new QueryProcessor(
+        Preparation preparation =
+                new Preparation(
                         node.schemas(),
                         catalog,
+                        opened.prepared(),
+                        node.wallMicros(),
+                        options.settings().get(Setting.PREPARED_STATEMENTS_MAX),
+                        opened.threads().requests().budget().requestBytesMax() / 2);
+        processor =
+                new QueryProcessor(
+                        preparation,
                         access.roles(),
                         restorer,
                         node.coordinator(),
-                        opened.prepared(),
                         new DescribeResult.Cluster(
                                 options.settings().clusterName(),
                                 "Murmur3Partitioner",
                                 options.cluster().snitch(),
                                 local.cluster()::replicasByToken),
-                        opened.timeUuids(),
-                        node.wallMicros(),
-                        options.settings().get(Setting.PREPARED_STATEMENTS_MAX),
-                        opened.threads().requests().budget().requestBytesMax() / 2,
+                        opened.schema().timeUuids(),
                         options.settings().readLimits(),
                         options.settings().batchLimits(),
                         guardrails,
                         node.disks(),
-                        options.addressForNodes(),
                         metrics);
         opened.timestamps().continueIn(processor);
     }
@@ -94,7 +97,7 @@ final class NodeQueries implements NodeService {
         TraceTables tables =
                 new TraceTables(
                         processor,
-                        opened.timeUuids(),
+                        opened.schema().timeUuids(),
                         opened.options().addressForNodes(),
                         node.schemas()::requireTraces,
                         threads.requests().orElse(threads.queuedWrites()),
@@ -102,7 +105,7 @@ final class NodeQueries implements NodeService {
         return new TracedRequests(
                 processor,
                 tables,
-                opened.timeUuids(),
+                opened.schema().timeUuids(),
                 node.nanoTime(),
                 node.wallMicros(),
                 sampling);

@@ -1,8 +1,10 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.storage.metadatalog.MetadataFiles;
-import io.helenus.engine.replication.counter.OwnShards;
-import io.helenus.engine.replication.sync.RepairTopology;
+import static io.helenus.engine.node.service.ShutdownPhase.ARCHIVE;
+import static io.helenus.engine.node.service.ShutdownPhase.COMMIT_LOG;
+import static io.helenus.engine.node.service.ShutdownPhase.STATE_FILES;
+import static io.helenus.engine.node.service.ShutdownPhase.STORAGE;
+
 import io.helenus.commitlog.CommitLog;
 import io.helenus.commitlog.CommitLogEnvironment;
 import io.helenus.commitlog.LogAgent;
@@ -10,6 +12,7 @@ import io.helenus.commitlog.LogAgentRunner;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.ReplayReport;
 import io.helenus.engine.backup.archive.ArchiveDirectory;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.node.backup.NodeArchive;
@@ -17,28 +20,34 @@ import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.node.environment.NodeLocation;
 import io.helenus.engine.node.log.ReplayLog;
+import io.helenus.engine.node.log.StorageLog;
 import io.helenus.engine.node.options.NodeOptions;
+import io.helenus.engine.node.service.FailureGuard;
 import io.helenus.engine.node.service.NodeParts;
 import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.replication.counter.OwnShards;
+import io.helenus.engine.replication.sync.RepairTopology;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.StorageEnvironment;
-import io.helenus.engine.storage.StorageListener;
 import io.helenus.engine.storage.StorageOptions;
 import io.helenus.engine.storage.files.DiskReadLimiter;
+import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.cache.BlockCache;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens the storage engine and the commit log with its two threads. The tables are opened between [#open] and
+/// Opens the storage engine, its failure guard, the commit log and the archive. The tables are opened before
 /// [#replay]. Used by the thread that starts the node.
 final class NodeStorage {
 
@@ -55,39 +64,39 @@ final class NodeStorage {
     private final NodeEnvironment environment;
     private final NodeThreads threads;
     private final NodeParts parts;
-    private final LongSupplier wallMicros;
+    private final Timing timing;
+    private final FailureGuard guard;
+    private final StorageLog events;
     private final StorageEngine engine;
-
-    private NodeStorage(
-            NodeOptions options,
-            NodeEnvironment environment,
-            NodeThreads threads,
-            NodeParts parts,
-            LongSupplier wallMicros,
-            StorageEngine engine) {
-        this.options = options;
-        this.environment = environment;
-        this.threads = threads;
-        this.parts = parts;
-        this.wallMicros = wallMicros;
-        this.engine = engine;
-    }
+    private volatile @Nullable NodeArchive archive;
 
     /// Without any table yet.
-    static NodeStorage open(
+    NodeStorage(
             NodeOptions options,
             NodeEnvironment environment,
+            Timing timing,
             NodeThreads threads,
-            NodeParts parts,
-            LongSupplier wallMicros,
-            StorageListener events) {
+            NodeParts parts) {
+        this.options = options;
+        this.environment = environment;
+        this.timing = timing;
+        this.threads = threads;
+        this.parts = parts;
+        guard =
+                new FailureGuard(
+                        options.settings(),
+                        options.death(),
+                        List.of(options.dataDirectory(), options.commitLog().directory()),
+                        NioStorageFiles::usable,
+                        threads.storage());
+        events = new StorageLog(guard, timing.nanoTime());
         NodeFiles files = environment.files();
         BlockCache cache = new BlockCache(options.settings().blockCacheBytes());
         StorageFiles inTurns =
                 files.cold() == null // whose layer has the turns below it
                         ? DiskReadLimiter.of(files.storage(), options.settings().concurrentReads())
                         : files.storage();
-        StorageEngine engine =
+        engine =
                 new StorageEngine(
                         new StorageOptions(
                                 options.tablesDirectory(),
@@ -98,45 +107,53 @@ final class NodeStorage {
                         new StorageEnvironment(
                                 inTurns,
                                 environment.nanoTime(),
-                                wallMicros,
+                                timing.wallMicros(),
                                 threads.storage(),
                                 environment.random(),
                                 events),
                         cache);
         engine.setBackingUp(options.settings().get(Setting.INCREMENTAL_BACKUPS));
-        return new NodeStorage(
-                options, environment, threads, parts, wallMicros, parts.add("storage", engine));
+        guard.guard(parts.add(STORAGE, "storage", engine));
     }
 
     StorageEngine engine() {
         return engine;
     }
 
+    FailureGuard guard() {
+        return guard;
+    }
+
+    StorageLog events() {
+        return events;
+    }
+
+    /// Null if the node does not archive.
+    @Nullable NodeArchive archive() {
+        return archive;
+    }
+
     /// Before the schema service listens to the cluster.
-    ///
-    /// @return null if the node does not archive
-    @Nullable NodeArchive openArchive(ClusterMetadata cluster, BackgroundTasks tasks)
-            throws IOException {
+    void openArchive(ClusterMetadata cluster, BackgroundTasks tasks) throws IOException {
         Path directory = options.dataDirectory().resolve(ArchiveDirectory.NAME);
         NodeFiles files = environment.files();
         NodeLocation location = files.location();
         if (location != null && location.settings().archive().retention().isPositive()) {
-            return new NodeArchive(
-                    location,
-                    engine,
-                    cluster,
-                    directory,
-                    NodeThreads.timer(threads.ticks()),
-                    tasks,
-                    environment);
-        }
-        if (files.storage().exists(directory)) {
+            archive =
+                    new NodeArchive(
+                            location,
+                            engine,
+                            cluster,
+                            directory,
+                            timing,
+                            tasks,
+                            environment.executors());
+        } else if (files.storage().exists(directory)) {
             ArchiveDirectory.discard(files.storage(), directory);
         }
-        return null;
     }
 
-    /// Call it before [#replay], so that a shutdown saves the shards after it has closed the commit log.
+    /// Call it before [#replay].
     OwnShards loadCounterShards(NodeMetadata metadata, MetadataFiles files) throws IOException {
         OwnShards shards = new OwnShards(files, environment.random());
         ClusterMetadata cluster = metadata.service();
@@ -146,6 +163,7 @@ final class NodeStorage {
                 metadata.restoreGuard().isRestored()
                         || options.settings().get(Setting.COMMITLOG_IGNORE_REPLAY_ERRORS));
         parts.add(
+                STATE_FILES,
                 "counter shards",
                 () -> {
                     if (!parts.hasFailed()) {
@@ -156,17 +174,17 @@ final class NodeStorage {
     }
 
     /// Opens the commit log and applies what it holds. Takes writes from then on.
-    void replay(@Nullable NodeArchive archive) throws IOException {
-        LongSupplier nanoTime = environment.nanoTime();
+    void replay() throws IOException {
+        MonotonicClock nanoTime = environment.nanoTime();
         CommitLog log =
                 CommitLog.open(
                         options.commitLog().withStartAfter(engine.highestFlushedPosition()),
                         new CommitLogEnvironment(
                                 environment.files().log(),
                                 nanoTime,
-                                wallMicros,
+                                timing.wallMicros(),
                                 engine.logListener()));
-        parts.add("commit log", log);
+        parts.add(COMMIT_LOG, "commit log", log);
         if (archive != null) {
             archive.attach(log);
         }
@@ -187,12 +205,14 @@ final class NodeStorage {
         ReplayReport report = engine.start(log, replay, lanes, threads.readers());
         progress.report(report, engine.replayedMutations());
         if (archive != null) {
-            parts.add("archive", archive).start();
+            parts.add(ARCHIVE, "archive", archive).start();
         }
+        guard.requireSound();
     }
 
     private void run(String part, LogAgent agent, String thread) {
         parts.add(
+                COMMIT_LOG,
                 part,
                 LogAgentRunner.start(agent, environment.nanoTime(), NodeThreads.factory(thread)));
     }

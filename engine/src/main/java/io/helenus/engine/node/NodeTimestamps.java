@@ -3,8 +3,8 @@ package io.helenus.engine.node;
 import io.helenus.engine.query.processor.QueryProcessor;
 import io.helenus.engine.storage.metadatalog.IssuedTimestamps;
 import io.helenus.engine.storage.metadatalog.MetadataFiles;
+import io.helenus.engine.util.clock.WallClock;
 import java.io.IOException;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,14 +15,14 @@ final class NodeTimestamps implements AutoCloseable {
     private static final long MICROS_PER_SECOND = 1_000_000;
 
     private final IssuedTimestamps issued;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
 
-    private NodeTimestamps(IssuedTimestamps issued, LongSupplier wallMicros) {
+    private NodeTimestamps(IssuedTimestamps issued, WallClock wallMicros) {
         this.issued = issued;
         this.wallMicros = wallMicros;
     }
 
-    static NodeTimestamps open(MetadataFiles files, LongSupplier wallMicros) throws IOException {
+    static NodeTimestamps open(MetadataFiles files, WallClock wallMicros) throws IOException {
         return new NodeTimestamps(IssuedTimestamps.open(files), wallMicros);
     }
 

@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.messaging.connection.InternodeTls;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.threads.ExecutorFactory;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.tls.KeyStoreSource;
 import io.helenus.engine.util.tls.PeerVerifier;
 import io.helenus.engine.util.tls.TlsContexts;
@@ -21,7 +22,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ final class NodeTls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
     private static final long POLL_SECONDS = 2;
 
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final ExecutorFactory executors;
     private final List<TlsContexts> enabled;
     private final @Nullable TlsContexts clients;

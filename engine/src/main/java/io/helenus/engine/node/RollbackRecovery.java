@@ -1,37 +1,36 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.cluster.health.Impairment;
-import io.helenus.engine.util.background.BackgroundTask;
-import io.helenus.engine.util.background.Backoff;
-import io.helenus.engine.error.Callbacks;
-import java.util.concurrent.CompletableFuture;
-import io.helenus.gossip.Endpoint;
-import java.util.concurrent.ExecutionException;
 import io.helenus.engine.cluster.gossip.GossipListener;
-import java.io.IOException;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.helenus.engine.cluster.messaging.Messenger;
-import io.helenus.engine.util.background.Next;
+import io.helenus.engine.cluster.health.Impairment;
+import io.helenus.engine.cluster.lineage.RollbackDetector;
+import io.helenus.engine.cluster.metadata.RestoreGuard;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.maintenance.healing.RollbackCatchUp;
+import io.helenus.engine.maintenance.streaming.RowPuller;
+import io.helenus.engine.maintenance.streaming.Transfers;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.node.threads.NodeThreads;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.helenus.engine.replication.counter.OwnShards;
 import io.helenus.engine.replication.replica.RecoveryGate;
-import io.helenus.engine.cluster.metadata.RestoreGuard;
-import io.helenus.engine.maintenance.healing.RollbackCatchUp;
-import io.helenus.engine.cluster.lineage.RollbackDetector;
-import io.helenus.engine.maintenance.streaming.RowPuller;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Supplier;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
+import io.helenus.gossip.Endpoint;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import io.helenus.engine.maintenance.streaming.Transfers;
-import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Wires the detection of a rolled-back data directory to the recovery from it; see [io.helenus.engine.cluster.lineage].
 /// The detector runs on the thread `helenus-lineage`, which a node without peers never starts.
@@ -55,7 +54,6 @@ final class RollbackRecovery implements NodeService, GossipListener {
     private final BackgroundTask task;
     private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
     private volatile @Nullable RollbackCatchUp catchUp;
-    private volatile boolean isConnected;
     private volatile boolean isInCluster;
     private volatile long enteredNanos;
 
@@ -83,7 +81,8 @@ final class RollbackRecovery implements NodeService, GossipListener {
                                 () -> node.storage().logPosition() + node.cluster().epoch()),
                         node.metadataFiles(),
                         node.random(),
-                        new Findings());
+                        new Findings(),
+                        node.messenger());
         task =
                 node.tasks()
                         .define(
@@ -96,10 +95,11 @@ final class RollbackRecovery implements NodeService, GossipListener {
                                         .execute(work))
                         .retryWith(Backoff.ofMillis(200, 5_000))
                         .build(this::runCatchUp);
+        node.messenger().onStart(this::closeGate);
     }
 
-    @Override
-    public void connect(Messenger messenger) {
+    /// Keeps the replica out of quorums until the peers have confirmed its data directory.
+    private void closeGate() {
         node.health().watch(Impairment.ROLLED_BACK, () -> catchUp != null);
         if (detector.isRolledBack()) {
             beginCatchUp();
@@ -107,8 +107,6 @@ final class RollbackRecovery implements NodeService, GossipListener {
             gate.close((_, _) -> false);
             gate.holdIncrements(!isInCluster);
         }
-        detector.connect(messenger);
-        isConnected = true;
     }
 
     @Override
@@ -123,7 +121,7 @@ final class RollbackRecovery implements NodeService, GossipListener {
         isInCluster = true;
         await(detector.announce(), PEERS_MILLIS);
         gate.holdIncrements(false);
-        if (isConnected) {
+        if (node.messenger().isStarted()) {
             // Not on the owner, which may be waiting for the disk.
             openUnlessRolledBack();
         }
@@ -243,7 +241,7 @@ final class RollbackRecovery implements NodeService, GossipListener {
     @Override
     public void close() {
         task.stop();
-        if (isConnected) {
+        if (node.messenger().isStarted()) {
             Callbacks.executeUnlessClosed(owner, detector::flush);
         }
         owner.shutdown();

@@ -8,6 +8,7 @@ import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.maintenance.topology.TopologyChangeDriver;
 import io.helenus.engine.node.options.ClusterOptions;
 import io.helenus.engine.node.threads.PauseTolerantWait;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.DiscoveryOutcome;
 import io.helenus.gossip.exchange.GossipSettings;
@@ -21,7 +22,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -63,7 +63,7 @@ final class SeedDiscovery {
             Supplier<List<Endpoint>> contacts,
             Function<Endpoint, @Nullable String> lastFailure,
             Timer timer,
-            LongSupplier nanoTime) {}
+            MonotonicClock nanoTime) {}
 
     private final Environment environment;
     private final GossipSettings settings;

@@ -1,11 +1,11 @@
 package io.helenus.engine.node;
 
 import io.helenus.engine.storage.files.ResourceShortage;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,10 +16,10 @@ final class ShortageRetry {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final BooleanSupplier isShuttingDown;
 
-    ShortageRetry(LongSupplier nanoTime, BooleanSupplier isShuttingDown) {
+    ShortageRetry(MonotonicClock nanoTime, BooleanSupplier isShuttingDown) {
         this.nanoTime = nanoTime;
         this.isShuttingDown = isShuttingDown;
     }

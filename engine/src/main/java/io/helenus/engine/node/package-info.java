@@ -1,5 +1,5 @@
 /// The wiring of a node: creates its components, injects their clocks, threads, files and randomness, starts them in
-/// order and closes them in reverse. Components take these through their constructors, so that a test can
+/// order and closes them by phase. Components take these through their constructors, so that a test can
 /// replace them; the wiring takes them from `NodeEnvironment`. Called by `Helenus` and the command-line tools.
 ///
 /// To add a feature, see [io.helenus.engine.node.service].
@@ -13,6 +13,8 @@
 /// | `DataDirectory`, `DirectoryParts` | the directory lock and the startup consistency check |
 /// | `NodeStorage`, `NodeCompaction`, `StoredTables`, `ShortageRetry` | storage, compaction and the life cycle of tables |
 /// | `NodeMetadata`, `NodeReplicas` | the metadata log, the node's identity, and replica placement |
+/// | `NodeSchema` | the schema service and user-defined functions |
+/// | `NodeReplication` | the coordinator, and the `NodeContext` around it |
 /// | `NodePeers`, `NodeInternode`, `NodeGossip`, `SeedDiscovery` | internode messaging, gossip, and finding the cluster |
 /// | `NodeHints`, `NodeStreams` | hinted handoff, and incoming SSTable streams |
 /// | `NodeQueries`, `NodeAccess` | the query layer; roles, logins and the audit log |

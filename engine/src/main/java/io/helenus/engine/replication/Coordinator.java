@@ -1,9 +1,7 @@
 package io.helenus.engine.replication;
 
-import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.commitlog.CommitLogException;
 import io.helenus.engine.cluster.clock.ClockGuard;
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
@@ -22,6 +20,7 @@ import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.ReadExecutor;
 import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.replica.PartitionLocks;
+import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.WriteType;
@@ -38,6 +37,7 @@ import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
 import io.helenus.engine.storage.incarnation.EndedIncarnationException;
 import io.helenus.engine.storage.write.StorageFullException;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
@@ -45,7 +45,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The entry point from requests to data: routes each read and write to its protocol, and turns failures into client
@@ -59,11 +58,6 @@ public final class Coordinator {
         this.storage = storage;
         this.environment = environment;
         parts = new CoordinatorComponents(storage, environment, this);
-    }
-
-    /// Starts to exchange requests with other nodes; before the messenger is started.
-    public void connect(Messenger messenger) {
-        parts.connect(messenger);
     }
 
     /// Finishes the logged batches and transactions that their coordinators have left. To be called every second or so;
@@ -260,7 +254,7 @@ public final class Coordinator {
     ///
     /// @return false, as the write is not done
     private boolean pending(List<KeyspaceReplicas> keyspaces, WriteCompletion end) {
-        LongSupplier nanoTime = environment.nanoTime();
+        MonotonicClock nanoTime = environment.nanoTime();
         long deadline = nanoTime.getAsLong() + environment.timeouts().write().toNanos();
         WriteCompletion _ =
                 end.expiresWhen(

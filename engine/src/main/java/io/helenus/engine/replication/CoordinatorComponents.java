@@ -1,6 +1,5 @@
 package io.helenus.engine.replication;
 
-import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.engine.cluster.clock.ClockProbe;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
@@ -22,6 +21,7 @@ import io.helenus.engine.replication.paxos.RegisterWatchList;
 import io.helenus.engine.replication.ratelimit.PartitionRateLimiter;
 import io.helenus.engine.replication.replica.CounterClock;
 import io.helenus.engine.replication.replica.PartitionLocks;
+import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.engine.replication.replica.ReplicaAdmission;
 import io.helenus.engine.replication.replica.ReplicaReader;
 import io.helenus.engine.replication.replica.ReplicaServer;
@@ -38,7 +38,8 @@ import io.helenus.engine.replication.view.update.ViewUpdateSender;
 import io.helenus.engine.replication.write.ReplayWriter;
 import io.helenus.engine.replication.write.ReplicatedWrites;
 import io.helenus.engine.storage.StorageEngine;
-import java.util.function.LongSupplier;
+import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.clock.WallClock;
 import java.util.random.RandomGenerator;
 
 /// Creates and connects the replication protocols that a [Coordinator] routes requests to. The order of creation fixes
@@ -69,7 +70,6 @@ final class CoordinatorComponents {
     private final CoordinatorEnvironment environment;
     private final ReplicaReader reader;
     private final ReplicaAdmission admission;
-    private final ReplicaServer server;
 
     /// @param coordinator performs the reads of counter updates and the writes of siblings; not called before this
     ///     constructor returns
@@ -77,10 +77,11 @@ final class CoordinatorComponents {
             StorageEngine storage, CoordinatorEnvironment environment, Coordinator coordinator) {
         this.storage = storage;
         this.environment = environment;
-        LongSupplier nanoTime = environment.nanoTime();
-        LongSupplier wallMicros = environment.wallMicros();
+        MonotonicClock nanoTime = environment.nanoTime();
+        WallClock wallMicros = environment.wallMicros();
         RandomGenerator random = environment.random();
         ClusterReplicas replicas = environment.replicas();
+        Messenger messenger = environment.messenger();
         long writeNanos = environment.timeouts().write().toNanos();
 
         // This node as a replica.
@@ -91,7 +92,9 @@ final class CoordinatorComponents {
         environment.clock().track(counterClock);
         barrier = new DurabilityBarrier(storage, environment);
         counters = newCounterLeader(coordinator);
-        rateLimiter = new PartitionRateLimiter(replicas::others, nanoTime, environment.timer());
+        rateLimiter =
+                new PartitionRateLimiter(
+                        replicas::others, nanoTime, environment.timer(), messenger);
         recoveryGate = new RecoveryGate(environment.timer(), nanoTime);
         reader = new ReplicaReader(storage, environment.readers(), recoveryGate);
         baseTables = new BaseTableWriter(storage, environment);
@@ -136,7 +139,21 @@ final class CoordinatorComponents {
         transactions = new Transactions(storage, environment, paxos);
         changeReader =
                 new ChangeReader(storage, calls, changeOrder, environment.readers(), recoveryGate);
-        server = newServer(acceptor);
+
+        newServer(acceptor).register(messenger);
+        messenger.onStart(this::startPeerExchanges);
+    }
+
+    /// Starts to share quotas and to compare clocks with the other nodes.
+    private void startPeerExchanges() {
+        var peers = environment.replicas().peers();
+        environment.scheduler().connect(environment.messenger(), peers::live);
+        ClockProbe.start(
+                environment.clock(),
+                peers,
+                environment.epochs()::whenAt,
+                environment.messenger(),
+                environment.timer());
     }
 
     private CounterLeader newCounterLeader(Coordinator coordinator) {
@@ -162,7 +179,8 @@ final class CoordinatorComponents {
                 failures,
                 environment.wallMicros(),
                 new SpeculativeRetryTimer(environment.nanoTime(), environment.timer()),
-                environment.random());
+                environment.random(),
+                environment.messenger());
     }
 
     private PaxosAcceptor newAcceptor() {
@@ -205,22 +223,5 @@ final class CoordinatorComponents {
                 environment.missed(),
                 environment.epochs(),
                 environment.nanoTime());
-    }
-
-    /// Registers the verbs of all protocols, and starts to compare clocks with the other nodes.
-    void connect(Messenger messenger) {
-        ClusterReplicas replicas = environment.replicas();
-        environment.scheduler().connect(messenger, replicas.peers()::live);
-        server.register(messenger);
-        calls.connect(messenger);
-        barrier.connect(messenger);
-        changeOrder.connect(messenger);
-        rateLimiter.connect(messenger);
-        ClockProbe.start(
-                environment.clock(),
-                replicas.peers(),
-                environment.epochs()::whenAt,
-                messenger,
-                environment.timer());
     }
 }

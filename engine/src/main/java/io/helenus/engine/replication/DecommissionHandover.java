@@ -7,10 +7,10 @@ import io.helenus.engine.replication.hints.Hints;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.sync.DurabilityBarrier;
 import io.helenus.engine.replication.sync.ReplicaSyncException;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +27,7 @@ final class DecommissionHandover {
     private final ReplicaClient calls;
     private final DurabilityBarrier barrier;
     private final Timer timer;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private long writesEndNanos; // of the timer's thread, as the next
     private long complainNanos;
@@ -38,7 +38,7 @@ final class DecommissionHandover {
             ReplicaClient calls,
             DurabilityBarrier barrier,
             Timer timer,
-            LongSupplier nanoTime) {
+            MonotonicClock nanoTime) {
         this.batchlog = batchlog;
         this.hints = hints;
         this.calls = calls;

@@ -1,20 +1,20 @@
 package io.helenus.engine.storage;
 
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.clock.WallClock;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// The injected dependencies of a node's storage.
 ///
 /// @param nanoClock monotonic nanoseconds
-/// @param wallMicros microseconds since 1970
 /// @param executor runs flushes and deletions, which do I/O; never the event loops
 public record StorageEnvironment(
         StorageFiles files,
-        LongSupplier nanoClock,
-        LongSupplier wallMicros,
+        MonotonicClock nanoClock,
+        WallClock wallMicros,
         Executor executor,
         RandomGenerator random,
         StorageListener listener) {

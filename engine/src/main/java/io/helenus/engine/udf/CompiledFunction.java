@@ -10,11 +10,11 @@ import io.helenus.engine.udf.types.CompactCopy;
 import io.helenus.engine.udf.types.FunctionBody;
 import io.helenus.engine.udf.types.JavaCodec;
 import io.helenus.engine.udf.types.UDFContext;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.model.ByteWriter;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,14 +41,14 @@ public final class CompiledFunction {
 
     private final FunctionLimits limits;
     private final MemoryPool pool;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final MethodHandle method; // (Object[])Object
 
     CompiledFunction(
             FunctionSchema schema,
             FunctionLimits limits,
             MemoryPool pool,
-            LongSupplier nanoTime,
+            MonotonicClock nanoTime,
             Class<?> type,
             UDFContext context) {
         this.schema = schema;

@@ -8,9 +8,9 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.udf.guard.MemoryPool;
 import io.helenus.engine.udf.types.UDFContext;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Compiles functions from their definitions, each on first use. One instance for each node; called on any thread that
@@ -37,13 +37,13 @@ public final class FunctionRuntime {
     }
 
     private final FunctionLimits limits;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final MemoryPool pool;
     private final Object lock = new Object();
     private volatile @Nullable Holder holder;
 
     /// @param nanoTime the clock that calls are measured with
-    public FunctionRuntime(FunctionLimits limits, LongSupplier nanoTime) {
+    public FunctionRuntime(FunctionLimits limits, MonotonicClock nanoTime) {
         this.limits = limits;
         this.nanoTime = nanoTime;
         pool = new MemoryPool(limits.bytesOfAll());

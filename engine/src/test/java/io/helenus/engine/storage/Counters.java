@@ -2,6 +2,9 @@ package io.helenus.engine.storage;
 
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.placement.ClusterEpochs;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
@@ -20,6 +23,8 @@ import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.storage.read.RowResult;
 import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.clock.WallClock;
+import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
@@ -30,7 +35,6 @@ import java.net.InetSocketAddress;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -169,17 +173,18 @@ final class Counters {
     static CoordinatorEnvironment alone(
             InetSocketAddress self,
             UUID hostId,
-            LongSupplier wallMicros,
+            WallClock wallMicros,
             RandomGenerator random,
             Executor executor) {
+        Timer never = (_, _) -> {};
+        Timing timing = new Timing(() -> 1_000 * wallMicros.getAsLong(), wallMicros, never, random);
         return new CoordinatorEnvironment(
                 self,
                 hostId,
                 (_, _) -> hostId.getMostSignificantBits(),
                 ClockGuard.trusting(wallMicros),
-                () -> 1_000 * wallMicros.getAsLong(),
-                (_, _) -> {}, // nothing times out
-                random,
+                timing,
+                new Messenger(Endpoint.of(self), timing, () -> 0, _ -> false),
                 new ClusterReplicas(hostId, new Location("dc1", "rack1"), () -> null),
                 _ -> null,
                 ClusterEpochs.NONE,

@@ -11,6 +11,7 @@ import io.helenus.commitlog.SyncMode;
 import io.helenus.commitlog.files.LogFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.model.ByteWriter;
@@ -26,7 +27,6 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Storage of one node, in one thread: what goes to the executor runs when the test says so, and the
@@ -42,7 +42,7 @@ public final class TestNode implements AutoCloseable {
     final AtomicLong nanos = new AtomicLong();
     final Queue<Runnable> executor = new ArrayDeque<>();
     final List<String> events = new ArrayList<>();
-    LongSupplier wallMicros = () -> 1_000_000 + nanos.get() / 1000;
+    WallClock wallMicros = () -> 1_000_000 + nanos.get() / 1000;
     long memtableBytesMax = 64 << 20;
     long cacheBytes = 1 << 20;
     SyncMode syncMode = SyncMode.PERIODIC;

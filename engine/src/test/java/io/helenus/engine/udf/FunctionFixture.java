@@ -7,12 +7,12 @@ import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.udf.types.JavaCodec;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Compiles and calls functions of one argument, `x`, without a node.
@@ -25,7 +25,7 @@ final class FunctionFixture {
     private final FunctionRuntime runtime;
 
     /// @param failMillis how long a call may take
-    FunctionFixture(LongSupplier nanoTime, long failMillis) {
+    FunctionFixture(MonotonicClock nanoTime, long failMillis) {
         Duration fail = Duration.ofMillis(failMillis);
         runtime =
                 new FunctionRuntime(

@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.messaging.connection.Hello;
 import io.helenus.engine.cluster.messaging.connection.HostDirectory;
@@ -78,14 +79,12 @@ public final class MessageCost {
         server.listen(self.socketAddress());
         Messenger messenger =
                 new Messenger(
-                        transport,
-                        System::nanoTime,
-                        this::later,
+                        transport.self(),
+                        new Timing(System::nanoTime, () -> 0, this::later, new SplittableRandom(2)),
                         () -> 1,
-                        _ -> true,
-                        new SplittableRandom(2));
+                        _ -> true);
         messenger.register(Verb.WRITE, (from, message) -> messenger.respond(from, message, ANSWER));
-        messenger.start();
+        messenger.start(transport);
         return messenger;
     }
 

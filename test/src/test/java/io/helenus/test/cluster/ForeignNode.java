@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.gossip.GossipEnvironment;
 import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.messaging.connection.Hello;
 import io.helenus.engine.cluster.messaging.connection.HostDirectory;
 import io.helenus.engine.cluster.messaging.connection.InternodeServer;
@@ -74,14 +75,10 @@ final class ForeignNode implements AutoCloseable {
         server = new InternodeServer(sockets, timer, System::nanoTime);
         server.register(Hello.MESSAGES, options.inboundGreetingsMax(), transport::accept);
         server.listen(self.socketAddress());
-        messenger =
-                new Messenger(
-                        transport,
-                        System::nanoTime,
-                        timer,
-                        () -> 0,
-                        _ -> true,
-                        new SplittableRandom(2));
+        Timing timing =
+                new Timing(
+                        System::nanoTime, () -> START_WALL_MICROS, timer, new SplittableRandom(2));
+        messenger = new Messenger(transport.self(), timing, () -> 0, _ -> true);
         GossipSettings settings = GossipSettings.DEFAULT;
         gossip =
                 new GossipService(
@@ -98,12 +95,10 @@ final class ForeignNode implements AutoCloseable {
                         new GossipEnvironment(
                                 messenger,
                                 owner,
-                                timer,
-                                System::nanoTime,
-                                () -> START_WALL_MICROS,
+                                timing,
                                 new GenerationFile(new NioMetadataFiles(directory)),
                                 _ -> {}));
-        messenger.start();
+        messenger.start(transport);
     }
 
     private void later(long delayNanos, Runnable action) {

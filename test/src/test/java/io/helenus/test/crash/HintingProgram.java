@@ -1,5 +1,6 @@
 package io.helenus.test.crash;
 
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.replication.hints.Hints;
 import io.helenus.engine.replication.hints.HintsEnvironment;
 import io.helenus.engine.replication.hints.HintsOptions;
@@ -46,12 +47,13 @@ final class HintingProgram {
                 new HintsEnvironment(
                         new NioStorageFiles(),
                         owner,
-                        (delay, action) -> {
-                            var _ = owner.schedule(action, delay, TimeUnit.NANOSECONDS);
-                        },
-                        System::nanoTime,
-                        () -> TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()),
-                        new Random()),
+                        new Timing(
+                                System::nanoTime,
+                                () -> TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()),
+                                (delay, action) -> {
+                                    var _ = owner.schedule(action, delay, TimeUnit.NANOSECONDS);
+                                },
+                                new Random())),
                 new Hints.Members() {
                     @Override
                     public String datacenter(UUID host) {

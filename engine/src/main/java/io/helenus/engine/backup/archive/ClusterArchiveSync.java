@@ -21,43 +21,43 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Makes all live nodes archive up to the present, so that it can be restored. Any thread; does not block.
 public final class ClusterArchiveSync {
     private static final long TIMEOUT_NANOS = Verb.ARCHIVE_NOW.lifeNanos();
     private static final int UPLOAD_FAILED = 256; // the first failure code that a verb may define
 
-    private record Peers(Messenger messenger, Predicate<Endpoint> isUp) {}
-
     private final Archiver archiver;
     private final ClusterMetadata cluster;
     private final Timer timer;
-    private volatile @Nullable Peers peers;
+    private final Messenger messenger;
+    private final Predicate<Endpoint> isUp;
 
-    public ClusterArchiveSync(Archiver archiver, ClusterMetadata cluster, Timer timer) {
+    public ClusterArchiveSync(
+            Archiver archiver,
+            ClusterMetadata cluster,
+            Timer timer,
+            Messenger messenger,
+            Predicate<Endpoint> isUp) {
         this.archiver = archiver;
         this.cluster = cluster;
         this.timer = timer;
+        this.messenger = messenger;
+        this.isUp = isUp;
+        messenger.register(Verb.ARCHIVE_NOW, this::serve);
     }
 
-    /// Before the messenger is started.
-    public void connect(Messenger messenger, Predicate<Endpoint> isUp) {
-        messenger.register(
-                Verb.ARCHIVE_NOW,
-                (from, request) -> {
-                    Instant moment = Instant.ofEpochMilli(request.payload().duplicate().getLong());
-                    Callbacks.whenComplete(
-                            archiver.archiveNow(moment),
-                            (_, failure) -> {
-                                if (failure == null) {
-                                    messenger.respond(from, request, ByteBuffer.allocate(0));
-                                } else {
-                                    messenger.fail(from, request, UPLOAD_FAILED, reason(failure));
-                                }
-                            });
+    private void serve(Endpoint from, Message request) {
+        Instant moment = Instant.ofEpochMilli(request.payload().duplicate().getLong());
+        Callbacks.whenComplete(
+                archiver.archiveNow(moment),
+                (_, failure) -> {
+                    if (failure == null) {
+                        messenger.respond(from, request, ByteBuffer.allocate(0));
+                    } else {
+                        messenger.fail(from, request, UPLOAD_FAILED, reason(failure));
+                    }
                 });
-        peers = new Peers(messenger, isUp);
     }
 
     /// Never fails, and completes within 30 seconds.
@@ -109,32 +109,30 @@ public final class ClusterArchiveSync {
     }
 
     private CompletableFuture<Optional<String>> request(Endpoint node, Instant moment) {
-        Peers known = peers;
-        if (known == null || !known.isUp().test(node)) {
+        if (!isUp.test(node)) {
             return CompletableFuture.completedFuture(Optional.of("it is down"));
         }
-        if (known.messenger().versionOf(node) < MessagingVersion.V5) {
+        if (messenger.versionOf(node) < MessagingVersion.V5) {
             return CompletableFuture.completedFuture(Optional.of("it runs an earlier release"));
         }
         CompletableFuture<Optional<String>> problem = new CompletableFuture<>();
-        known.messenger()
-                .request(
-                        node,
-                        Verb.ARCHIVE_NOW,
-                        MessagingVersion.V5,
-                        ByteBuffer.allocate(Long.BYTES).putLong(0, moment.toEpochMilli()),
-                        TIMEOUT_NANOS,
-                        new ResponseHandler() {
-                            @Override
-                            public void onResponse(Endpoint from, Message response) {
-                                problem.complete(Optional.empty());
-                            }
+        messenger.request(
+                node,
+                Verb.ARCHIVE_NOW,
+                MessagingVersion.V5,
+                ByteBuffer.allocate(Long.BYTES).putLong(0, moment.toEpochMilli()),
+                TIMEOUT_NANOS,
+                new ResponseHandler() {
+                    @Override
+                    public void onResponse(Endpoint from, Message response) {
+                        problem.complete(Optional.empty());
+                    }
 
-                            @Override
-                            public void onFailure(Endpoint from, RequestFailure failure) {
-                                problem.complete(Optional.of(failure.text()));
-                            }
-                        });
+                    @Override
+                    public void onFailure(Endpoint from, RequestFailure failure) {
+                        problem.complete(Optional.of(failure.text()));
+                    }
+                });
         return problem;
     }
 

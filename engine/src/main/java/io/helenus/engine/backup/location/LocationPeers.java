@@ -54,7 +54,7 @@ public final class LocationPeers implements PeerKeys.Peers {
         cluster = metadata;
     }
 
-    /// Before the messenger is started.
+    /// Called when the messenger starts. The object store is in use before the messenger exists.
     ///
     /// @param executor unwraps keys
     public void connect(Messenger messenger, Predicate<Endpoint> isUp, Executor executor) {

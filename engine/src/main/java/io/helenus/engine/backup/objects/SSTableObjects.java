@@ -4,6 +4,7 @@ import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.objectstore.ObjectInfo;
 import io.helenus.engine.storage.objectstore.ObjectNotFoundException;
 import io.helenus.engine.storage.objectstore.ObjectStore;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -39,7 +39,7 @@ public final class SSTableObjects {
 
     /// @param ids unique among all users of the location
     public SSTableObjects(
-            ObjectStore store, LongSupplier nanoTime, Sleeper sleeper, Supplier<UUID> ids) {
+            ObjectStore store, MonotonicClock nanoTime, Sleeper sleeper, Supplier<UUID> ids) {
         this.store = store;
         this.ids = ids;
         sweeps = new Sweeps(store, nanoTime, sleeper);

@@ -3,16 +3,16 @@ package io.helenus.engine.backup.objects;
 import io.helenus.engine.storage.objectstore.ObjectInfo;
 import io.helenus.engine.storage.objectstore.ObjectNotFoundException;
 import io.helenus.engine.storage.objectstore.ObjectStore;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The sweeps that garbage collectors have announced; the package describes the protocol.
-record Sweeps(ObjectStore store, LongSupplier nanoTime, Sleeper sleeper) {
+record Sweeps(ObjectStore store, MonotonicClock nanoTime, Sleeper sleeper) {
     static final String PREFIX = "sweeps/";
 
     /// How long after announcing a sweep its collector may start a deletion.

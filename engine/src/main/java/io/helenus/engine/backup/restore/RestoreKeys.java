@@ -14,7 +14,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// The master keys that a request has supplied for a running restore. They exist only in memory, so each node that has
 /// them sends them to the nodes that still have rows to write. Any thread; nothing blocks.
@@ -23,16 +22,13 @@ final class RestoreKeys {
 
     private final Predicate<UUID> isNeeded;
     private final Map<UUID, List<byte[]>> byTable = new ConcurrentHashMap<>();
-    private volatile @Nullable Messenger messenger;
+    private final Messenger messenger;
 
     /// @param isNeeded whether a table's restore is running and was given keys
-    RestoreKeys(Predicate<UUID> isNeeded) {
+    RestoreKeys(Predicate<UUID> isNeeded, Messenger messenger) {
         this.isNeeded = isNeeded;
-    }
-
-    void connect(Messenger connected) {
-        connected.register(Verb.RESTORE_KEYS, (_, message) -> receive(message.payload()));
-        messenger = connected;
+        this.messenger = messenger;
+        messenger.register(Verb.RESTORE_KEYS, (_, message) -> receive(message.payload()));
     }
 
     private void receive(ByteBuffer payload) {
@@ -74,9 +70,8 @@ final class RestoreKeys {
 
     /// The messages are one-way, so the caller repeats this.
     void send(UUID table, List<ClusterNode> nodes) {
-        Messenger connected = messenger;
         List<byte[]> keys = of(table);
-        if (connected == null || keys.isEmpty()) {
+        if (keys.isEmpty()) {
             return;
         }
         ByteWriter payload = new ByteWriter();
@@ -84,7 +79,7 @@ final class RestoreKeys {
         payload.writeLong(table.getLeastSignificantBits());
         keys.forEach(payload::writeBytes);
         for (ClusterNode node : nodes) {
-            connected.send(
+            messenger.send(
                     node.endpoint(),
                     Verb.RESTORE_KEYS,
                     MessagingVersion.V7,

@@ -3,7 +3,6 @@ package io.helenus.engine.backup.restore;
 import com.github.davidmoten.aws.lw.client.Client;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.maintenance.streaming.RangeSet;
@@ -74,7 +73,9 @@ public final class RestoreService implements TableRestorer {
     public RestoreService(RestoreEnvironment environment, StorageEngine storage) {
         this.environment = environment;
         waiter = new Waiter(environment::nanoTime);
-        keys = new RestoreKeys(this::needsKeys);
+        keys =
+                new RestoreKeys(
+                        this::needsKeys, environment.coordinator().environment().messenger());
         MissedRestores missed = new MissedRestores(environment.self(), storage);
         environment.schemas().addListener(missed);
         missed.markAll(environment.schemas().current());
@@ -85,11 +86,6 @@ public final class RestoreService implements TableRestorer {
                         .runOn(environment.threads())
                         .retryWith(Backoff.fixed(SUPERVISION_NANOS))
                         .build(this::supervise);
-    }
-
-    /// Before the messenger is started.
-    public void connect(Messenger messenger) {
-        keys.connect(messenger);
     }
 
     /// Resumes this node's restores, and blocks to delete their old downloads. To be called once, when the node can reach

@@ -2,21 +2,21 @@ package io.helenus.engine.backup.restore;
 
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Blocks the thread of a statement or job until a deadline at most. After [#stop], which any thread may call, every
 /// wait throws a [CancellationException]. An interrupt would do the same, but also close the files that the thread uses.
 final class Waiter {
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private boolean isStopped; // guarded by this
 
-    Waiter(LongSupplier nanoTime) {
+    Waiter(MonotonicClock nanoTime) {
         this.nanoTime = nanoTime;
     }
 

@@ -2,10 +2,11 @@ package io.helenus.engine.cluster.clock;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.clock.WallClock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +26,8 @@ public final class ClockGuard {
     private static final long NONE = Long.MIN_VALUE;
     private static final long MICROS_PER_SECOND = 1_000_000;
 
-    private final LongSupplier systemMicros;
-    private final LongSupplier nanoTime;
+    private final WallClock systemMicros;
+    private final MonotonicClock nanoTime;
     private final boolean isEnabled;
     private final List<IssuedTimes> issued = new CopyOnWriteArrayList<>();
     private volatile long reference = NONE;
@@ -36,7 +37,7 @@ public final class ClockGuard {
     private boolean wasSkewed; // at the last measurement; guarded by this, as the next
     private long confirmedMicros; // the latest time on which the cluster has agreed
 
-    private ClockGuard(LongSupplier systemMicros, LongSupplier nanoTime, boolean isEnabled) {
+    private ClockGuard(WallClock systemMicros, MonotonicClock nanoTime, boolean isEnabled) {
         this.systemMicros = systemMicros;
         this.nanoTime = nanoTime;
         this.isEnabled = isEnabled;
@@ -44,13 +45,12 @@ public final class ClockGuard {
     }
 
     /// @param systemMicros microseconds since 1970
-    /// @param nanoTime monotonic
-    public static ClockGuard of(LongSupplier systemMicros, LongSupplier nanoTime) {
+    public static ClockGuard of(WallClock systemMicros, MonotonicClock nanoTime) {
         return new ClockGuard(systemMicros, nanoTime, true);
     }
 
     /// For a clock that is right by definition, such as a test clock.
-    public static ClockGuard trusting(LongSupplier micros) {
+    public static ClockGuard trusting(WallClock micros) {
         return new ClockGuard(micros, () -> 0, false);
     }
 

@@ -1,21 +1,22 @@
 package io.helenus.engine.cluster.clock;
 
+import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.clock.WallClock;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /// Warns when the system clock steps back, which affects write timestamps and TTLs. Used only by the ticking thread.
 public final class ClockWatch {
     private static final double MICROS = TimeUnit.SECONDS.toMicros(1);
 
-    private final LongSupplier wallMicros;
-    private final LongSupplier nanoTime;
+    private final WallClock wallMicros;
+    private final MonotonicClock nanoTime;
     private final Consumer<String> warnings;
     private long lastMicros;
     private long lastNanos;
 
-    public ClockWatch(LongSupplier wallMicros, LongSupplier nanoTime, Consumer<String> warnings) {
+    public ClockWatch(WallClock wallMicros, MonotonicClock nanoTime, Consumer<String> warnings) {
         this.warnings = warnings;
         this.wallMicros = wallMicros;
         this.nanoTime = nanoTime;

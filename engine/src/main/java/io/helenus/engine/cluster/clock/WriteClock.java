@@ -1,15 +1,15 @@
 package io.helenus.engine.cluster.clock;
 
+import io.helenus.engine.util.clock.WallClock;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 
 /// Generates timestamps for writes that have no client timestamp: microseconds since 1970, strictly increasing. Any
 /// thread.
 public final class WriteClock implements IssuedTimes {
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final AtomicLong newest = new AtomicLong();
 
-    public WriteClock(LongSupplier wallMicros) {
+    public WriteClock(WallClock wallMicros) {
         this.wallMicros = wallMicros;
     }
 

@@ -1,8 +1,8 @@
 package io.helenus.engine.cluster.fairness;
 
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,13 +26,13 @@ final class LoopScheduler {
     private final FairQueue<Runnable> queue = new FairQueue<>();
     private final Pacer pacer;
     private final Timer timer;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Predicate<ScheduledLevel> mayRun;
     private boolean isSlicePlanned;
     private boolean isRetryPlanned;
     private long now;
 
-    LoopScheduler(Pacer pacer, Timer timer, LongSupplier nanoTime) {
+    LoopScheduler(Pacer pacer, Timer timer, MonotonicClock nanoTime) {
         this.pacer = pacer;
         this.timer = timer;
         this.nanoTime = nanoTime;

@@ -1,8 +1,8 @@
 package io.helenus.engine.cluster.fairness;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// The slot of a read that runs off the event loops. The read holds it while it computes or waits for a disk, and that
@@ -12,13 +12,13 @@ public final class ReadSlot {
 
     private final ReadSlots slots;
     private final ScheduledLevel level;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final long waitNanosMax;
     private boolean isHeld;
     private long grantedNanos;
 
     /// @param waitNanosMax after which the read goes on without a slot, usually to find its deadline passed
-    ReadSlot(ReadSlots slots, ScheduledLevel level, LongSupplier nanoTime, long waitNanosMax) {
+    ReadSlot(ReadSlots slots, ScheduledLevel level, MonotonicClock nanoTime, long waitNanosMax) {
         this.slots = slots;
         this.level = level;
         this.nanoTime = nanoTime;

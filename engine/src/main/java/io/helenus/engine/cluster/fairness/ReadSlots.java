@@ -1,14 +1,14 @@
 package io.helenus.engine.cluster.fairness;
 
 import io.helenus.engine.cluster.messaging.Timer;
-import java.util.function.LongSupplier;
+import io.helenus.engine.util.clock.MonotonicClock;
 
 /// Limits how many reads run off the event loops at a time, and grants free slots in fair order. There are as many
 /// slots as the disks take reads, so this queue, not theirs, decides which level is served. Any thread.
 final class ReadSlots {
     private final Pacer pacer;
     private final Timer timer;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final FairQueue<Waiter> queue = new FairQueue<>(); // guarded by this, as the rest
     private int free;
     private boolean isRetryPlanned;
@@ -21,7 +21,7 @@ final class ReadSlots {
         boolean grant();
     }
 
-    ReadSlots(int slots, Pacer pacer, Timer timer, LongSupplier nanoTime) {
+    ReadSlots(int slots, Pacer pacer, Timer timer, MonotonicClock nanoTime) {
         free = slots;
         this.pacer = pacer;
         this.timer = timer;

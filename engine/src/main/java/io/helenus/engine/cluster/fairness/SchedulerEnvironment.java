@@ -2,8 +2,8 @@ package io.helenus.engine.cluster.fairness;
 
 import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.function.DoubleSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// The dependencies of a [ServiceLevelScheduler].
@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /// @param readSlots how many reads may run off the event loops at a time
 public record SchedulerEnvironment(
         Supplier<RoleCatalog> catalog,
-        LongSupplier nanoTime,
+        MonotonicClock nanoTime,
         Timer timer,
         DoubleSupplier cpuLoad,
         int processors,

@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.metrics.registry.MetricFamily;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import io.helenus.gossip.Endpoint;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ public final class ServiceLevelScheduler {
     }
 
     private final SchedulerEnvironment environment;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Pacer pacer;
     private final ReadSlots slots;
     private final ThreadLocal<LoopScheduler> loops;
@@ -69,7 +69,7 @@ public final class ServiceLevelScheduler {
                 new SchedulerEnvironment(() -> RoleCatalog.EMPTY, () -> 0, unused, () -> 0, 1, 1));
     }
 
-    /// Schedules the requests of other nodes, and shares quotas with them. Call it before the messenger starts.
+    /// Schedules the requests of other nodes, and shares quotas with them. Call it when the messenger starts.
     ///
     /// @param livePeers the other nodes that are up
     public void connect(Messenger messenger, Supplier<List<Endpoint>> livePeers) {

@@ -1,9 +1,8 @@
 package io.helenus.engine.cluster.gossip;
 
 import io.helenus.engine.cluster.messaging.Messenger;
-import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Timing;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 
 /// The dependencies of a [GossipService].
 ///
@@ -12,8 +11,7 @@ import java.util.function.LongSupplier;
 public record GossipEnvironment(
         Messenger messenger,
         Executor owner,
-        Timer timer,
-        LongSupplier nanoTime,
-        LongSupplier wallMicros,
+        Timing timing,
         GenerationFile generations,
-        LocalState local) {}
+        LocalState local)
+        implements Timing.Source {}

@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.health;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -10,11 +11,11 @@ public final class MetadataLag {
 
     private final LongSupplier appliedEpoch;
     private final LongSupplier peerEpoch;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private long behindAtEpoch = -1; // -1 while the node is current
     private long sinceNanos;
 
-    public MetadataLag(LongSupplier appliedEpoch, LongSupplier peerEpoch, LongSupplier nanoTime) {
+    public MetadataLag(LongSupplier appliedEpoch, LongSupplier peerEpoch, MonotonicClock nanoTime) {
         this.appliedEpoch = appliedEpoch;
         this.peerEpoch = peerEpoch;
         this.nanoTime = nanoTime;

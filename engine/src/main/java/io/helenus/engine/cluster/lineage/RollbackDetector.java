@@ -1,41 +1,39 @@
 package io.helenus.engine.cluster.lineage;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.nio.ByteBuffer;
-import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.cluster.ClusterFormatException;
 import io.helenus.engine.cluster.ClusterInput;
-import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterOutput;
 import io.helenus.engine.cluster.ClusterState;
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import io.helenus.gossip.Endpoint;
-import java.util.concurrent.Executor;
 import io.helenus.engine.cluster.FeatureLevel;
-import java.io.IOException;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.function.LongSupplier;
-import java.util.Map;
+import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Messenger;
-import io.helenus.engine.storage.metadatalog.MetadataFiles;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.helenus.engine.cluster.PlaceholderAddress;
-import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
-import java.util.concurrent.TimeUnit;
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
+import io.helenus.gossip.Endpoint;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import io.helenus.engine.cluster.messaging.Verb;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Has peers witness the checkpoints of this node's data directory, witnesses theirs, and detects that the directory is
 /// older than a checkpoint that a peer has seen. Public methods are for any thread; all work runs on the owner.
@@ -85,8 +83,8 @@ public final class RollbackDetector {
     private final long run;
     private final Listener listener;
     private final AtomicInteger queued = new AtomicInteger();
+    private final Messenger messenger;
     private volatile Lineage lineage; // set by the owner
-    private volatile @Nullable Messenger messenger;
     private volatile boolean isAnnouncing;
     private volatile boolean isPeerRolledBack;
 
@@ -99,13 +97,19 @@ public final class RollbackDetector {
 
     /// Reads the file.
     public RollbackDetector(
-            Environment environment, MetadataFiles files, RandomGenerator random, Listener listener)
+            Environment environment,
+            MetadataFiles files,
+            RandomGenerator random,
+            Listener listener,
+            Messenger messenger)
             throws IOException {
         this.environment = environment;
         this.listener = listener;
         file = new StateFile(files, "lineage", 1);
         run = random.nextLong() | 1;
         lineage = file.read(Lineage::read, Lineage.EMPTY);
+        this.messenger = messenger;
+        messenger.register(Verb.LINEAGE, this::receive);
     }
 
     /// Whether a rollback was detected, also by an earlier process, and [#caughtUp] has not followed.
@@ -136,11 +140,6 @@ public final class RollbackDetector {
                 .toList();
     }
 
-    public void connect(Messenger messages) {
-        messages.register(Verb.LINEAGE, (from, request) -> receive(messages, from, request));
-        messenger = messages;
-    }
-
     /// Requests the peers' checkpoints of this node, without changing them. Once, after the messenger has started.
     public void begin() {
         post(() -> exchange(true, 0));
@@ -154,7 +153,7 @@ public final class RollbackDetector {
     public CompletableFuture<Void> announce() {
         boolean isFirst = !isAnnouncing;
         isAnnouncing = true;
-        if (messenger == null || peers().isEmpty()) {
+        if (!messenger.isStarted() || peers().isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
@@ -266,23 +265,22 @@ public final class RollbackDetector {
                 new ClusterOutput().uuid(environment.cluster().hostId()).uuid(peer.hostId());
         byte[] payload = proposed.write(expected.write(out)).bool(isRolledBack()).toBytes();
         witness.isPending = true;
-        Objects.requireNonNull(messenger)
-                .request(
-                        peer.endpoint(),
-                        Verb.LINEAGE,
-                        MessagingVersion.V8,
-                        ByteBuffer.wrap(payload),
-                        TIMEOUT_NANOS,
-                        ResponseHandler.of(
-                                response -> {
-                                    ClusterInput in = copy(response);
-                                    post(() -> onResponse(peer, witness, in));
-                                },
-                                _ ->
-                                        post(() -> {
-                                            witness.isPending = false;
-                                            report();
-                                        })));
+        messenger.request(
+                peer.endpoint(),
+                Verb.LINEAGE,
+                MessagingVersion.V8,
+                ByteBuffer.wrap(payload),
+                TIMEOUT_NANOS,
+                ResponseHandler.of(
+                        response -> {
+                            ClusterInput in = copy(response);
+                            post(() -> onResponse(peer, witness, in));
+                        },
+                        _ ->
+                                post(() -> {
+                                    witness.isPending = false;
+                                    report();
+                                })));
     }
 
     private static ClusterInput copy(Message message) {
@@ -356,9 +354,9 @@ public final class RollbackDetector {
     }
 
     /// On an event loop. The message is released at once, so that a stalled disk does not hold up the urgent lane.
-    private void receive(Messenger messages, Endpoint from, Message request) {
+    private void receive(Endpoint from, Message request) {
         if (queued.get() >= QUEUED_MAX) {
-            messages.reject(from, request);
+            messenger.reject(from, request);
             return;
         }
         queued.incrementAndGet();
@@ -368,9 +366,9 @@ public final class RollbackDetector {
             try {
                 byte[] response =
                         witness(in).write(new ClusterOutput()).bool(isRolledBack()).toBytes();
-                messages.respond(from, request, ByteBuffer.wrap(response));
+                messenger.respond(from, request, ByteBuffer.wrap(response));
             } catch (ClusterFormatException | IOException e) {
-                messages.fail(from, request, FAILED, String.valueOf(e.getMessage()));
+                messenger.fail(from, request, FAILED, String.valueOf(e.getMessage()));
             }
         });
     }

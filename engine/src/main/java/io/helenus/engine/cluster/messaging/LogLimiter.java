@@ -1,19 +1,19 @@
 package io.helenus.engine.cluster.messaging;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /// Rate-limits log lines that remote peers can cause, to one a minute for each key. Any thread.
 public final class LogLimiter {
     private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int KEYS_MAX = 1024;
 
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Map<String, Long> last = new HashMap<>(); // guarded by this
 
-    public LogLimiter(LongSupplier nanoTime) {
+    public LogLimiter(MonotonicClock nanoTime) {
         this.nanoTime = nanoTime;
     }
 

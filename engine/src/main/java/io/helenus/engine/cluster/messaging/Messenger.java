@@ -1,15 +1,16 @@
 package io.helenus.engine.cluster.messaging;
 
 import io.helenus.engine.cluster.messaging.PendingRequests.Pending;
-import io.helenus.engine.util.threads.ThreadStripes;
+import io.helenus.engine.util.Preconditions;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -27,21 +28,24 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
 
     private static final RequestFailure CLOSED =
             new RequestFailure(RequestFailure.Reason.CLOSED, 0, "this node is shutting down");
+    private static final RequestFailure NOT_STARTED =
+            RequestFailure.of(MessageTransport.DropReason.UNREACHABLE, "messaging has not started");
 
     /// @param executor null where messages arrive
     private record Registered(@Nullable Executor executor, MessageHandler handler) {}
 
-    private final MessageTransport transport;
-    private final LongSupplier nanoTime;
+    private record Started(MessageTransport transport, PendingRequests pending) {}
+
+    private final Endpoint self;
+    private final RandomGenerator random;
+    private final MonotonicClock nanoTime;
     private final Timer timer;
     private final LongSupplier epoch;
     private final Predicate<Endpoint> members;
     private final LogLimiter logged;
 
-    /// Each stripe counts in its own part of the 64-bit range.
-    private final AtomicLongArray lastIds = new AtomicLongArray(ThreadStripes.ARRAY_LENGTH);
-
-    private final PendingRequests pending;
+    private final RequestIds ids = new RequestIds();
+    private final List<Runnable> startActions = new CopyOnWriteArrayList<>();
     private final AtomicReferenceArray<@Nullable Registered> handlers =
             new AtomicReferenceArray<>(Verb.values().length);
     private final VerbCounters counters = new VerbCounters();
@@ -50,39 +54,51 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     private final ConcurrentMap<Endpoint, Long> epochs = new ConcurrentHashMap<>();
     private volatile Consumer<Endpoint> nobodyThere = _ -> {};
     private volatile @Nullable MessageScheduler scheduler;
+    private volatile @Nullable Started started;
     private volatile boolean closed;
     private volatile long fenceEpoch;
 
-    /// @param epoch up to which this node has applied the metadata log: every message says it
-    /// @param members whether a node is one of the cluster: only to those messages are passed on
-    /// @param random for the first id, so that answers to an earlier life of this node are told apart
+    /// @param epoch up to which this node has applied the metadata log: every message carries it
+    /// @param members whether a node is in the cluster: messages are forwarded only from and to those
     public Messenger(
-            MessageTransport transport,
-            LongSupplier nanoTime,
-            Timer timer,
-            LongSupplier epoch,
-            Predicate<Endpoint> members,
-            RandomGenerator random) {
-        this.transport = transport;
-        this.nanoTime = nanoTime;
-        this.timer = timer;
+            Endpoint self, Timing timing, LongSupplier epoch, Predicate<Endpoint> members) {
+        this.self = self;
         this.epoch = epoch;
         this.members = members;
+        nanoTime = timing.nanoTime();
+        timer = timing.timer();
+        random = timing.random();
         logged = new LogLimiter(nanoTime);
-        long firstId = random.nextLong();
-        for (int stripe = 0; stripe < ThreadStripes.COUNT; stripe++) {
-            lastIds.set(ThreadStripes.cell(stripe), firstId + Long.reverse(stripe));
-        }
-        pending = new PendingRequests(nanoTime, timer, this::timedOut);
     }
 
-    /// Takes messages from now on. What has no handler then is refused, so register them before.
-    public void start() {
+    /// Defers work that a node without peers does not need. [#start] runs the actions in order, when messages can be sent
+    /// but before the first one is delivered.
+    public void onStart(Runnable action) {
+        startActions.add(action);
+    }
+
+    /// Starts to send and receive; once, after all verbs are registered. Until then, all nodes are unreachable.
+    public void start(MessageTransport transport) {
+        ids.startAt(random.nextLong());
+        started = new Started(transport, new PendingRequests(nanoTime, timer, this::timedOut));
+        startActions.forEach(Runnable::run);
         transport.start(this);
     }
 
+    public boolean isStarted() {
+        return started != null;
+    }
+
+    private Started started() {
+        return Preconditions.present(started, "Internode messaging has not started yet");
+    }
+
+    private PendingRequests pending() {
+        return started().pending;
+    }
+
     public Endpoint self() {
-        return transport.self();
+        return self;
     }
 
     /// Tags and schedules requests by service level from now on.
@@ -102,7 +118,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         RequestFailure exited =
                 new RequestFailure(
                         RequestFailure.Reason.CONNECTION_LOST, 0, endpoint + " has stopped");
-        pending.drain(endpoint::equals, request -> ResponseDispatch.fail(request, exited));
+        pending().drain(endpoint::equals, request -> ResponseDispatch.fail(request, exited));
     }
 
     /// Names the one handler of a verb.
@@ -125,12 +141,15 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     /// The newest [MessagingVersion] that a payload for this peer may be encoded for. Read it once, and
     /// pass the same value to the codec and to the method that sends.
     public int versionOf(Endpoint peer) {
-        return transport.versionOf(peer);
+        if (isStarted()) {
+            return started().transport.versionOf(peer);
+        }
+        return peer.equals(self) ? MessagingVersion.CURRENT : MessagingVersion.OLDEST;
     }
 
-    /// Refuses peers that do not support this [MessagingVersion] from now on.
+    /// Refuses peers that do not support this [MessagingVersion] from now on. Only after [#start].
     public void requireVersion(int oldest) {
-        transport.requireVersion(oldest);
+        started().transport.requireVersion(oldest);
     }
 
     /// Sends a message that expects no answer; it may be lost.
@@ -192,12 +211,10 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
             long timeoutNanos,
             @Nullable Executor executor,
             ResponseHandler handler) {
-        long id = nextIds(1);
+        long id = ids.next(1);
         long deadline = nanoTime.getAsLong() + timeoutNanos;
         int level = currentLevel(verb);
-        pending.add(new Pending(id, deadline, to, verb, executor, inLevel(level, handler)));
-        if (closed) {
-            timer.after(0, () -> failClosed(id)); // not within this call
+        if (!admit(new Pending(id, deadline, to, verb, executor, inLevel(level, handler)))) {
             return;
         }
         post(
@@ -213,6 +230,20 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
                         null,
                         null,
                         level));
+    }
+
+    /// Whether a request may be sent. If not, it fails on the timer, because a handler never runs within a sending call.
+    private boolean admit(Pending request) {
+        if (!isStarted()) {
+            timer.after(0, () -> ResponseDispatch.fail(request, NOT_STARTED));
+            return false;
+        }
+        pending().add(request);
+        if (closed) {
+            timer.after(0, () -> ResponseDispatch.fail(pending().remove(request.id), CLOSED));
+            return false;
+        }
+        return true;
     }
 
     private int currentLevel(Verb verb) {
@@ -252,7 +283,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
             long timeoutNanos,
             ResponseHandler handler) {
         int count = nodes.size();
-        long id = nextIds(count);
+        long id = ids.next(count);
         long deadline = nanoTime.getAsLong() + timeoutNanos;
         int level = currentLevel(verb);
         Message message =
@@ -269,18 +300,11 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
                         level);
         ForwardedRequest request =
                 new ForwardedRequest(nodes, message, inLevel(level, handler), this::post);
+        boolean isAdmitted = true;
         for (int i = 0; i < count; i++) {
-            pending.add(new Pending(id + i, deadline, nodes.get(i), verb, null, request));
+            isAdmitted &= admit(new Pending(id + i, deadline, nodes.get(i), verb, null, request));
         }
-        if (closed) {
-            timer.after(
-                    0,
-                    () -> {
-                        for (int i = 0; i < count; i++) {
-                            failClosed(id + i);
-                        }
-                    });
-        } else {
+        if (isAdmitted) {
             post(nodes.getFirst(), message);
         }
         return request;
@@ -359,10 +383,10 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
                 && message.kind() == Message.Kind.REQUEST
                 && !message.verb().urgent()) {
             failFenced(to, message);
-            return;
+        } else if (isStarted()) {
+            counters.sent(message.verb());
+            started().transport.send(to, message);
         }
-        counters.sent(message.verb());
-        transport.send(to, message);
     }
 
     private void failFenced(Endpoint to, Message request) {
@@ -370,22 +394,12 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         timer.after(0, () -> onDropped(to, request, MessageTransport.DropReason.REFUSED, why));
     }
 
-    /// The first of so many ids in a row, none of which is 0.
-    private long nextIds(int count) {
-        while (true) {
-            long first = lastIds.getAndAdd(ThreadStripes.cell(), count) + 1;
-            if (first > 0 || first + count <= 0) {
-                return first;
-            }
-        }
-    }
-
     @Override
     public void onMessage(Endpoint sender, Message message, Runnable done) {
         counters.received(message.verb());
         if (message.kind().isAnswer()) {
             heard(sender, message.epoch());
-            ResponseDispatch.respond(pending.remove(message.id(), sender), sender, message, done);
+            ResponseDispatch.respond(pending().remove(message.id(), sender), sender, message, done);
             return;
         }
         Endpoint from = sender;
@@ -519,7 +533,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         if (message.kind() != Message.Kind.REQUEST || message.route() instanceof Route.PassedOn) {
             return; // nobody here waits for an answer
         }
-        ResponseDispatch.fail(pending.remove(message.id(), to), RequestFailure.of(reason, text));
+        ResponseDispatch.fail(pending().remove(message.id(), to), RequestFailure.of(reason, text));
     }
 
     /// Else the node that has asked would wait for its time-out, and never learn why.
@@ -552,7 +566,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
 
     /// Requests that wait for an answer.
     public int pendingCount() {
-        return pending.count();
+        return isStarted() ? pending().count() : 0;
     }
 
     /// Requests that got no answer in time.
@@ -569,10 +583,8 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     @Override
     public void close() {
         closed = true;
-        pending.drain(request -> ResponseDispatch.fail(request, CLOSED));
-    }
-
-    private void failClosed(long id) {
-        ResponseDispatch.fail(pending.remove(id), CLOSED);
+        if (isStarted()) {
+            pending().drain(request -> ResponseDispatch.fail(request, CLOSED));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.messaging;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.gossip.Endpoint;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,7 +9,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ final class PendingRequests {
 
     /// One request.
     static final class Pending {
-        private final long id;
+        final long id;
         private final long deadlineNanos;
         final Endpoint to;
         final Verb verb;
@@ -65,7 +65,7 @@ final class PendingRequests {
         }
     }
 
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Timer timer;
     private final Consumer<Pending> timedOut;
     private final long originNanos; // ticks count from here
@@ -75,7 +75,7 @@ final class PendingRequests {
 
     /// @param timedOut gets each request whose time is over, which is none any more; earlier deadlines
     ///     first
-    PendingRequests(LongSupplier nanoTime, Timer timer, Consumer<Pending> timedOut) {
+    PendingRequests(MonotonicClock nanoTime, Timer timer, Consumer<Pending> timedOut) {
         this.nanoTime = nanoTime;
         this.timer = timer;
         this.timedOut = timedOut;

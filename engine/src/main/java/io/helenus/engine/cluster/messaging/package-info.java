@@ -6,7 +6,10 @@
 /// In a real node the transport is [io.helenus.engine.cluster.messaging.connection.NettyTransport]. The cluster simulation runs
 /// it over simulated sockets; the metadata simulation substitutes its own transport.
 ///
-/// To add a verb, add a `Verb` constant with an unused number, and register its handler before the node listens.
+/// To add a verb, add a `Verb` constant with an unused number, and register its handler in the constructor of its service.
+///
+/// A node creates its messenger before its services, and starts it with a transport only when it has a peer. Until then
+/// nothing is delivered, requests fail as unreachable, and one-way messages are dropped.
 ///
 /// # Versions
 ///

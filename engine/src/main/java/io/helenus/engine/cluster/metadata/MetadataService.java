@@ -211,7 +211,7 @@ public final class MetadataService implements ClusterMetadata {
         return result;
     }
 
-    /// Talks to other nodes from now on. Once, before the messenger is started.
+    /// Talks to other nodes from now on. Once, when the messenger starts.
     ///
     /// @param isUp whether it is worth waiting for a node
     public void connect(Messenger messenger, Predicate<Endpoint> isUp) {

@@ -2,7 +2,6 @@ package io.helenus.engine.maintenance.activation;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.placement.ReplicaNode;
@@ -44,7 +43,13 @@ public final class ActivationService {
         this.coordinator = coordinator;
         Timer timer = coordinator.environment().timer();
         throttle = new Throttle(0, coordinator.environment().nanoTime(), timer::sleep);
-        drain = new WriteDrain(cluster, coordinator.batchlog(), hints, timer);
+        drain =
+                new WriteDrain(
+                        cluster,
+                        coordinator.batchlog(),
+                        hints,
+                        timer,
+                        coordinator.environment().messenger());
         BackgroundTasks tasks = coordinator.environment().tasks();
         task =
                 tasks.define("transaction_activation", "Enabling transactions on existing tables")
@@ -55,12 +60,9 @@ public final class ActivationService {
                         .build(this::activateAll);
     }
 
-    /// Before the messenger is started.
-    ///
-    /// @param streamThrottle the node's stream throughput, which the repair shares with streaming
-    public void connect(Messenger messenger, Throttle streamThrottle) {
+    /// Makes the repairs of an activation share the node's stream throughput.
+    public void throttleWith(Throttle streamThrottle) {
         throttle = streamThrottle;
-        drain.connect(messenger);
     }
 
     /// Follows the cluster metadata from now on.

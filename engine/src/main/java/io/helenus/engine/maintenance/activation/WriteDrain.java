@@ -13,7 +13,6 @@ import io.helenus.engine.replication.batchlog.Batchlog;
 import io.helenus.engine.replication.hints.Hints;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -34,26 +33,28 @@ final class WriteDrain {
     private final Batchlog batchlog;
     private final Hints hints;
     private final Timer timer;
-    private volatile @Nullable Messenger messenger;
+    private final Messenger messenger;
 
-    WriteDrain(ClusterMetadata cluster, Batchlog batchlog, Hints hints, Timer timer) {
+    WriteDrain(
+            ClusterMetadata cluster,
+            Batchlog batchlog,
+            Hints hints,
+            Timer timer,
+            Messenger messenger) {
         this.cluster = cluster;
         this.batchlog = batchlog;
         this.hints = hints;
         this.timer = timer;
-    }
-
-    void connect(Messenger messages) {
-        messages.register(
+        this.messenger = messenger;
+        messenger.register(
                 Verb.DRAIN_WRITES,
                 (from, request) ->
                         new Wait(
                                         request.payload().duplicate().getLong(),
                                         obstacle ->
-                                                messages.respond(
+                                                messenger.respond(
                                                         from, request, UTF_8.encode(obstacle)))
                                 .poll());
-        messenger = messages;
     }
 
     /// @return why the node is not drained; empty if it is. The stage never fails
@@ -63,20 +64,17 @@ final class WriteDrain {
             new Wait(epoch, obstacle::complete).poll();
             return obstacle;
         }
-        Objects.requireNonNull(messenger)
-                .request(
-                        node.endpoint(),
-                        Verb.DRAIN_WRITES,
-                        MessagingVersion.V6,
-                        ByteBuffer.allocate(Long.BYTES).putLong(0, epoch),
-                        Verb.DRAIN_WRITES.lifeNanos(),
-                        ResponseHandler.of(
-                                response ->
-                                        obstacle.complete(
-                                                UTF_8.decode(response.payload()).toString()),
-                                failure ->
-                                        obstacle.complete(
-                                                "did not respond (%s)".formatted(failure.text()))));
+        messenger.request(
+                node.endpoint(),
+                Verb.DRAIN_WRITES,
+                MessagingVersion.V6,
+                ByteBuffer.allocate(Long.BYTES).putLong(0, epoch),
+                Verb.DRAIN_WRITES.lifeNanos(),
+                ResponseHandler.of(
+                        response -> obstacle.complete(UTF_8.decode(response.payload()).toString()),
+                        failure ->
+                                obstacle.complete(
+                                        "did not respond (%s)".formatted(failure.text()))));
         return obstacle;
     }
 

@@ -3,15 +3,16 @@ package io.helenus.engine.maintenance.availability;
 import io.helenus.engine.cluster.ClusterInput;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterOutput;
+import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.replication.hints.Hints;
+import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -37,29 +38,30 @@ public final class PeerViews {
     private final ClusterMetadata cluster;
     private final Predicate<ClusterNode> isUp;
     private final Hints hints;
-    private volatile @Nullable Messenger messenger;
+    private final Messenger messenger;
 
-    public PeerViews(ClusterMetadata cluster, Predicate<ClusterNode> isUp, Hints hints) {
+    public PeerViews(
+            ClusterMetadata cluster,
+            Predicate<ClusterNode> isUp,
+            Hints hints,
+            Messenger messenger) {
         this.cluster = cluster;
         this.isUp = isUp;
         this.hints = hints;
+        this.messenger = messenger;
+        messenger.register(Verb.PEER_VIEW, this::serve);
     }
 
-    public void connect(Messenger messages) {
-        messenger = messages;
-        messages.register(
-                Verb.PEER_VIEW,
-                (from, request) -> {
-                    UUID hostId = new ClusterInput(request.payload()).uuid("a host id");
-                    ClusterNode subject = cluster.state().node(hostId);
-                    ClusterOutput view =
-                            new ClusterOutput()
-                                    .bool(subject != null && isUp.test(subject))
-                                    .bool(
-                                            hints.pending().stream()
-                                                    .anyMatch(each -> each.host().equals(hostId)));
-                    messages.respond(from, request, ByteBuffer.wrap(view.toBytes()));
-                });
+    private void serve(Endpoint from, Message request) {
+        UUID hostId = new ClusterInput(request.payload()).uuid("a host id");
+        ClusterNode subject = cluster.state().node(hostId);
+        ClusterOutput view =
+                new ClusterOutput()
+                        .bool(subject != null && isUp.test(subject))
+                        .bool(
+                                hints.pending().stream()
+                                        .anyMatch(each -> each.host().equals(hostId)));
+        messenger.respond(from, request, ByteBuffer.wrap(view.toBytes()));
     }
 
     /// Completes with the first objection of a live node other than this one and the subject. A missing response is one too.
@@ -82,15 +84,13 @@ public final class PeerViews {
     private CompletionStage<Optional<String>> ask(
             ClusterNode peer, ClusterNode subject, Check check) {
         CompletableFuture<ByteBuffer> response = new CompletableFuture<>();
-        Objects.requireNonNull(messenger)
-                .request(
-                        peer.endpoint(),
-                        Verb.PEER_VIEW,
-                        MessagingVersion.V7,
-                        ByteBuffer.wrap(new ClusterOutput().uuid(subject.hostId()).toBytes()),
-                        TIMEOUT_NANOS,
-                        ResponseHandler.completing(
-                                response, failure -> new IOException(failure.text())));
+        messenger.request(
+                peer.endpoint(),
+                Verb.PEER_VIEW,
+                MessagingVersion.V7,
+                ByteBuffer.wrap(new ClusterOutput().uuid(subject.hostId()).toBytes()),
+                TIMEOUT_NANOS,
+                ResponseHandler.completing(response, failure -> new IOException(failure.text())));
         return response.thenApply(bytes ->
                         Optional.ofNullable(
                                 check.objection(new View(bytes.get() != 0, bytes.get() != 0))))

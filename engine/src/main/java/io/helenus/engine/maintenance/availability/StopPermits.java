@@ -1,27 +1,27 @@
 package io.helenus.engine.maintenance.availability;
 
-import io.helenus.engine.cluster.health.Capability;
-import io.helenus.engine.cluster.health.Impairment;
-import java.util.Map;
-import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.health.Impairment;
+import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.util.background.BackgroundTask;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +47,7 @@ public final class StopPermits {
     private final ClusterMetadata cluster;
     private final PeerViews peers;
     private final ReplicaHealth health;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final BackgroundTask task;
     private final AtomicReference<@Nullable Request> wanted = new AtomicReference<>();
     private volatile @Nullable String status;
@@ -58,7 +58,7 @@ public final class StopPermits {
             PeerViews peers,
             ReplicaHealth health,
             BackgroundTasks tasks,
-            LongSupplier nanoTime) {
+            MonotonicClock nanoTime) {
         this.cluster = cluster;
         this.peers = peers;
         this.health = health;

@@ -1,7 +1,5 @@
 package io.helenus.engine.maintenance.balance;
 
-import io.helenus.engine.cluster.health.Capability;
-import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.ClusterCodec;
 import io.helenus.engine.cluster.ClusterInput;
 import io.helenus.engine.cluster.ClusterOutput;
@@ -9,6 +7,8 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.disk.DiskUsage;
 import io.helenus.engine.cluster.disk.Disks;
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
@@ -32,14 +32,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /// Measures bytes and requests by token on all nodes. Any thread.
 public final class LoadSurvey {
@@ -55,7 +53,7 @@ public final class LoadSurvey {
     private final ReplicaHealth health;
     private final TopPartitions partitions;
     private final Executor workers;
-    private volatile @Nullable Messenger messenger;
+    private final Messenger messenger;
 
     /// @param workers may read SSTable indexes, and compute for a while
     public LoadSurvey(
@@ -64,22 +62,20 @@ public final class LoadSurvey {
             Disks disks,
             ReplicaHealth health,
             TopPartitions partitions,
-            Executor workers) {
+            Executor workers,
+            Messenger messenger) {
         this.cluster = cluster;
         this.storage = storage;
         this.disks = disks;
         this.health = health;
         this.partitions = partitions;
         this.workers = workers;
-    }
-
-    public void connect(Messenger messages) {
-        messenger = messages;
-        messages.register(
+        this.messenger = messenger;
+        messenger.register(
                 Verb.RING_LOAD,
                 workers,
                 (from, request) ->
-                        messages.respond(
+                        messenger.respond(
                                 from,
                                 request,
                                 report(new ClusterInput(request.payload()).flag("requests"))));
@@ -125,15 +121,13 @@ public final class LoadSurvey {
             return CompletableFuture.supplyAsync(() -> report(withRequests), workers);
         }
         CompletableFuture<ByteBuffer> response = new CompletableFuture<>();
-        Objects.requireNonNull(messenger)
-                .request(
-                        member.endpoint(),
-                        Verb.RING_LOAD,
-                        MessagingVersion.V7,
-                        ByteBuffer.wrap(new ClusterOutput().bool(withRequests).toBytes()),
-                        TIMEOUT_NANOS,
-                        ResponseHandler.completing(
-                                response, failure -> missing(member, failure.text())));
+        messenger.request(
+                member.endpoint(),
+                Verb.RING_LOAD,
+                MessagingVersion.V7,
+                ByteBuffer.wrap(new ClusterOutput().bool(withRequests).toBytes()),
+                TIMEOUT_NANOS,
+                ResponseHandler.completing(response, failure -> missing(member, failure.text())));
         return response;
     }
 

@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /// Remembers the nodes for which this one has dropped hints, and asks each to repair itself as soon as it is up. Any
 /// thread; nothing blocks.
@@ -26,7 +25,7 @@ final class MissedWrites {
     private final Runnable repairThisNode;
     private final Set<UUID> hosts = new ConcurrentSkipListSet<>();
     private final BackgroundTask task;
-    private volatile @Nullable Messenger messenger;
+    private final Messenger messenger;
 
     MissedWrites(RepairEnvironment environment, Runnable repairThisNode) {
         this.environment = environment;
@@ -37,16 +36,13 @@ final class MissedWrites {
                                 "repair_requests",
                                 "Requesting repair of nodes whose hints were dropped")
                         .build(this::check);
-    }
-
-    void connect(Messenger messages) {
-        messages.register(
+        messenger = environment.messenger();
+        messenger.register(
                 Verb.REPAIR_REQUEST,
                 (from, request) -> {
                     repairThisNode.run();
-                    messages.respond(from, request, ByteBuffer.allocate(0));
+                    messenger.respond(from, request, ByteBuffer.allocate(0));
                 });
-        messenger = messages;
     }
 
     /// Called for every dropped hint, so it is cheap for a known host.
@@ -57,7 +53,6 @@ final class MissedWrites {
     }
 
     private Next check() {
-        Messenger messages = messenger;
         for (UUID host : List.copyOf(hosts)) {
             ReplicaNode node = environment.replicas().node(host);
             if (node == null) {
@@ -65,11 +60,9 @@ final class MissedWrites {
             } else if (node.isSelf()) {
                 hosts.remove(host);
                 repairThisNode.run();
-            } else if (messages != null
-                    && node.isUp()
-                    && messages.versionOf(node.endpoint()) >= MessagingVersion.V4) {
+            } else if (node.isUp() && messenger.versionOf(node.endpoint()) >= MessagingVersion.V4) {
                 hosts.remove(host);
-                messages.request(
+                messenger.request(
                         node.endpoint(),
                         Verb.REPAIR_REQUEST,
                         MessagingVersion.V4,

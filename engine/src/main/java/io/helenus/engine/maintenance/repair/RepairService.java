@@ -2,7 +2,6 @@ package io.helenus.engine.maintenance.repair;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.maintenance.repair.RepairProgress.State;
 import io.helenus.engine.maintenance.repair.RepairRequest.Trigger;
 import io.helenus.engine.maintenance.repair.merkle.RepairCounters;
@@ -69,11 +68,6 @@ public final class RepairService {
                         settings,
                         new RepairSchedule(environment, server, settings));
         missed = new MissedWrites(environment, automatic::missedWrites);
-    }
-
-    public void connect(Messenger messenger) {
-        server.connect(messenger);
-        missed.connect(messenger);
     }
 
     /// Writes to this node the rows of some ranges that it lacks and a source has. Blocks, and records no job.

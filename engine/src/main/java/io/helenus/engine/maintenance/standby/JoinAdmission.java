@@ -9,6 +9,7 @@ import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.maintenance.topology.JoinPreparation;
 import io.helenus.engine.maintenance.topology.TopologyChangeDriver;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +18,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +42,7 @@ public final class JoinAdmission implements JoinPreparation.Policy {
     private final AutoReplacement replacement;
     private final Disks disks;
     private final Options options;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final GroupAllocation allocation;
 
     public JoinAdmission(
@@ -51,7 +51,7 @@ public final class JoinAdmission implements JoinPreparation.Policy {
             AutoReplacement replacement,
             Disks disks,
             Options options,
-            LongSupplier nanoTime,
+            MonotonicClock nanoTime,
             RandomGenerator random) {
         this.cluster = cluster;
         this.standby = standby;

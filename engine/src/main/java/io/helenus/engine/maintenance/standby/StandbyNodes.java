@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.gossip.LocalState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.json.Json;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +31,12 @@ public final class StandbyNodes implements GossipListener, LocalState {
 
     private final ClusterMetadata cluster;
     private final Predicate<Endpoint> isUp;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Map<Endpoint, Waiting> others = new ConcurrentSkipListMap<>();
     private volatile @Nullable String own;
 
-    public StandbyNodes(ClusterMetadata cluster, Predicate<Endpoint> isUp, LongSupplier nanoTime) {
+    public StandbyNodes(
+            ClusterMetadata cluster, Predicate<Endpoint> isUp, MonotonicClock nanoTime) {
         this.cluster = cluster;
         this.isUp = isUp;
         this.nanoTime = nanoTime;

@@ -1,16 +1,18 @@
 package io.helenus.engine.maintenance.streaming;
 
-import io.helenus.engine.compaction.ColdOffload;
-import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.disk.Disks;
-import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.health.ReplicaHealth;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.compaction.ColdOffload;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.throttle.LatencyPacer;
+import io.helenus.gossip.Endpoint;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /// What streaming needs from its node.
 ///
@@ -21,8 +23,9 @@ public record TransferEnvironment(
         ClusterMetadata cluster,
         StorageEngine storage,
         Executor workers,
-        Timer timer,
-        LongSupplier nanoTime,
+        Timing timing,
+        Messenger messenger,
+        Predicate<Endpoint> isUp,
         RequestTimeouts timeouts,
         long bytesPerSecond,
         long reservedBytes,
@@ -30,4 +33,5 @@ public record TransferEnvironment(
         ReplicaHealth health,
         ColdOffload coldOffload,
         LatencyPacer pacer,
-        BackgroundTasks tasks) {}
+        BackgroundTasks tasks)
+        implements Timing.Source {}

@@ -13,7 +13,6 @@ import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
 import io.helenus.engine.replication.sync.ReplicaSync;
 import io.helenus.engine.storage.TableStore;
-import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.throttle.Throttle;
 import io.helenus.gossip.Endpoint;
 import java.io.IOException;
@@ -29,7 +28,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The entry point to a node's streaming: starts transfers to this node, serves those of other nodes, and reports the
@@ -50,8 +48,7 @@ public final class Transfers implements AutoCloseable {
     private final SSTableSender sender;
     private final List<Transfer> running = new CopyOnWriteArrayList<>();
     private final AtomicLong bytesReceived = new AtomicLong();
-    private volatile @Nullable Messenger messenger;
-    private volatile Predicate<Endpoint> isUp = _ -> false;
+    private final Messenger messenger;
     private volatile @Nullable RowPuller puller;
     private volatile boolean isClosed;
 
@@ -65,20 +62,13 @@ public final class Transfers implements AutoCloseable {
                         environment.timer()::sleep,
                         environment.pacer()::pace);
         sender = new SSTableSender(environment, this::isUp);
-    }
-
-    /// Registers the streaming verbs.
-    ///
-    /// @param up whether another node can be reached
-    public void connect(Messenger messages, Predicate<Endpoint> up) {
-        isUp = up;
-        sender.register(messages);
-        messages.register(
+        messenger = environment.messenger();
+        sender.register(messenger);
+        messenger.register(
                 Verb.STREAM_STATUS,
                 (from, message) ->
-                        messages.respond(
+                        messenger.respond(
                                 from, message, TransferMessages.encodeProgress(progress())));
-        messenger = messages;
     }
 
     /// Without this, ranges are compared by digests of whole pages.
@@ -124,25 +114,20 @@ public final class Transfers implements AutoCloseable {
         return throttle;
     }
 
-    /// @throws IllegalStateException before [#connect]
     public Messenger messenger() {
-        return Preconditions.present(
-                messenger, "Internode messaging has not started on this node yet");
+        return messenger;
     }
 
     /// Whether another node can be reached.
     public boolean isUp(Endpoint endpoint) {
-        return isUp.test(endpoint);
+        return environment.isUp().test(endpoint);
     }
 
     /// Whether a node is known to serve and fetch SSTables; an older one streams rows.
     public boolean streamsFiles(UUID hostId) {
         ClusterNode node = environment.cluster().state().node(hostId);
-        Messenger present = messenger;
         return hostId.equals(environment.cluster().hostId())
-                || node != null
-                        && present != null
-                        && present.versionOf(node.endpoint()) >= MessagingVersion.V4;
+                || node != null && messenger.versionOf(node.endpoint()) >= MessagingVersion.V4;
     }
 
     /// @throws TransferException if writing so many bytes would leave less than the reserved free space
@@ -238,14 +223,13 @@ public final class Transfers implements AutoCloseable {
                     && isUp(node.endpoint())
                     && streamsFiles(node.hostId())) {
                 open.incrementAndGet();
-                messenger()
-                        .request(
-                                node.endpoint(),
-                                Verb.STREAM_STATUS,
-                                MessagingVersion.V4,
-                                ByteBuffer.allocate(0),
-                                STATUS_NANOS,
-                                new StatusHandler(node.hostId(), all, ended));
+                messenger.request(
+                        node.endpoint(),
+                        Verb.STREAM_STATUS,
+                        MessagingVersion.V4,
+                        ByteBuffer.allocate(0),
+                        STATUS_NANOS,
+                        new StatusHandler(node.hostId(), all, ended));
             }
         }
         ended.run();

@@ -12,6 +12,7 @@ import io.helenus.engine.util.background.BackgroundTask;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.gossip.Endpoint;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ public final class GroupDriver {
 
     private final ClusterMetadata cluster;
     private final ToLongFunction<Endpoint> epochOf;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Membership membership;
     private final BalancingWatch balancing;
     private final Predicate<ClusterNode> isUp;
@@ -60,7 +60,7 @@ public final class GroupDriver {
             BackgroundTasks tasks,
             Predicate<ClusterNode> isUp,
             ToLongFunction<Endpoint> epochOf,
-            LongSupplier nanoTime,
+            MonotonicClock nanoTime,
             Duration joinerTimeout) {
         this.epochOf = epochOf;
         this.nanoTime = nanoTime;

@@ -1,18 +1,18 @@
 package io.helenus.engine.maintenance.topology;
 
-import io.helenus.engine.cluster.health.Capability;
-import io.helenus.engine.maintenance.streaming.Stall;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeOperation;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationKind;
+import io.helenus.engine.cluster.health.Capability;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.maintenance.streaming.Stall;
 import io.helenus.engine.maintenance.streaming.Transfers;
 import io.helenus.engine.replication.sync.AntiEntropyRepair;
 import io.helenus.engine.schema.KeyspaceSchema;
@@ -27,7 +27,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +44,7 @@ public final class RangeMovements {
     private final Timer timer;
     private final AntiEntropyRepair repair;
     private final ReplicationStreams replicationStreams;
-    private volatile @Nullable Messenger messenger;
+    private final Messenger messenger;
     private @Nullable Incoming incoming; // guarded by this
 
     /// What this node streams for the operation of one node.
@@ -89,6 +88,8 @@ public final class RangeMovements {
         timer = transfers.environment().timer();
         repair = new AntiEntropyRepair(cluster, transfers.sync(), transfers.throttle());
         replicationStreams = new ReplicationStreams(transfers, cleanup, repair);
+        messenger = transfers.messenger();
+        messenger.register(Verb.FETCH_ROWS, this::answer);
     }
 
     /// Whether this node is about to delete its rows in pending ranges of a keyspace, before it streams them.
@@ -104,16 +105,6 @@ public final class RangeMovements {
     /// Fetches ranges outside a topology change, and reports the progress of all streaming.
     public Transfers fetcher() {
         return transfers;
-    }
-
-    /// There are other nodes.
-    ///
-    /// @param up whether one can be reached
-    public void connect(Messenger messages, Predicate<Endpoint> up) {
-        transfers.connect(messages, up);
-        replicationStreams.connect(messages);
-        messages.register(Verb.FETCH_ROWS, (from, message) -> answer(messages, from, message));
-        messenger = messages;
     }
 
     /// To be called after each change of the cluster state: stops streaming for a change that has ended or was aborted.
@@ -143,10 +134,10 @@ public final class RangeMovements {
         return name + " " + subject.endpoint().address().getHostAddress();
     }
 
-    private void answer(Messenger messages, Endpoint from, Message message) {
+    private void answer(Endpoint from, Message message) {
         ByteBuffer payload = message.payload();
         if (payload.remaining() != 3 * Long.BYTES) {
-            messages.fail(from, message, BAD_REQUEST, "a FETCH_ROWS request must have 24 bytes");
+            messenger.fail(from, message, BAD_REQUEST, "a FETCH_ROWS request must have 24 bytes");
             return;
         }
         UUID subject = new UUID(payload.getLong(), payload.getLong());
@@ -155,9 +146,9 @@ public final class RangeMovements {
                 cluster.reached(epoch, StreamPoll.REQUEST_NANOS / 2),
                 (_, failure) -> {
                     if (failure == null) {
-                        messages.respond(from, message, fetch(subject, epoch, from).encode());
+                        messenger.respond(from, message, fetch(subject, epoch, from).encode());
                     } else {
-                        messages.fail(
+                        messenger.fail(
                                 from, message, BAD_REQUEST, "not at epoch %s".formatted(epoch));
                     }
                 });
@@ -241,19 +232,16 @@ public final class RangeMovements {
 
         @Override
         void poll() {
-            Messenger messages = messenger;
             if (!cluster.state().streamsAs(state)) {
                 boolean _ = end.complete(null);
             } else if (member.hostId().equals(cluster.hostId())) {
                 hear(fetch(subject.hostId(), state.epoch(), member.endpoint()));
-            } else if (messages == null) {
-                again("internode messaging has not started on this node yet");
             } else {
                 ByteBuffer request = ByteBuffer.allocate(3 * Long.BYTES);
                 request.putLong(subject.hostId().getMostSignificantBits());
                 request.putLong(subject.hostId().getLeastSignificantBits());
                 request.putLong(state.epoch()).flip();
-                messages.request(member.endpoint(), Verb.FETCH_ROWS, request, REQUEST_NANOS, this);
+                messenger.request(member.endpoint(), Verb.FETCH_ROWS, request, REQUEST_NANOS, this);
             }
         }
 

@@ -42,6 +42,7 @@ final class ReplicationStreams {
     private final AntiEntropyRepair repair;
     private final Map<String, String> errors = new ConcurrentSkipListMap<>(); // by keyspace
     private final Map<Round, RangeStreamer> streamers = new LinkedHashMap<>(); // guarded by this
+    private final Messenger messenger;
 
     /// @param repair copies rows instead while the cluster has older nodes
     ReplicationStreams(Transfers transfers, AutomaticCleanup cleanup, AntiEntropyRepair repair) {
@@ -49,10 +50,8 @@ final class ReplicationStreams {
         this.transfers = transfers;
         cluster = transfers.environment().cluster();
         this.repair = repair;
-    }
-
-    void connect(Messenger messages) {
-        messages.register(Verb.FETCH_KEYSPACE, (from, message) -> serve(messages, from, message));
+        messenger = transfers.messenger();
+        messenger.register(Verb.FETCH_KEYSPACE, this::serve);
     }
 
     /// Blocks until the new replicas have the keyspace durably.
@@ -126,10 +125,10 @@ final class ReplicationStreams {
                         before.relocations().get(keyspace), now.relocations().get(keyspace));
     }
 
-    private void serve(Messenger messages, Endpoint from, Message message) {
+    private void serve(Endpoint from, Message message) {
         ByteBuffer payload = message.payload();
         if (payload.remaining() <= Long.BYTES + 1) {
-            messages.fail(from, message, BAD_REQUEST, "the FETCH_KEYSPACE request is truncated");
+            messenger.fail(from, message, BAD_REQUEST, "the FETCH_KEYSPACE request is truncated");
             return;
         }
         long epoch = payload.getLong();
@@ -139,9 +138,9 @@ final class ReplicationStreams {
                 cluster.reached(epoch, StreamPoll.REQUEST_NANOS / 2),
                 (_, failure) -> {
                     if (failure == null) {
-                        messages.respond(from, message, fetch(round, epoch).encode());
+                        messenger.respond(from, message, fetch(round, epoch).encode());
                     } else {
-                        messages.fail(from, message, BAD_REQUEST, "not at epoch " + epoch);
+                        messenger.fail(from, message, BAD_REQUEST, "not at epoch " + epoch);
                     }
                 });
     }
@@ -196,15 +195,13 @@ final class ReplicationStreams {
                 byte[] name = round.keyspace().getBytes(StandardCharsets.UTF_8);
                 ByteBuffer request = ByteBuffer.allocate(Long.BYTES + 1 + name.length);
                 request.putLong(state.epoch()).put((byte) round.number()).put(name).flip();
-                transfers
-                        .messenger()
-                        .request(
-                                member.endpoint(),
-                                Verb.FETCH_KEYSPACE,
-                                MessagingVersion.V4,
-                                request,
-                                REQUEST_NANOS,
-                                this);
+                messenger.request(
+                        member.endpoint(),
+                        Verb.FETCH_KEYSPACE,
+                        MessagingVersion.V4,
+                        request,
+                        REQUEST_NANOS,
+                        this);
             }
         }
 

@@ -12,6 +12,7 @@ import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +48,7 @@ public final class TopologyChangeDriver {
     private final ClusterMetadata cluster;
     private final EpochFence fence;
     private final Timer timer;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final RequestTimeouts timeouts;
 
     /// @param timeouts of requests, after which none is under way any more
@@ -56,7 +56,7 @@ public final class TopologyChangeDriver {
             ClusterMetadata cluster,
             EpochFence fence,
             Timer timer,
-            LongSupplier nanoTime,
+            MonotonicClock nanoTime,
             RequestTimeouts timeouts) {
         this.cluster = cluster;
         this.fence = fence;

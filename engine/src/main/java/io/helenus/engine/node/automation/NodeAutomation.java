@@ -1,17 +1,16 @@
 package io.helenus.engine.node.automation;
 
-import io.helenus.engine.maintenance.topology.BalancingWatch;
-import io.helenus.engine.maintenance.standby.ReplacementWatch;
-import io.helenus.engine.maintenance.streaming.Stall;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.agreement.Outcome;
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.maintenance.availability.PeerViews;
 import io.helenus.engine.maintenance.standby.AutoReplacement;
 import io.helenus.engine.maintenance.standby.JoinAdmission;
+import io.helenus.engine.maintenance.standby.ReplacementWatch;
 import io.helenus.engine.maintenance.standby.StandbyNodes;
+import io.helenus.engine.maintenance.streaming.Stall;
+import io.helenus.engine.maintenance.topology.BalancingWatch;
 import io.helenus.engine.maintenance.topology.GroupDriver;
 import io.helenus.engine.maintenance.topology.Membership;
 import io.helenus.engine.node.service.NodeContext;
@@ -21,12 +20,10 @@ import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.util.json.Json;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
-import io.helenus.gossip.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.ToLongFunction;
 
 /// Wires group operations and automatic replacement, and serves the switch that pauses all unattended operations.
 public final class NodeAutomation implements NodeService {
@@ -41,14 +38,13 @@ public final class NodeAutomation implements NodeService {
     private final Membership membership;
     private final BalancingWatch balancing;
 
-    public NodeAutomation(
-            NodeContext node, Membership membership, ToLongFunction<Endpoint> epochOf) {
+    public NodeAutomation(NodeContext node, Membership membership) {
         this.node = node;
         this.membership = membership;
         balancing = new BalancingWatch(node.cluster(), membership, node.health());
         Settings settings = node.settings();
         standby = new StandbyNodes(node.cluster(), node.isUp(), node.nanoTime());
-        peers = new PeerViews(node.cluster(), node::isLive, node.hints());
+        peers = new PeerViews(node.cluster(), node::isLive, node.hints(), node.messenger());
         replacement =
                 new AutoReplacement(
                         node.cluster(),
@@ -69,7 +65,7 @@ public final class NodeAutomation implements NodeService {
                         balancing,
                         node.tasks(),
                         node::isLive,
-                        epochOf,
+                        node.messenger()::epochOf,
                         node.nanoTime(),
                         settings.get(AutomationSettings.GROUP_TIMEOUT));
     }
@@ -95,11 +91,6 @@ public final class NodeAutomation implements NodeService {
                         gossipIntervalNanos),
                 node.nanoTime(),
                 node.random());
-    }
-
-    @Override
-    public void connect(Messenger messenger) {
-        peers.connect(messenger);
     }
 
     @Override

@@ -1,15 +1,14 @@
 package io.helenus.engine.node.automation;
 
-import io.helenus.engine.cluster.agreement.Outcome;
-import io.helenus.engine.cluster.health.Capability;
-import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationChecks;
-import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.maintenance.balance.BalancePlan;
 import io.helenus.engine.maintenance.balance.BalancePlanner;
 import io.helenus.engine.maintenance.balance.BalancePolicy;
@@ -73,14 +72,10 @@ public final class NodeBalancing implements NodeService {
                         node.disks(),
                         node.health(),
                         partitions,
-                        worker);
+                        worker,
+                        node.messenger());
         intervalNanos = node.settings().get(AutomationSettings.BALANCE_INTERVAL).toNanos();
         restEndNanos = node.nanoTime().getAsLong();
-    }
-
-    @Override
-    public void connect(Messenger messenger) {
-        survey.connect(messenger);
     }
 
     @Override

@@ -5,8 +5,7 @@ import io.helenus.engine.backup.BackupRepository;
 import io.helenus.engine.backup.BackupRoutes;
 import io.helenus.engine.backup.BackupSchedule;
 import io.helenus.engine.backup.BackupService;
-import io.helenus.engine.cluster.messaging.Messenger;
-import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.node.environment.LocationMonitor;
@@ -24,8 +23,6 @@ import io.helenus.gossip.Endpoint;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +40,7 @@ public final class BackupWiring implements NodeService {
             BackupService service,
             Settings settings,
             ExecutorService workers,
-            LocationMonitor monitor,
-            Consumer<Messenger> peers) {}
+            LocationMonitor monitor) {}
 
     /// @param location null without `backup_location`
     /// @param archive null if the node does not archive
@@ -67,13 +63,11 @@ public final class BackupWiring implements NodeService {
                         location.encryption(),
                         cluster,
                         storage,
-                        archive == null
-                                ? newThrottle(location, node.nanoTime(), node.timer())
-                                : archive.throttle(),
+                        archive == null ? newThrottle(location, node.timing()) : archive.throttle(),
                         workers,
                         isUp,
-                        node.nanoTime(),
-                        storage::wallMicros,
+                        node.timing(),
+                        node.messenger(),
                         NodeLocation::sleep,
                         UUID::randomUUID);
         location.peers().attach(cluster);
@@ -82,20 +76,15 @@ public final class BackupWiring implements NodeService {
                         new BackupService(environment),
                         settings,
                         workers,
-                        new LocationMonitor(location, cluster, workers, tasks),
-                        messages -> location.peers().connect(messages, isUp, workers));
+                        new LocationMonitor(location, cluster, workers, tasks));
+        node.messenger().onStart(() -> location.peers().connect(node.messenger(), isUp, workers));
     }
 
-    static Throttle newThrottle(NodeLocation location, LongSupplier nanoTime, Timer timer) {
-        return new Throttle(location.settings().backupBytesPerSecond(), nanoTime, timer::sleep);
-    }
-
-    @Override
-    public void connect(Messenger messages) {
-        if (wired != null) {
-            wired.service().connect(messages);
-            wired.peers().accept(messages);
-        }
+    static Throttle newThrottle(NodeLocation location, Timing timing) {
+        return new Throttle(
+                location.settings().backupBytesPerSecond(),
+                timing.nanoTime(),
+                timing.timer()::sleep);
     }
 
     @Override

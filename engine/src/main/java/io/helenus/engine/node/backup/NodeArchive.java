@@ -4,15 +4,14 @@ import io.helenus.commitlog.CommitLog;
 import io.helenus.engine.backup.archive.ArchiveEnvironment;
 import io.helenus.engine.backup.archive.ArchiveOptions;
 import io.helenus.engine.backup.archive.Archiver;
-import io.helenus.engine.backup.archive.ClusterArchiveSync;
 import io.helenus.engine.backup.archive.format.ArchiveStore;
 import io.helenus.engine.backup.archive.read.ArchiveParts;
 import io.helenus.engine.backup.archive.read.ArchiveReader;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.environment.NodeLocation;
+import io.helenus.engine.node.threads.ExecutorFactory;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.util.background.BackgroundTasks;
@@ -36,12 +35,10 @@ public final class NodeArchive implements AutoCloseable {
     private final ArchiveOptions options;
     private final ClusterMetadata cluster;
     private final ExecutorService threads;
-    private final Timer timer;
     private final Throttle throttle;
     private final ArchiveEnvironment environment;
     private final ArchiveReader reader;
     private volatile @Nullable Archiver archiver;
-    private volatile @Nullable ClusterArchiveSync sync;
 
     /// Before the schema service listens to the cluster, so that a table is in the catalog before it takes writes.
     public NodeArchive(
@@ -49,15 +46,14 @@ public final class NodeArchive implements AutoCloseable {
             StorageEngine storage,
             ClusterMetadata cluster,
             Path directory,
-            Timer timer,
+            Timing timing,
             BackgroundTasks tasks,
-            NodeEnvironment machine) {
+            ExecutorFactory executors) {
         this.cluster = cluster;
-        this.timer = timer;
         options = location.settings().archive();
         // At most one thread for each worker.
-        threads = machine.executors().onDemand("helenus-archive", IDLE_SECONDS);
-        throttle = BackupWiring.newThrottle(location, machine.nanoTime(), timer);
+        threads = executors.onDemand("helenus-archive", IDLE_SECONDS);
+        throttle = BackupWiring.newThrottle(location, timing);
         location.peers().attach(cluster);
         ArchiveStore store = location.archive();
         environment =
@@ -71,7 +67,7 @@ public final class NodeArchive implements AutoCloseable {
                         cluster.hostId(),
                         threads,
                         tasks,
-                        machine.random());
+                        timing.random());
         reader =
                 new ArchiveReader(
                         new ArchiveParts(
@@ -91,9 +87,7 @@ public final class NodeArchive implements AutoCloseable {
 
     /// Before the log is replayed.
     public void attach(CommitLog log) {
-        Archiver made = new Archiver(options, environment, log);
-        archiver = made;
-        sync = new ClusterArchiveSync(made, cluster, timer);
+        archiver = new Archiver(options, environment, log);
     }
 
     /// After the replay, and before any write.
@@ -107,10 +101,6 @@ public final class NodeArchive implements AutoCloseable {
 
     public Archiver archiver() {
         return Objects.requireNonNull(archiver);
-    }
-
-    public ClusterArchiveSync clusterSync() {
-        return Objects.requireNonNull(sync);
     }
 
     /// Backups share it, so that `backup_throughput` limits the sum.

@@ -7,6 +7,7 @@ import io.helenus.engine.backup.cold.ObjectReferences;
 import io.helenus.engine.backup.cold.SSTableMover;
 import io.helenus.engine.backup.cold.files.StubWriter;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.compaction.ColdOffload;
 import io.helenus.engine.node.environment.ColdLayer;
 import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.node.environment.NodeLocation;
@@ -37,7 +38,7 @@ public final class NodeColdStorage implements NodeService {
     private final @Nullable ColdLayer layer;
     private final ColdStorage service;
 
-    public NodeColdStorage(NodeContext node, NodeFiles files) {
+    public NodeColdStorage(NodeContext node, NodeFiles files, ColdOffload offload) {
         ClusterMetadata cluster = node.cluster();
         thread = node.executors().background("helenus-cold-storage");
         layer = files.cold();
@@ -49,10 +50,9 @@ public final class NodeColdStorage implements NodeService {
                                 node.compactions(),
                                 mover(files, cluster.hostId()),
                                 thread,
-                                node.nanoTime(),
-                                node.wallMicros(),
+                                node.timing(),
                                 node.tasks()));
-        node.coldOffload().install(service);
+        offload.install(service);
         ColdLayer installed = layer;
         if (installed != null) {
             thread.execute(() -> loadCache(installed));

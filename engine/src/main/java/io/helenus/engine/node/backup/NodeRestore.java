@@ -1,11 +1,11 @@
 package io.helenus.engine.node.backup;
 
+import io.helenus.engine.backup.archive.ClusterArchiveSync;
 import io.helenus.engine.backup.restore.RestoreEnvironment;
 import io.helenus.engine.backup.restore.RestoreRows;
 import io.helenus.engine.backup.restore.RestoreService;
 import io.helenus.engine.backup.restore.cluster.RecoveryRoutes;
 import io.helenus.engine.backup.restore.cluster.SourceProbe;
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
@@ -14,20 +14,17 @@ import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.storage.StorageEngine;
-import io.helenus.gossip.Endpoint;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Wires restores into a node. It has no thread until a restore runs.
 public final class NodeRestore implements NodeService {
     private static final long CLOSE_SECONDS = 10;
 
-    private final Predicate<Endpoint> isUp;
     private final ExecutorService threads;
     private final RestoreService service;
     private final RecoveryRoutes recovery;
@@ -35,17 +32,13 @@ public final class NodeRestore implements NodeService {
     /// @param archive null if the node does not archive
     public NodeRestore(
             NodeContext node, NodeFiles files, Path dataDirectory, @Nullable NodeArchive archive) {
-        isUp = node.isUp();
         threads = node.executors().threadPerTask("helenus-restore");
         StorageEngine storage = node.storage();
+        RestoreEnvironment.Archive source = archive == null ? null : asSource(node, archive);
         service =
                 new RestoreService(
                         new RestoreEnvironment(
-                                archive == null
-                                        ? null
-                                        : new RestoreEnvironment.Archive(
-                                                archive.reader(),
-                                                archive.clusterSync()::archiveNow),
+                                source,
                                 new RestoreLocations(files.location(), files.encryption(), storage),
                                 node.cluster(),
                                 node.schemas(),
@@ -58,25 +51,31 @@ public final class NodeRestore implements NodeService {
                 new RecoveryRoutes(
                         service,
                         node.cluster(),
-                        new SourceProbe(service, node.cluster(), threads),
+                        new SourceProbe(
+                                service, node.cluster(), threads, node.messenger(), node.isUp()),
                         () ->
-                                archive == null
+                                source == null
                                         ? CompletableFuture.completedStage(List.of())
-                                        : archive.clusterSync()
-                                                .archiveNow(
+                                        : source.upload()
+                                                .apply(
                                                         Instant.ofEpochMilli(
                                                                 storage.wallMicros() / 1_000)),
                         threads);
     }
 
-    public RestoreService service() {
-        return service;
+    private static RestoreEnvironment.Archive asSource(NodeContext node, NodeArchive archive) {
+        ClusterArchiveSync sync =
+                new ClusterArchiveSync(
+                        archive.archiver(),
+                        node.cluster(),
+                        node.timer(),
+                        node.messenger(),
+                        node.isUp());
+        return new RestoreEnvironment.Archive(archive.reader(), sync::archiveNow);
     }
 
-    @Override
-    public void connect(Messenger messenger) {
-        service.connect(messenger);
-        recovery.probe().connect(messenger, isUp);
+    public RestoreService service() {
+        return service;
     }
 
     @Override

@@ -3,21 +3,21 @@ package io.helenus.engine.node.environment;
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.node.threads.ExecutorFactory;
 import io.helenus.engine.node.threads.SystemExecutors;
+import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.clock.WallClock;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.function.LongSupplier;
 
 /// What a node takes from the machine, so that a test can replace it. The sockets with their event loops, the commit
 /// log's threads and the shared pools of [NodeThreads] are not included: the cluster simulation replaces those
 /// with a Java agent.
 ///
 /// @param clock the time of writes and of expiry
-/// @param nanoTime monotonic
 /// @param files the disks and the object store
 public record NodeEnvironment(
         Clock clock,
-        LongSupplier nanoTime,
+        MonotonicClock nanoTime,
         SecureRandom random,
         int processors,
         ExecutorFactory executors,
@@ -34,7 +34,7 @@ public record NodeEnvironment(
     }
 
     public ClockGuard newClockGuard() {
-        LongSupplier given = () -> micros(clock.instant());
+        WallClock given = () -> micros(clock.instant());
         // A clock that an application supplies, such as a test clock, is meant to differ.
         return clock.equals(Clock.systemUTC())
                 ? ClockGuard.of(given, nanoTime)

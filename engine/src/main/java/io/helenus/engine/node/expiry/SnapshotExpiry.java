@@ -15,6 +15,7 @@ import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,9 +47,11 @@ public final class SnapshotExpiry implements NodeService {
 
     private final NodeContext node;
     private final AtomicLong deletedTotal = new AtomicLong();
+    private final Executor storageThreads;
 
-    public SnapshotExpiry(NodeContext node) {
+    public SnapshotExpiry(NodeContext node, Executor storageThreads) {
         this.node = node;
+        this.storageThreads = storageThreads;
     }
 
     @Override
@@ -56,7 +59,7 @@ public final class SnapshotExpiry implements NodeService {
         long nanos = node.settings().get(Declarations.INTERVAL).toNanos();
         node.tasks()
                 .define("snapshot_expiry", "Deleting expired snapshots")
-                .runOn(node.storageThreads())
+                .runOn(storageThreads)
                 .retryWith(Backoff.fixed(nanos))
                 .logFailures()
                 .build(() -> {

@@ -4,8 +4,8 @@ import io.helenus.engine.compaction.CompactionListener;
 import io.helenus.engine.compaction.Compactions.Completed;
 import io.helenus.engine.compaction.Compactions.Task;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.Locale;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,7 +15,7 @@ public final class CompactionLog implements CompactionListener {
 
     private final RoutineLog compactions;
 
-    public CompactionLog(LongSupplier nanoTime) {
+    public CompactionLog(MonotonicClock nanoTime) {
         compactions = new RoutineLog(LOG, "compactions", nanoTime);
     }
 

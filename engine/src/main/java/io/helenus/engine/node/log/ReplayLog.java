@@ -3,10 +3,10 @@ package io.helenus.engine.node.log;
 import io.helenus.commitlog.CorruptSegmentException;
 import io.helenus.commitlog.ReplayProgress;
 import io.helenus.commitlog.ReplayReport;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,12 +17,12 @@ public final class ReplayLog implements ReplayProgress {
     private static final double MIB = 1 << 20;
     private static final double NANOS = 1e9;
 
-    private final LongSupplier nanoClock;
+    private final MonotonicClock nanoClock;
     private final Consumer<String> out;
     private final long begunNanos;
     private long toldNanos;
 
-    public ReplayLog(LongSupplier nanoClock, Consumer<String> out) {
+    public ReplayLog(MonotonicClock nanoClock, Consumer<String> out) {
         this.nanoClock = nanoClock;
         this.out = out;
         begunNanos = nanoClock.getAsLong();

@@ -1,8 +1,8 @@
 package io.helenus.engine.node.log;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.metrics.LineBudget;
 import java.util.Locale;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
@@ -21,7 +21,7 @@ final class RoutineLog {
     private long untoldBytes;
 
     /// @param what they are, in the plural
-    RoutineLog(Logger log, String what, LongSupplier nanoTime) {
+    RoutineLog(Logger log, String what, MonotonicClock nanoTime) {
         this.log = log;
         this.what = what;
         lines = new LineBudget(LINES_PER_MINUTE, nanoTime);

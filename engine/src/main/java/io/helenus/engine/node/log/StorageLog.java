@@ -6,6 +6,7 @@ import io.helenus.engine.storage.StorageListener;
 import io.helenus.engine.storage.TableName;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.files.ResourceShortage;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import io.helenus.engine.util.metrics.registry.MetricSource;
 import io.helenus.sstable.file.CorruptSSTableException;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +31,7 @@ public final class StorageLog implements StorageListener, MetricSource {
     private final AtomicLong flushCount = new AtomicLong();
     private final AtomicLong flushedBytes = new AtomicLong();
     private final FailureGuard guard;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final RoutineLog flushes;
     private final RoutineLog indexed;
 
@@ -41,7 +41,7 @@ public final class StorageLog implements StorageListener, MetricSource {
     private String lastFlushFailure = "";
     private long toldAtNanos;
 
-    public StorageLog(FailureGuard guard, LongSupplier nanoTime) {
+    public StorageLog(FailureGuard guard, MonotonicClock nanoTime) {
         this.guard = guard;
         this.nanoTime = nanoTime;
         flushes = new RoutineLog(LOG, "flushes", nanoTime);

@@ -1,6 +1,5 @@
 package io.helenus.engine.node.maintenance;
 
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.maintenance.activation.ActivationService;
 import io.helenus.engine.maintenance.streaming.Transfers;
 import io.helenus.engine.node.service.NodeContext;
@@ -11,23 +10,19 @@ import org.jspecify.annotations.Nullable;
 
 /// Wires the [ActivationService], which enables transactions on existing tables.
 public final class NodeActivation implements NodeService {
-    private final Supplier<@Nullable Transfers> transfers;
     private final ActivationService service;
 
     /// @param transfers shares its throttle with the repairs of an activation; null only without a storage port
     public NodeActivation(NodeContext node, Supplier<@Nullable Transfers> transfers) {
-        this.transfers = transfers;
         service =
                 new ActivationService(
                         node.cluster(),
                         node.coordinator(),
                         node.hints(),
                         node.executors().virtualThreadPerTask("helenus-activation"));
-    }
-
-    @Override
-    public void connect(Messenger messenger) {
-        service.connect(messenger, Objects.requireNonNull(transfers.get()).throttle());
+        node.messenger()
+                .onStart(() ->
+                        service.throttleWith(Objects.requireNonNull(transfers.get()).throttle()));
     }
 
     @Override

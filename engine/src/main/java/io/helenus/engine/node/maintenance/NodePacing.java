@@ -1,7 +1,6 @@
 package io.helenus.engine.node.maintenance;
 
 import io.helenus.engine.cluster.messaging.LogLimiter;
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.config.Feature;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.ValueKind;
@@ -65,17 +64,18 @@ public final class NodePacing implements NodeService {
     private long[] counted = new long[LatencyCounts.BUCKETS]; // of the tick thread
 
     /// @param clients returns null without a native protocol server
-    public NodePacing(NodeContext node, Supplier<@Nullable ClientService> clients) {
+    public NodePacing(
+            NodeContext node, Supplier<@Nullable ClientService> clients, LatencyPacer pacer) {
         this.node = node;
         this.clients = clients;
         logged = new LogLimiter(node.nanoTime());
-        pacer = node.pacer();
+        this.pacer = pacer;
         pacer.setEnabled(node.settings().get(Declarations.ENABLED));
+        node.messenger().onStart(this::schedule);
     }
 
     /// A node that is alone neither streams nor repairs.
-    @Override
-    public void connect(Messenger messenger) {
+    private void schedule() {
         node.tasks()
                 .define("pacing", "Adapting streaming and repair to client latency")
                 .retryWith(Backoff.fixed(SECOND_NANOS))

@@ -1,10 +1,10 @@
 package io.helenus.engine.node.maintenance;
 
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.maintenance.repair.RepairService;
 import io.helenus.engine.maintenance.repair.RepairSettings;
 import io.helenus.engine.maintenance.repair.merkle.RepairEnvironment;
+import io.helenus.engine.maintenance.topology.RangeMovements;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.node.tables.RepairTableSource;
@@ -15,8 +15,15 @@ import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.server.admin.routes.RepairRoutes;
+import io.helenus.engine.server.admin.routes.RowPlacement;
+import io.helenus.engine.server.monitoring.sources.RepairSource;
+import io.helenus.engine.server.monitoring.sources.TableSeries;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
+import io.helenus.engine.util.throttle.LatencyPacer;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The node's [RepairService] and its threads, which exist only while a repair runs. They are platform threads: a scan
 /// on a virtual thread would keep a carrier from client requests.
@@ -27,9 +34,17 @@ public final class NodeRepair implements NodeService {
     private final NodeContext node;
     private final ExecutorService threads;
     private final RepairService service;
+    private final RepairSource metrics;
+    private final Supplier<@Nullable RangeMovements> movements;
 
-    public NodeRepair(NodeContext node, RepairSettings settings) {
+    public NodeRepair(
+            NodeContext node,
+            RepairSettings settings,
+            LatencyPacer pacer,
+            TableSeries series,
+            Supplier<@Nullable RangeMovements> movements) {
         this.node = node;
+        this.movements = movements;
         ClusterMetadata cluster = node.cluster();
         Coordinator coordinator = node.coordinator();
         // The numbers of jobs and of requests are limited, and with them that of the threads.
@@ -43,13 +58,13 @@ public final class NodeRepair implements NodeService {
                                 coordinator.sync(),
                                 coordinator.environment().timeouts(),
                                 threads,
-                                node.timer(),
-                                node.nanoTime(),
-                                node.random(),
-                                node.pacer(),
+                                node.timing(),
+                                node.messenger(),
+                                pacer,
                                 node.tasks()),
                         settings,
                         node.metadataFiles());
+        metrics = new RepairSource(service, cluster, node.wallMicros(), series);
     }
 
     public RepairService service() {
@@ -57,18 +72,25 @@ public final class NodeRepair implements NodeService {
     }
 
     @Override
-    public void connect(Messenger messenger) {
-        service.connect(messenger);
-    }
-
-    @Override
     public List<AdminRoute> routes(NodeControl control) {
-        return new RepairRoutes(control, node.schemas()::current, node.storage(), service).routes();
+        RowPlacement placement =
+                new RowPlacement(
+                        node.cluster(),
+                        movements.get(),
+                        node.executors().virtualThreadPerTask("helenus-repair"));
+        return new RepairRoutes(
+                        control, node.schemas()::current, node.storage(), service, placement)
+                .routes();
     }
 
     @Override
     public List<VirtualTable> virtualTables() {
         return new RepairTableSource(service).tables();
+    }
+
+    @Override
+    public void collect(MetricSnapshot out) {
+        metrics.collect(out);
     }
 
     @Override

@@ -10,11 +10,14 @@ import io.helenus.engine.query.Tables;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.server.admin.TableSelection;
 import io.helenus.engine.server.admin.routes.ViewCheckRoutes;
+import io.helenus.engine.server.admin.routes.ViewRoutes;
 import io.helenus.engine.server.admin.service.ViewBuildStatus;
 import io.helenus.engine.server.admin.service.ViewCheckService;
 import io.helenus.engine.storage.metadatalog.ViewBuildStore;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -44,7 +47,7 @@ public final class NodeViewBuilds implements NodeService {
                         node.schemas().hostId(),
                         local.cluster()::view,
                         local.peerFacts(),
-                        seen -> local.epochOf(seen.node().endpoint()));
+                        seen -> node.messenger().epochOf(seen.node().endpoint()));
         checks =
                 new ViewCheckService(
                         node.coordinator(),
@@ -60,7 +63,11 @@ public final class NodeViewBuilds implements NodeService {
 
     @Override
     public List<AdminRoute> routes(NodeControl control) {
-        return new ViewCheckRoutes(node.schemas()::current, checks).routes();
+        TableSelection tables = new TableSelection(node.schemas()::current, node.storage());
+        List<AdminRoute> routes =
+                new ArrayList<>(new ViewRoutes(status::statuses, tables).routes());
+        routes.addAll(new ViewCheckRoutes(node.schemas()::current, checks).routes());
+        return routes;
     }
 
     @Override

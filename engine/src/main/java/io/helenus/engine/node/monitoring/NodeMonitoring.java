@@ -1,13 +1,11 @@
 package io.helenus.engine.node.monitoring;
 
-import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.server.monitoring.MetricsServer;
 import io.helenus.engine.server.monitoring.Readiness;
 import io.helenus.engine.server.monitoring.sources.JvmSource;
-import io.helenus.engine.server.monitoring.sources.NodeSources;
 import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.metrics.registry.MetricRegistry;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
@@ -83,12 +81,9 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
         }
     }
 
-    /// Registers the node's built-in metrics, once its components exist.
-    public void attach(
-            NodeSources.Components components, Readiness readiness, RequestBudget budget) {
-        MetricRegistry registry = components.metrics().registry();
+    /// Starts to export the node's metrics, once its services exist.
+    public void attach(MetricRegistry registry, Readiness readiness, RequestBudget budget) {
         registry.register(this::collectProcess);
-        registry.register(new NodeSources(components, settings.get(Setting.METRICS_MAX_TABLES)));
         attached = new Attached(registry, readiness, budget);
     }
 

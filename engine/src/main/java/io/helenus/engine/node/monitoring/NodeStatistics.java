@@ -1,5 +1,6 @@
 package io.helenus.engine.node.monitoring;
 
+import io.helenus.engine.config.Setting;
 import io.helenus.engine.node.service.ClientService;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
@@ -16,6 +17,10 @@ import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.server.admin.service.HotPartitionReport;
 import io.helenus.engine.server.console.SlowQueryRoutes;
 import io.helenus.engine.server.monitoring.MetricsRoute;
+import io.helenus.engine.server.monitoring.sources.RequestSource;
+import io.helenus.engine.server.monitoring.sources.ServerSource;
+import io.helenus.engine.server.monitoring.sources.TableSeries;
+import io.helenus.engine.server.monitoring.sources.TableSource;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.util.metrics.NodeMetrics;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
@@ -32,14 +37,16 @@ public final class NodeStatistics implements NodeService {
     private final NodeMetrics metrics;
     private final SystemViewsSource views;
     private final HotPartitionReport hotPartitions;
+    private final Supplier<@Nullable ClientService> clients;
+    private final TableSeries series;
+    private final RequestSource requests;
 
     /// @param clients returns null without a native protocol server
     public NodeStatistics(
-            NodeContext node,
-            Duration slowQueryTimeout,
-            NodeThreads threads,
-            Supplier<@Nullable ClientService> clients) {
+            NodeContext node, NodeThreads threads, Supplier<@Nullable ClientService> clients) {
         this.node = node;
+        this.clients = clients;
+        Duration slowQueryTimeout = node.settings().get(Setting.SLOW_QUERY_LOG_TIMEOUT);
         metrics =
                 new NodeMetrics(
                         () -> node.storage().tables().stream().map(TableStore::metrics),
@@ -55,6 +62,8 @@ public final class NodeStatistics implements NodeService {
                         node.hints(),
                         clients);
         hotPartitions = new HotPartitionReport(metrics.topPartitions(), node.schemas()::current);
+        series = new TableSeries(node.settings().get(Setting.METRICS_MAX_TABLES));
+        requests = new RequestSource(node.storage(), series);
     }
 
     public NodeMetrics metrics() {
@@ -63,6 +72,11 @@ public final class NodeStatistics implements NodeService {
 
     public SystemViewsSource views() {
         return views;
+    }
+
+    /// The tables that have metric series of their own, as of the last [#collect].
+    public TableSeries series() {
+        return series;
     }
 
     @Override
@@ -85,6 +99,9 @@ public final class NodeStatistics implements NodeService {
 
     @Override
     public void collect(MetricSnapshot out) {
+        out.include(requests); // updates the series
+        out.include(new TableSource(node.storage(), node.compactions(), metrics, series));
+        out.include(new ServerSource(clients.get(), views));
         hotPartitions.collect(out);
     }
 }

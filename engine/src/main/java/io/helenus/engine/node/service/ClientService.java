@@ -9,10 +9,10 @@ import io.helenus.engine.server.authentication.Authenticator;
 import io.helenus.engine.server.transport.NativeServer;
 import io.helenus.engine.server.transport.ServerEvent;
 import io.helenus.engine.server.transport.TransportOptions;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.tls.TlsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +29,7 @@ public final class ClientService implements ClientPort, AutoCloseable {
     private final RequestHandler requests;
     private final Authenticator authenticator;
     private final ServiceLevelScheduler scheduler;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private InetSocketAddress address; // guarded by this; after a first start with the port it got
     private boolean closed; // guarded by this
     private volatile @Nullable NativeServer server;
@@ -42,7 +42,7 @@ public final class ClientService implements ClientPort, AutoCloseable {
             RequestHandler requests,
             Authenticator authenticator,
             ServiceLevelScheduler scheduler,
-            LongSupplier nanoTime,
+            MonotonicClock nanoTime,
             InetSocketAddress address) {
         this.transport = transport;
         this.tls = tls;

@@ -1,6 +1,5 @@
 package io.helenus.engine.node.service;
 
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
@@ -12,18 +11,15 @@ import java.util.List;
 ///
 /// | phase | order | the node |
 /// |---|---|---|
-/// | constructor | list | has replayed its commit log |
+/// | constructor | list | has replayed its commit log; delivers no message until all services are prepared |
 /// | [#prepare] | list | has all its services, and serves neither clients nor other nodes |
 /// | [#start] | list | is a member of its cluster and serves requests |
 /// | [#stop] | reverse | has closed its admin port, and still serves clients and other nodes |
-/// | [#close] | reverse | has closed these ports too; storage is still open |
+/// | [#close] | reverse, by [ShutdownPhase] | has closed these ports too; storage is still open |
 ///
 /// The thread that starts or closes the node runs the phases. If the start fails, the services that exist are closed,
 /// and those whose `start` was called are stopped first.
 public interface NodeService extends AutoCloseable {
-    /// Registers the service's verbs, before the messenger starts. Called at most once, on the gossip thread; never on a
-    /// node that has no contact with others.
-    default void connect(Messenger messenger) {}
 
     /// Called once, if the node has an admin port. A bootstrapping node opens that port before [#start].
     default List<AdminRoute> routes(NodeControl node) {

@@ -1,6 +1,7 @@
 package io.helenus.engine.node.service;
 
-import io.helenus.engine.cluster.messaging.Messenger;
+import static io.helenus.engine.node.service.ShutdownPhase.SERVICE_STOP;
+
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
@@ -10,66 +11,60 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// The services of a node, in order. The thread that starts the node adds them and runs the phases; [#connect] and
+/// The services of a node, in order. The thread that starts the node adds them and runs the phases; [#notices] and
 /// [#collect] are for any thread.
 public final class NodeServices {
-    private record Entry(String name, NodeService service) {}
 
     private final NodeParts parts;
-    private final List<Entry> entries = new CopyOnWriteArrayList<>();
+    private final List<NodeService> services = new CopyOnWriteArrayList<>();
 
     /// @param parts stops and closes the services
     public NodeServices(NodeParts parts) {
         this.parts = parts;
     }
 
-    /// @param name for the log
+    /// @param phase closes the service
     /// @return the service
-    public <T extends NodeService> T add(String name, T service) {
-        entries.add(new Entry(name, service));
-        return parts.add(name, service);
-    }
-
-    public void connect(Messenger messenger) {
-        entries.forEach(entry -> entry.service().connect(messenger));
+    public <T extends NodeService> T add(ShutdownPhase phase, T service) {
+        services.add(service);
+        return parts.add(phase, service.getClass().getSimpleName(), service);
     }
 
     public List<AdminRoute> routes(NodeControl node) {
         List<AdminRoute> routes = new ArrayList<>();
-        for (Entry entry : entries) {
-            routes.addAll(entry.service().routes(node));
+        for (NodeService service : services) {
+            routes.addAll(service.routes(node));
         }
         return routes;
     }
 
     public List<VirtualTable> virtualTables() {
         List<VirtualTable> tables = new ArrayList<>();
-        for (Entry entry : entries) {
-            tables.addAll(entry.service().virtualTables());
+        for (NodeService service : services) {
+            tables.addAll(service.virtualTables());
         }
         return tables;
     }
 
-    /// A service that fails loses only its own metrics.
-    public void collect(MetricSnapshot out) {
-        entries.forEach(entry -> out.include(entry.service()::collect));
+    /// A service that fails loses only its own metrics. One snapshot at a time, as sources keep state between them.
+    public synchronized void collect(MetricSnapshot out) {
+        services.forEach(service -> out.include(service::collect));
     }
 
     public List<String> notices() {
-        return entries.stream().flatMap(entry -> entry.service().notices().stream()).toList();
+        return services.stream().flatMap(service -> service.notices().stream()).toList();
     }
 
     public void prepare() throws IOException {
-        for (Entry entry : entries) {
-            entry.service().prepare();
+        for (NodeService service : services) {
+            service.prepare();
         }
     }
 
-    /// Starts the services. They stop before everything that was opened earlier, such as the ports.
     public void start() throws IOException {
-        for (Entry entry : entries) {
-            parts.add(entry.name(), entry.service()::stop);
-            entry.service().start();
+        for (NodeService service : services) {
+            parts.add(SERVICE_STOP, service.getClass().getSimpleName(), service::stop);
+            service.start();
         }
     }
 }

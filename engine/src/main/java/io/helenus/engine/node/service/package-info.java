@@ -6,7 +6,8 @@
 /// | `NodeService` | a feature's verbs, admin routes, virtual tables, metrics and life cycle |
 /// | `NodeContext` | the settings, clocks, threads and components that every service may use |
 /// | `NodeServices` | the ordered list of services; takes them through each phase |
-/// | `NodeParts` | the shutdown order of the services and of everything else that a node has opened |
+/// | `ShutdownPhase` | the order of a shutdown |
+/// | `NodeParts` | closes the services and everything else that a node has opened, phase by phase |
 ///
 /// # Adding a background job
 ///
@@ -14,10 +15,11 @@
 ///
 /// 1. Write a `NodeService` in a new package. Its loop is a `BackgroundTask` from `NodeContext.tasks`, which gives it
 ///    scheduling, backoff, leader selection, pausing and a row in `nodetool tasks`. `collect` adds its metrics, and
-///    `routes` returns its admin routes.
+///    `routes` returns its admin routes. Its constructor registers its verbs with `NodeContext.messenger`.
 /// 2. In the same package, write a `config.Feature`. It declares the job's settings, which the job reads from
 ///    `NodeContext.settings`, and its `nodetool` commands, each as an `AdminCommand` for one of the routes.
-/// 3. Import the service in `Node`, and add it to the list there. Its position decides when it starts and stops.
+/// 3. Import the service in `Node`, and add it to the list with the phase `JOBS`. Its position decides when it
+///    starts and stops.
 /// 4. Name the feature in `META-INF/services/io.helenus.engine.config.Feature`.
 ///
 /// Document the settings at the end of `conf/helenus.yaml`. Then regenerate the manual's reference: run `ReferenceTest`

@@ -10,12 +10,10 @@ import io.helenus.engine.server.admin.service.ClusterViewSource;
 import io.helenus.engine.server.admin.service.PeerGossipStates;
 import io.helenus.engine.server.schema.SchemaService;
 import io.helenus.engine.storage.SSTable;
-import io.helenus.gossip.Endpoint;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Describes this node and its view of the cluster, for the system tables, gossip and `nodetool`. Any thread.
@@ -28,26 +26,22 @@ public final class LocalNode {
     private final NodeOptions options;
     private final NodeContext node;
     private final Supplier<@Nullable InetSocketAddress> nativeAddress;
-    private final ToLongFunction<Endpoint> epochOf;
     private final PeerGossipStates peerFacts = new PeerGossipStates();
     private final ClusterViewSource cluster;
 
     /// @param nativeAddress returns null unless the native protocol server listens
-    /// @param epochOf the metadata epoch that another node is known to have reached
     public LocalNode(
             NodeOptions options,
             NodeContext node,
-            Supplier<@Nullable InetSocketAddress> nativeAddress,
-            ToLongFunction<Endpoint> epochOf) {
+            Supplier<@Nullable InetSocketAddress> nativeAddress) {
         this.options = options;
         this.node = node;
         this.nativeAddress = nativeAddress;
-        this.epochOf = epochOf;
         cluster =
                 new ClusterViewSource(
                         node.cluster()::state,
                         peerFacts,
-                        epochOf,
+                        node.messenger()::epochOf,
                         this::info,
                         this::isServingClients,
                         this::fileBytes,
@@ -63,10 +57,6 @@ public final class LocalNode {
     /// What the other nodes gossip about themselves.
     public PeerGossipStates peerFacts() {
         return peerFacts;
-    }
-
-    public long epochOf(Endpoint other) {
-        return epochOf.applyAsLong(other);
     }
 
     public boolean isServingClients() {

@@ -6,9 +6,9 @@ import io.helenus.engine.query.Request;
 import io.helenus.engine.query.select.SuppliedPage;
 import io.helenus.engine.replication.changefeed.read.ChangeReader;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.tracing.Trace;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /// Executes change feed queries: finds where a page starts and where the result ends. Any thread that may block.
 public final class ChangeQueries {
@@ -18,9 +18,9 @@ public final class ChangeQueries {
     private static final long FUTURE_MICROS_MAX = TimeUnit.MINUTES.toMicros(2);
 
     private final ChangeReader reader;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
 
-    public ChangeQueries(ChangeReader reader, LongSupplier wallMicros) {
+    public ChangeQueries(ChangeReader reader, WallClock wallMicros) {
         this.reader = reader;
         this.wallMicros = wallMicros;
     }

@@ -3,13 +3,13 @@ package io.helenus.engine.query.changefeed;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.ChangeFeedOption;
+import io.helenus.engine.util.clock.WallClock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /// Decides whether a feed still has all changes since some time.
-record Retention(TableSchema table, LongSupplier wallMicros) {
+record Retention(TableSchema table, WallClock wallMicros) {
     private ChangeFeedOption feed() {
         return table.options().changeFeed();
     }

@@ -23,6 +23,7 @@ import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.transaction.PartitionRead;
 import io.helenus.engine.replication.transaction.Snapshot;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVersionException;
@@ -31,7 +32,6 @@ import io.helenus.sstable.model.ByteWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /// Executes `SELECT` on stored tables, virtual tables and change feeds, and `EXPLAIN`. Any thread.
 public final class ReadExecution {
@@ -41,7 +41,7 @@ public final class ReadExecution {
     private final SchemaAuthority schemas;
     private final Authorizer authorizer;
     private final Coordinator coordinator;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final RequestMeter meter;
     private final PartitionAdmission partitions;
 
@@ -49,7 +49,7 @@ public final class ReadExecution {
             SchemaAuthority schemas,
             Authorizer authorizer,
             Coordinator coordinator,
-            LongSupplier wallMicros,
+            WallClock wallMicros,
             RequestMeter meter,
             PartitionAdmission partitions) {
         this.schemas = schemas;

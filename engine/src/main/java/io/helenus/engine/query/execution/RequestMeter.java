@@ -9,6 +9,7 @@ import io.helenus.engine.query.modification.MutationCollector;
 import io.helenus.engine.query.select.SelectExecution;
 import io.helenus.engine.query.statement.BatchPart;
 import io.helenus.engine.query.statement.Statement;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.Counts;
 import io.helenus.engine.util.metrics.Measure;
 import io.helenus.engine.util.metrics.NodeMetrics;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 
 /// Records the metrics of finished requests: latencies, rows read, slow queries and top partitions. Any thread.
 public final class RequestMeter {
@@ -36,11 +36,11 @@ public final class RequestMeter {
 
     private final SlowQueries slow;
     private final TopPartitions top;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final AtomicInteger lastSlot = new AtomicInteger(Counts.SHARED_SLOT);
     private final Queue<Integer> freeSlots = new ConcurrentLinkedQueue<>();
 
-    public RequestMeter(NodeMetrics metrics, LongSupplier wallMicros) {
+    public RequestMeter(NodeMetrics metrics, WallClock wallMicros) {
         slow = metrics.slowQueries();
         top = metrics.topPartitions();
         this.wallMicros = wallMicros;

@@ -1,9 +1,9 @@
 package io.helenus.engine.query.guardrails;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.metrics.LineBudget;
 import io.helenus.engine.util.metrics.LogText;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,7 +22,7 @@ public final class Guardrails {
     /// Null while there is nothing to check, so that a request pays for one volatile read.
     private volatile @Nullable GuardrailLimits active;
 
-    public Guardrails(GuardrailLimits limits, LongSupplier nanoTime) {
+    public Guardrails(GuardrailLimits limits, MonotonicClock nanoTime) {
         lines = new LineBudget(LINES_PER_MINUTE, nanoTime);
         this.limits = limits;
         active = limits.isEmpty() ? null : limits;

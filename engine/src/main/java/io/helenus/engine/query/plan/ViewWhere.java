@@ -23,27 +23,27 @@ import io.helenus.engine.schema.ViewCondition.Operator;
 import io.helenus.engine.schema.ddl.ViewSupport;
 import io.helenus.engine.schema.resolution.TypeNames;
 import io.helenus.engine.udf.FunctionRuntime;
+import io.helenus.engine.util.clock.WallClock;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /// Binds the WHERE clause of a materialized view like that of a SELECT with ALLOW FILTERING. Its operands are evaluated
 /// here, once, so that all nodes select the same rows for the view. Thread-safe.
 public final class ViewWhere implements ViewSupport {
     private final boolean isEnabled;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final TimeUuids timeUuids;
     private final FunctionRuntime functions;
 
     /// @param functions runs those that users have defined
     public ViewWhere(
             boolean isEnabled,
-            LongSupplier wallMicros,
+            WallClock wallMicros,
             TimeUuids timeUuids,
             FunctionRuntime functions) {
         this.functions = functions;

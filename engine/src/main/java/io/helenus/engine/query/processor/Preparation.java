@@ -15,28 +15,29 @@ import io.helenus.engine.query.statement.StatementBinder;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.util.budget.MeasuringAccount;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.HexFormat;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Prepares statements, keeps them bound to the current schema, and evicts those whose tables were dropped. Any thread.
-final class Preparation {
+public final class Preparation {
 
-    private final SchemaAuthority schemas;
-    private final Tables tables;
+    final SchemaAuthority schemas;
+    final Tables tables;
     private final PreparedStatements prepared;
     private final QueryProcessor.PreparedStore preparedStore;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final AtomicInteger changes = new AtomicInteger();
 
-    /// @param preparedMax how many are kept
-    Preparation(
+    /// @param preparedMax how many prepared statements are kept
+    /// @param preparedBytesMax how much memory they may use
+    public Preparation(
             SchemaAuthority schemas,
             Tables tables,
             QueryProcessor.PreparedStore preparedStore,
-            LongSupplier wallMicros,
+            WallClock wallMicros,
             int preparedMax,
             long preparedBytesMax) {
         this.schemas = schemas;

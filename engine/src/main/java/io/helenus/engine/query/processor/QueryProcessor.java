@@ -30,13 +30,12 @@ import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.ratelimit.PartitionAdmission;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.describe.DescribeResult;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.NodeMetrics;
 import io.helenus.sstable.model.ByteWriter;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Binds each request to the schema, passes it through [RequestAdmission], and dispatches it to [ReadExecution],
@@ -70,36 +69,25 @@ public final class QueryProcessor implements RequestHandler {
         byte @Nullable [] knownMetadata(byte[] id);
     }
 
-    /// @param wallMicros microseconds since 1970
-    /// @param preparedMax how many prepared statements are kept
-    /// @param preparedBytesMax how much memory they may use
-    /// @param self where other nodes reach this one: read failures report it
     /// @param metrics records the cost of requests
     public QueryProcessor(
-            SchemaAuthority schemas,
-            Tables tables,
+            Preparation preparation,
             RoleStatements roles,
             TableRestorer restorer,
             Coordinator coordinator,
-            PreparedStore preparedStore,
             DescribeResult.Cluster cluster,
             TimeUuids timeUuids,
-            LongSupplier wallMicros,
-            int preparedMax,
-            long preparedBytesMax,
             ReadLimits limits,
             BatchLimits batchLimits,
             Guardrails guardrails,
             Disks disks,
-            InetSocketAddress self,
             NodeMetrics metrics) {
-        this.schemas = schemas;
-        this.tables = tables;
+        this.preparation = preparation;
         this.roles = roles;
         this.coordinator = coordinator;
-        preparation =
-                new Preparation(
-                        schemas, tables, preparedStore, wallMicros, preparedMax, preparedBytesMax);
+        schemas = preparation.schemas;
+        tables = preparation.tables;
+        WallClock wallMicros = coordinator.environment().wallMicros();
         clock = new WriteClock(wallMicros);
         coordinator.clock().track(clock);
         coordinator.clock().track(timeUuids);
@@ -114,7 +102,7 @@ public final class QueryProcessor implements RequestHandler {
                                 coordinator.newReads(),
                                 limits,
                                 batchLimits,
-                                self,
+                                coordinator.environment().self(),
                                 spares,
                                 slot);
         workers = new WorkerPool(meter, newWorker);

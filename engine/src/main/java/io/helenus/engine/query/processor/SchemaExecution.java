@@ -24,13 +24,13 @@ import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.schema.describe.DescribeResult;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.LogText;
 import io.helenus.engine.util.metrics.UserText;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,7 @@ final class SchemaExecution {
     private final Preparation preparation;
     private final DescribeResult.Cluster cluster;
     private final WriteClock clock;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
 
     SchemaExecution(
             SchemaAuthority schemas,
@@ -60,7 +60,7 @@ final class SchemaExecution {
             Preparation preparation,
             DescribeResult.Cluster cluster,
             WriteClock clock,
-            LongSupplier wallMicros) {
+            WallClock wallMicros) {
         this.schemas = schemas;
         this.authorizer = authorizer;
         this.restorer = restorer;

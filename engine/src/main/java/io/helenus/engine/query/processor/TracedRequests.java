@@ -11,6 +11,8 @@ import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.util.budget.Charge;
+import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.engine.util.tracing.TraceSampling;
 import io.helenus.sstable.model.ByteWriter;
@@ -20,7 +22,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -36,19 +37,17 @@ public final class TracedRequests implements RequestHandler {
     private final QueryProcessor queries;
     private final TraceTables store;
     private final TimeUuids ids;
-    private final LongSupplier nanoTime;
-    private final LongSupplier wallMicros;
+    private final MonotonicClock nanoTime;
+    private final WallClock wallMicros;
     private final TraceSampling sampling;
 
     /// @param store keeps what was traced
-    /// @param nanoTime monotonic
-    /// @param wallMicros microseconds since 1970
     public TracedRequests(
             QueryProcessor queries,
             TraceTables store,
             TimeUuids ids,
-            LongSupplier nanoTime,
-            LongSupplier wallMicros,
+            MonotonicClock nanoTime,
+            WallClock wallMicros,
             TraceSampling sampling) {
         this.queries = queries;
         this.store = store;

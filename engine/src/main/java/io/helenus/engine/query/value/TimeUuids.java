@@ -2,8 +2,8 @@ package io.helenus.engine.query.value;
 
 import io.helenus.engine.cluster.clock.IssuedTimes;
 import io.helenus.engine.types.value.TimeUuid;
+import io.helenus.engine.util.clock.WallClock;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// Generates version 1 and version 4 UUIDs. Time UUIDs are unique and increasing within the node: their clock
@@ -12,13 +12,12 @@ import java.util.random.RandomGenerator;
 ///
 /// Source: RFC 9562, sections 5.1 and 5.4.
 public final class TimeUuids implements IssuedTimes {
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final RandomGenerator random;
     private final AtomicLong lastSteps = new AtomicLong();
     private volatile long clockSequenceAndNode;
 
-    /// @param wallMicros microseconds since 1970
-    public TimeUuids(LongSupplier wallMicros, RandomGenerator random) {
+    public TimeUuids(WallClock wallMicros, RandomGenerator random) {
         this.wallMicros = wallMicros;
         this.random = random;
         clockSequenceAndNode = newClockSequenceAndNode(random);

@@ -31,11 +31,11 @@ import io.helenus.engine.replication.transaction.Snapshot;
 import io.helenus.engine.replication.view.update.ViewWriteLimit;
 import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.replication.write.WriteCompletion;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.Counts;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 import java.util.function.IntConsumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// One attempt to evaluate the statements of a batch and write their mutations. All have one timestamp, unless a
@@ -44,7 +44,7 @@ final class BatchRun {
     /// What the batches of a node share.
     record Shared(
             Coordinator coordinator,
-            LongSupplier wallMicros,
+            WallClock wallMicros,
             WriteClock clock,
             RequestMeter meter,
             PartitionAdmission admission) {}

@@ -33,6 +33,7 @@ import io.helenus.engine.replication.siblings.Dot;
 import io.helenus.engine.replication.view.update.ViewWriteLimit;
 import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.schema.Schema;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.Counts;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.sstable.file.CorruptSSTableException;
@@ -43,7 +44,6 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Executes admitted writes: directly if they touch one partition without a read, otherwise as a batch or a
@@ -56,7 +56,7 @@ public final class WriteExecution {
 
     private final Coordinator coordinator;
     private final WorkerPool workers;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final WriteClock clock;
     private final RequestMeter meter;
     private final PartitionAdmission admission;
@@ -68,7 +68,7 @@ public final class WriteExecution {
             Coordinator coordinator,
             Authorizer authorizer,
             WorkerPool workers,
-            LongSupplier wallMicros,
+            WallClock wallMicros,
             WriteClock clock,
             RequestMeter meter,
             PartitionAdmission admission,

@@ -1,18 +1,18 @@
 package io.helenus.engine.replication.batchlog;
 
 import io.helenus.engine.cluster.clock.IssuedTimes;
+import io.helenus.engine.util.clock.WallClock;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// Generates batch ids from the time at which each batch began. Any thread.
 public final class BatchIds implements IssuedTimes {
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private volatile long owner;
     private final AtomicLong lastMicros = new AtomicLong();
 
-    public BatchIds(LongSupplier wallMicros, RandomGenerator random) {
+    public BatchIds(WallClock wallMicros, RandomGenerator random) {
         this.wallMicros = wallMicros;
         owner = random.nextLong() >>> 2 | Long.MIN_VALUE; // the variant of time UUIDs
     }

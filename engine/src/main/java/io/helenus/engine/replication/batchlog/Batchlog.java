@@ -11,6 +11,7 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
@@ -26,7 +27,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,7 +52,7 @@ public final class Batchlog {
     private final ReplicaWriter writes;
     private final ReplayWriter late;
     private final long patienceNanos;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Executor executor;
 
     /// Those that are perhaps not written, each with the time by [#nanoTime] when their coordinators should have said
@@ -76,7 +76,7 @@ public final class Batchlog {
             ReplicaWriter writes,
             ReplayWriter late,
             long patienceNanos,
-            LongSupplier nanoTime,
+            MonotonicClock nanoTime,
             Executor executor) {
         this.storage = storage;
         this.writes = writes;

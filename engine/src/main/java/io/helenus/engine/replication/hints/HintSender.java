@@ -1,6 +1,5 @@
 package io.helenus.engine.replication.hints;
 
-import java.util.function.Predicate;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.ReplicaNode;
@@ -10,11 +9,12 @@ import io.helenus.engine.replication.write.ReplayWriter;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.util.binary.Binary;
+import io.helenus.engine.util.clock.WallClock;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /// Sends replayed hints to their replica. If that node is no longer a replica of the rows, they go to the current
@@ -25,7 +25,7 @@ public final class HintSender {
     private final ClusterReplicas replicas;
     private final ReplicaClient calls;
     private final ReplayWriter replay;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final RandomGenerator random;
     private final Predicate<UUID> isInSchema;
     private volatile boolean isLeaving;
@@ -35,7 +35,7 @@ public final class HintSender {
             ClusterReplicas replicas,
             ReplicaClient calls,
             ReplayWriter replay,
-            LongSupplier wallMicros,
+            WallClock wallMicros,
             RandomGenerator random,
             Predicate<UUID> isInSchema) {
         this.isInSchema = isInSchema;

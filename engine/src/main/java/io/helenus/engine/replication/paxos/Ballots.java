@@ -1,6 +1,6 @@
 package io.helenus.engine.replication.paxos;
 
-import java.util.function.LongSupplier;
+import io.helenus.engine.util.clock.WallClock;
 
 /// Generates the ballots of one node: unique, and no earlier than its clock. Any thread.
 ///
@@ -10,13 +10,13 @@ public final class Ballots {
     /// A ballot further ahead of the clock than this is in the future.
     public static final long LEAD_MICROS_MAX = 1_000_000;
 
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private long owners; // the latest one used; guarded by this, as the rest
     private long owner; // of the increasing sequence
     private long last;
 
     /// @param random a number that no other node uses, and that this one did not use before a restart
-    public Ballots(LongSupplier wallMicros, long random) {
+    public Ballots(WallClock wallMicros, long random) {
         this.wallMicros = wallMicros;
         owners = random >>> 2;
         owner = withVariant(owners);

@@ -6,9 +6,9 @@ import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ public record PaxosRequests(
         ReplicaClient calls,
         PaxosAcceptor server,
         Ballots ballots,
-        LongSupplier nanoTime,
+        MonotonicClock nanoTime,
         Timer timer,
         RandomGenerator random,
         Executor threads,

@@ -1,10 +1,10 @@
 package io.helenus.engine.replication.paxos;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 
 /// An acceptor's in-memory list of the registers in use. It serves recovery, which checks each register some time after
 /// its last proposal, and fairness: it remembers the oldest request that waits for a register. Safety depends on neither.
@@ -23,10 +23,10 @@ public final class RegisterWatchList {
         long claimedNanos;
     }
 
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Map<PaxosKey, Entry> entries = new LinkedHashMap<>(); // guarded by this
 
-    public RegisterWatchList(LongSupplier nanoTime) {
+    public RegisterWatchList(MonotonicClock nanoTime) {
         this.nanoTime = nanoTime;
     }
 

@@ -6,13 +6,12 @@ import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// Charges requests to this node's token buckets, and exchanges their usage with the other nodes. Any thread. It has no
 /// table of buckets and no timer until a table with a limit is used.
@@ -27,24 +26,23 @@ public final class PartitionRateLimiter {
 
     private final TokenBuckets buckets = new TokenBuckets();
     private final Supplier<List<ReplicaNode>> peers;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Timer timer;
     private final AtomicBoolean isReportScheduled = new AtomicBoolean();
-    private volatile @Nullable Messenger messenger;
+    private final Messenger messenger;
 
     /// @param peers all other nodes of the cluster
     public PartitionRateLimiter(
-            Supplier<List<ReplicaNode>> peers, LongSupplier nanoTime, Timer timer) {
+            Supplier<List<ReplicaNode>> peers,
+            MonotonicClock nanoTime,
+            Timer timer,
+            Messenger messenger) {
         this.peers = peers;
         this.nanoTime = nanoTime;
         this.timer = timer;
-    }
-
-    /// Starts to exchange usage. Call this before the messenger is started.
-    public void connect(Messenger connected) {
-        connected.register(Verb.PARTITION_USAGE, (_, report) -> receive(report));
-        setPeerCount(peers.get().size());
-        messenger = connected;
+        this.messenger = messenger;
+        messenger.register(Verb.PARTITION_USAGE, (_, report) -> receive(report));
+        messenger.onStart(() -> setPeerCount(peers.get().size()));
     }
 
     private void setPeerCount(int count) {
@@ -75,15 +73,14 @@ public final class PartitionRateLimiter {
     }
 
     private void scheduleReport() {
-        Messenger connected = messenger;
-        if (connected != null
+        if (messenger.isStarted()
                 && !isReportScheduled.get()
                 && isReportScheduled.compareAndSet(false, true)) {
-            timer.after(REPORT_DELAY_NANOS, () -> report(connected));
+            timer.after(REPORT_DELAY_NANOS, this::report);
         }
     }
 
-    private synchronized void report(Messenger connected) {
+    private synchronized void report() {
         isReportScheduled.set(false);
         ByteBuffer report = ByteBuffer.allocate(REPORT_BYTES_MAX);
         if (!buckets.takeReport(report)) {
@@ -94,7 +91,7 @@ public final class PartitionRateLimiter {
         setPeerCount(nodes.size());
         for (ReplicaNode node : nodes) {
             if (node.isUp() && report.hasRemaining()) {
-                connected.send(
+                messenger.send(
                         node.endpoint(),
                         Verb.PARTITION_USAGE,
                         MessagingVersion.V4,

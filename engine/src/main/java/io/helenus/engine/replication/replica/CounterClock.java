@@ -2,9 +2,9 @@ package io.helenus.engine.replication.replica;
 
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.clock.IssuedTimes;
+import io.helenus.engine.util.clock.WallClock;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 
 /// Generates the clock values of this node's counter shards. They increase strictly across the node, so a shard that
 /// restarts after a deletion supersedes the deleted one, which may still exist. They are never below the wall clock, so
@@ -13,11 +13,10 @@ import java.util.function.LongSupplier;
 public final class CounterClock implements IssuedTimes {
     final ShardSelector shards;
     final long nodeLow;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final AtomicLong latest = new AtomicLong();
 
-    /// @param wallMicros microseconds since 1970
-    public CounterClock(UUID hostId, ShardSelector shards, LongSupplier wallMicros) {
+    public CounterClock(UUID hostId, ShardSelector shards, WallClock wallMicros) {
         this.shards = shards;
         nodeLow = hostId.getLeastSignificantBits();
         this.wallMicros = wallMicros;

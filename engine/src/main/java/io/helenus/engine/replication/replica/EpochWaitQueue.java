@@ -2,12 +2,12 @@ package io.helenus.engine.replication.replica;
 
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.placement.ClusterEpochs;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,13 +35,13 @@ final class EpochWaitQueue {
     }
 
     private final ClusterEpochs epochs;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final ReplicaBudget budget;
     private final Set<Waiter> waiters = new LinkedHashSet<>(); // guarded by this, as the next two
     private boolean isWatching;
     private long watchedNanos;
 
-    EpochWaitQueue(ClusterEpochs epochs, long bytesMax, LongSupplier nanoTime, Timer timer) {
+    EpochWaitQueue(ClusterEpochs epochs, long bytesMax, MonotonicClock nanoTime, Timer timer) {
         this.epochs = epochs;
         this.nanoTime = nanoTime;
         budget =

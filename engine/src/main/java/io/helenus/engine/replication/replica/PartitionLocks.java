@@ -3,6 +3,7 @@ package io.helenus.engine.replication.replica;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,7 @@ public final class PartitionLocks {
     private final Stripe[] stripes = new Stripe[STRIPES];
     private final Executor executor;
     private final Timer timer;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final long timeoutNanos;
     private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
 
@@ -50,7 +50,8 @@ public final class PartitionLocks {
 
     /// @param executor runs what had to wait; it may wait for a disk
     /// @param timeout the longest wait, unless a request has a [Timeout] of its own
-    public PartitionLocks(Executor executor, Timer timer, LongSupplier nanoTime, Duration timeout) {
+    public PartitionLocks(
+            Executor executor, Timer timer, MonotonicClock nanoTime, Duration timeout) {
         this.executor = executor;
         this.timer = timer;
         this.nanoTime = nanoTime;

@@ -1,12 +1,12 @@
 package io.helenus.engine.replication.replica;
 
-import java.util.function.BiPredicate;
-import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
-import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
-import java.util.concurrent.TimeUnit;
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /// Keeps this replica out of quorums while it may have forgotten what it has acknowledged. Requests are first held back,
 /// because most checks and small recoveries end at once, and then fail, so that coordinators use other replicas. Any thread.
@@ -23,12 +23,12 @@ public final class RecoveryGate {
     }
 
     private final Timer timer;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private volatile @Nullable BiPredicate<UUID, Use> isServed; // null while it is open
     private volatile long closedAtNanos;
     private volatile boolean holdsIncrements;
 
-    public RecoveryGate(Timer timer, LongSupplier nanoTime) {
+    public RecoveryGate(Timer timer, MonotonicClock nanoTime) {
         this.timer = timer;
         this.nanoTime = nanoTime;
     }

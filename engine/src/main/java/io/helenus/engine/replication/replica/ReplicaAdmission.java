@@ -8,8 +8,8 @@ import io.helenus.engine.replication.replica.protocol.IndexNotBuiltException;
 import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
 import io.helenus.engine.replication.replica.protocol.UnknownTableException;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.file.CorruptSSTableException;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +28,7 @@ public final class ReplicaAdmission {
     private static final int OTHER_SHARE = 4;
 
     private final StorageEngine storage;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Timer timer;
     private final LogLimiter logged;
     private final StorageWaitQueue storageQueue;
@@ -37,7 +37,7 @@ public final class ReplicaAdmission {
     private final EpochWaitQueue epochQueue;
 
     public ReplicaAdmission(
-            StorageEngine storage, ClusterEpochs epochs, LongSupplier nanoTime, Timer timer) {
+            StorageEngine storage, ClusterEpochs epochs, MonotonicClock nanoTime, Timer timer) {
         this.storage = storage;
         this.nanoTime = nanoTime;
         this.timer = timer;

@@ -3,13 +3,13 @@ package io.helenus.engine.replication.replica;
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.util.budget.ByteBudget;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.threads.CacheLinePadding;
 import io.helenus.engine.util.threads.ThreadStripes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +30,7 @@ public final class ReplicaBudget {
 
     private final String name;
     private final long bytesMax;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Timer timer;
     private final Runnable dropExpired;
     private final LogLimiter logged;
@@ -40,7 +40,11 @@ public final class ReplicaBudget {
     /// @param name of the requests, for the log
     /// @param dropExpired removes tasks that have timed out from the queue in which they wait
     ReplicaBudget(
-            String name, long bytesMax, LongSupplier nanoTime, Timer timer, Runnable dropExpired) {
+            String name,
+            long bytesMax,
+            MonotonicClock nanoTime,
+            Timer timer,
+            Runnable dropExpired) {
         this.name = name;
         this.bytesMax = bytesMax;
         this.nanoTime = nanoTime;

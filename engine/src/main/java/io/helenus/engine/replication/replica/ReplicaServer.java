@@ -13,6 +13,7 @@ import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.util.binary.Binary;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
@@ -20,7 +21,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /// Serves the requests of other coordinators. A request is handled on the event loop where it arrives; if it has to wait,
@@ -72,7 +72,7 @@ public final class ReplicaServer {
     private final Protocols protocols;
     private final HintSink missed;
     private final ClusterEpochs epochs;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
 
     public ReplicaServer(
             StorageEngine storage,
@@ -82,7 +82,7 @@ public final class ReplicaServer {
             Protocols protocols,
             HintSink missed,
             ClusterEpochs epochs,
-            LongSupplier nanoTime) {
+            MonotonicClock nanoTime) {
         this.protocols = protocols;
         this.storage = storage;
         this.admission = admission;

@@ -1,23 +1,22 @@
 package io.helenus.engine.replication.request;
 
-import io.helenus.engine.replication.replica.ShardSelector;
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
-import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.placement.ClusterEpochs;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.replication.replica.HintSink;
 import io.helenus.engine.replication.replica.PartitionLocks;
+import io.helenus.engine.replication.replica.ShardSelector;
 import io.helenus.engine.util.background.BackgroundTasks;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// The dependencies of a coordinator, apart from storage.
@@ -25,10 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param self this node's internode address, which failure responses name
 /// @param hostId of this node
 /// @param counterShards selects the counter shards that this node adds to
-/// @param clock the wall clock
-/// @param nanoTime monotonic
-/// @param timer schedules timeouts and retries
-/// @param random for any thread
+/// @param clock checks the wall clock against those of the peers
 /// @param replicas the replica placement of all keyspaces
 /// @param tables by id; null for one that this node does not have
 /// @param epochs the metadata epoch that this node has reached
@@ -42,9 +38,8 @@ public record CoordinatorEnvironment(
         UUID hostId,
         ShardSelector counterShards,
         ClockGuard clock,
-        LongSupplier nanoTime,
-        Timer timer,
-        RandomGenerator random,
+        Timing timing,
+        Messenger messenger,
         ClusterReplicas replicas,
         Function<UUID, @Nullable ReplicatedTable> tables,
         ClusterEpochs epochs,
@@ -53,19 +48,16 @@ public record CoordinatorEnvironment(
         Executor queued,
         Executor readers,
         ServiceLevelScheduler scheduler,
-        BackgroundTasks tasks) {
-    /// Microseconds since 1970.
-    public LongSupplier wallMicros() {
-        return clock::micros;
-    }
+        BackgroundTasks tasks)
+        implements Timing.Source {
 
     public RequestDeadline.Factory deadlines() {
         return (nanos, error) ->
-                new RequestDeadline(nanoTime.getAsLong() + nanos, nanoTime, timer, error);
+                new RequestDeadline(nanoTime().getAsLong() + nanos, nanoTime(), timer(), error);
     }
 
     /// @param timeout the longest wait for one of them
     public PartitionLocks newLocks(Duration timeout) {
-        return new PartitionLocks(queued, timer, nanoTime, timeout);
+        return new PartitionLocks(queued, timer(), nanoTime(), timeout);
     }
 }

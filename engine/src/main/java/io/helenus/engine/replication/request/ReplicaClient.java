@@ -19,7 +19,7 @@ import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.StoreHintRequest;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.storage.mutation.WriteCallback;
-import io.helenus.engine.util.Preconditions;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
@@ -29,7 +29,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -49,14 +48,14 @@ public final class ReplicaClient {
     private final ReplicaAdmission admission;
     private final ClusterEpochs epochs;
     private final HintSink missed;
+    private final Messenger messenger;
     private volatile RequestTimeouts timeouts;
     private final ClientErrors failures;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final SpeculativeRetryTimer lateAnswers;
     private final RandomGenerator random;
     private final LogLimiter logged;
     private final LongAdder readRepairs = new LongAdder();
-    private volatile @Nullable Messenger messenger;
 
     public ReplicaClient(
             ReplicaReader ranges,
@@ -66,9 +65,10 @@ public final class ReplicaClient {
             HintSink missed,
             RequestTimeouts timeouts,
             ClientErrors failures,
-            LongSupplier wallMicros,
+            WallClock wallMicros,
             SpeculativeRetryTimer lateAnswers,
-            RandomGenerator random) {
+            RandomGenerator random,
+            Messenger messenger) {
         this.ranges = ranges;
         this.writes = writes;
         this.admission = admission;
@@ -80,6 +80,7 @@ public final class ReplicaClient {
         this.lateAnswers = lateAnswers;
         this.random = random;
         logged = new LogLimiter(lateAnswers::nanoTime);
+        this.messenger = messenger;
     }
 
     /// Counts the read repairs that this node has coordinated.
@@ -87,19 +88,9 @@ public final class ReplicaClient {
         return readRepairs;
     }
 
-    /// From now on there are others.
-    public void connect(Messenger to) {
-        messenger = to;
-    }
-
-    private Messenger messenger() {
-        return Preconditions.present(messenger, "Internode messaging has not started yet");
-    }
-
     /// Whether other nodes have still to answer something.
     public boolean areWaiting() {
-        Messenger present = messenger;
-        return present != null && present.pendingCount() > 0;
+        return messenger.pendingCount() > 0;
     }
 
     private void request(
@@ -120,18 +111,17 @@ public final class ReplicaClient {
             ResponseHandler handler) {
         Trace trace = Trace.current();
         if (trace == null) {
-            messenger().request(to, verb, version, payload, timeoutNanos, handler);
+            messenger.request(to, verb, version, payload, timeoutNanos, handler);
             return;
         }
         trace.add("Sending %s to /%s".formatted(verb, to));
-        messenger()
-                .request(
-                        to,
-                        Verb.TRACED,
-                        version,
-                        TracedRequest.question(verb, payload),
-                        timeoutNanos,
-                        new TracedRequest(trace, verb, trace.elapsedNanos(), handler));
+        messenger.request(
+                to,
+                Verb.TRACED,
+                version,
+                TracedRequest.question(verb, payload),
+                timeoutNanos,
+                new TracedRequest(trace, verb, trace.elapsedNanos(), handler));
     }
 
     public ClientErrors failures() {
@@ -197,12 +187,12 @@ public final class ReplicaClient {
 
     /// Whether a replica can serve a profiled read.
     public boolean canProfile(ReplicaNode node) {
-        return node.isSelf() || messenger().versionOf(node.endpoint()) >= MessagingVersion.V4;
+        return node.isSelf() || messenger.versionOf(node.endpoint()) >= MessagingVersion.V4;
     }
 
     /// Whether a replica can serve a projected read.
     public boolean canProject(ReplicaNode node) {
-        return node.isSelf() || messenger().versionOf(node.endpoint()) >= MessagingVersion.V5;
+        return node.isSelf() || messenger.versionOf(node.endpoint()) >= MessagingVersion.V5;
     }
 
     /// Sends a read that is profiled or projected only if the replica [#canProfile] or [#canProject].
@@ -234,7 +224,7 @@ public final class ReplicaClient {
     /// Asks for the digest of what would be read.
     public void digest(ReplicaNode from, ByteBuffer payload, ResponseHandler handler) {
         long nanos = timeouts.range().toNanos();
-        messenger().request(from.endpoint(), Verb.READ_DIGEST, payload, nanos, handler);
+        messenger.request(from.endpoint(), Verb.READ_DIGEST, payload, nanos, handler);
     }
 
     /// How many bytes of rows replicas may answer at a time that others may lack, and are told at a time: so much that all of
@@ -268,7 +258,7 @@ public final class ReplicaClient {
             long timeoutNanos,
             ResponseHandler handler) {
         if (origin == WriteOrigin.CLIENT
-                || messenger().versionOf(to.endpoint()) < MessagingVersion.V4) {
+                || messenger.versionOf(to.endpoint()) < MessagingVersion.V4) {
             write(to, payload, timeoutNanos, handler);
         } else {
             ByteBuffer marked = WritePayload.withOrigin(payload, origin.code());
@@ -320,18 +310,17 @@ public final class ReplicaClient {
             List<Endpoint> to, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
         Trace trace = Trace.current();
         if (trace == null) {
-            return messenger().requestByWayOfFirst(to, Verb.WRITE, payload, timeoutNanos, handler);
+            return messenger.requestByWayOfFirst(to, Verb.WRITE, payload, timeoutNanos, handler);
         }
         trace.add(
                 "Sending WRITE to /%s through a forwarding replica in its data centre"
                         .formatted(to));
-        return messenger()
-                .requestByWayOfFirst(
-                        to,
-                        Verb.TRACED,
-                        TracedRequest.question(Verb.WRITE, payload),
-                        timeoutNanos,
-                        new TracedRequest(trace, Verb.WRITE, trace.elapsedNanos(), handler));
+        return messenger.requestByWayOfFirst(
+                to,
+                Verb.TRACED,
+                TracedRequest.question(Verb.WRITE, payload),
+                timeoutNanos,
+                new TracedRequest(trace, Verb.WRITE, trace.elapsedNanos(), handler));
     }
 
     /// Has a replica add to counters.

@@ -2,7 +2,7 @@ package io.helenus.engine.replication.request;
 
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.error.CqlException;
-import java.util.function.LongSupplier;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param error what the client gets after the deadline
 public record RequestDeadline(
-        long nanos, LongSupplier nanoTime, Timer timer, Supplier<CqlException> error) {
+        long nanos, MonotonicClock nanoTime, Timer timer, Supplier<CqlException> error) {
     private static final ScopedValue<RequestDeadline> CURRENT = ScopedValue.newInstance();
 
     /// Creates deadlines by the node's clock.

@@ -1,11 +1,11 @@
 package io.helenus.engine.replication.request;
 
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Notifies requests whose responses are overdue. Most responses arrive long before that: a request on an event loop
@@ -48,13 +48,13 @@ public final class SpeculativeRetryTimer {
         }
     }
 
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Timer timer;
     private final long originNanos;
     private final Queue<Watch> waiting = new ConcurrentLinkedQueue<>();
     private volatile long sweepAtNanos = Long.MAX_VALUE; // since the origin; written under the lock
 
-    public SpeculativeRetryTimer(LongSupplier nanoTime, Timer timer) {
+    public SpeculativeRetryTimer(MonotonicClock nanoTime, Timer timer) {
         this.nanoTime = nanoTime;
         this.timer = timer;
         originNanos = nanoTime.getAsLong();

@@ -47,23 +47,18 @@ public final class DurabilityBarrier {
     private final StorageEngine storage;
     private final CoordinatorEnvironment environment;
     private final long incarnation;
-    private volatile @Nullable Messenger messenger;
+    private final Messenger messenger;
 
     public DurabilityBarrier(StorageEngine storage, CoordinatorEnvironment environment) {
         this.storage = storage;
         this.environment = environment;
         incarnation = environment.random().nextLong() | 1;
-    }
-
-    public void connect(Messenger messages) {
-        messages.register(Verb.SYNC, (from, request) -> serve(messages, from, request));
-        messenger = messages;
+        messenger = environment.messenger();
+        messenger.register(Verb.SYNC, this::serve);
     }
 
     boolean isSupportedBy(ReplicaNode node) {
-        Messenger messages = messenger;
-        return node.isSelf()
-                || messages != null && messages.versionOf(node.endpoint()) >= MessagingVersion.V3;
+        return node.isSelf() || messenger.versionOf(node.endpoint()) >= MessagingVersion.V3;
     }
 
     /// Makes the nodes fsync. The stage never fails; it has a result for each node.
@@ -124,7 +119,6 @@ public final class DurabilityBarrier {
     }
 
     private void request(ReplicaNode node, boolean isSync, Consumer<Result> end) {
-        Messenger messages = messenger;
         if (node.isSelf()) {
             serve(
                     isSync,
@@ -133,10 +127,10 @@ public final class DurabilityBarrier {
                                     error == null
                                             ? new Result(incarnation, null)
                                             : failed(node, Reason.REJECTED, error)));
-        } else if (messages == null || !isSupportedBy(node)) {
+        } else if (!isSupportedBy(node)) {
             end.accept(new Result(UNSUPPORTED, null));
         } else {
-            messages.request(
+            messenger.request(
                     node.endpoint(),
                     Verb.SYNC,
                     MessagingVersion.V3,
@@ -175,10 +169,10 @@ public final class DurabilityBarrier {
         }
     }
 
-    private void serve(Messenger messages, Endpoint from, Message request) {
+    private void serve(Endpoint from, Message request) {
         ByteBuffer payload = request.payload();
         if (payload.remaining() != 1) {
-            messages.fail(
+            messenger.fail(
                     from,
                     request,
                     ReplicaServer.FAILED,
@@ -190,9 +184,9 @@ public final class DurabilityBarrier {
                 error -> {
                     if (error == null) {
                         ByteBuffer response = ByteBuffer.allocate(Long.BYTES);
-                        messages.respond(from, request, response.putLong(0, incarnation));
+                        messenger.respond(from, request, response.putLong(0, incarnation));
                     } else {
-                        messages.fail(from, request, ReplicaServer.FAILED, error);
+                        messenger.fail(from, request, ReplicaServer.FAILED, error);
                     }
                 });
     }

@@ -14,6 +14,7 @@ import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.engine.storage.changefeed.ChangeMark;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -22,7 +23,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,13 +44,13 @@ public final class ReplayWriter {
 
     private final ReplicaClient calls;
     private final Function<UUID, @Nullable ReplicatedTable> tables;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
 
     /// @param tables by id; null for one that is gone
     public ReplayWriter(
             ReplicaClient calls,
             Function<UUID, @Nullable ReplicatedTable> tables,
-            LongSupplier wallMicros) {
+            WallClock wallMicros) {
         this.calls = calls;
         this.tables = tables;
         this.wallMicros = wallMicros;

@@ -4,11 +4,11 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.CompactionParams;
+import io.helenus.engine.util.clock.WallClock;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record DdlContext(
         Map<String, Integer> nodesByDatacenter,
         int defaultReplicationFactor,
-        LongSupplier wallMicros,
+        WallClock wallMicros,
         Supplier<UUID> tableIds,
         boolean allowUnsafeExpiration,
         FunctionSupport functions,
@@ -41,7 +41,7 @@ public record DdlContext(
     public DdlContext(
             Map<String, Integer> nodesByDatacenter,
             int defaultReplicationFactor,
-            LongSupplier wallMicros,
+            WallClock wallMicros,
             Supplier<UUID> tableIds,
             boolean allowUnsafeExpiration) {
         this(

@@ -3,12 +3,12 @@ package io.helenus.engine.schema.sstable;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.CompressionParams;
 import io.helenus.engine.schema.options.DictionaryTraining;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.codec.DictionaryTrainer;
 import io.helenus.sstable.codec.ZstdLibrary;
 import io.helenus.sstable.file.Compression;
 import io.helenus.sstable.file.SSTableOptions;
 import java.io.IOException;
-import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 
 /// Derives the SSTable options from a table's options. Stateless.
@@ -20,7 +20,7 @@ public final class FileOptions {
         return of(table, () -> 0);
     }
 
-    public static SSTableOptions of(TableSchema table, LongSupplier nanoClock) {
+    public static SSTableOptions of(TableSchema table, MonotonicClock nanoClock) {
         CompressionParams compression = table.options().compression();
         return SSTableOptions.defaults()
                 .withBlockBytes(compression.chunkLengthKb() << 10)
@@ -30,7 +30,7 @@ public final class FileOptions {
                                 .withRatioMin(compression.minCompressRatio()));
     }
 
-    private static Compression compression(CompressionParams params, LongSupplier nanoClock) {
+    private static Compression compression(CompressionParams params, MonotonicClock nanoClock) {
         return switch (params.algorithm()) {
             case NONE -> Compression.none();
             case LZ4 -> Compression.lz4();

@@ -2,6 +2,7 @@ package io.helenus.engine.server.admin;
 
 import io.helenus.engine.server.admin.web.WebApplication;
 import io.helenus.engine.server.transport.IoTransport;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.http.HttpServer;
 import io.netty.channel.Channel;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 
 /// Listens on the admin port, with its own event loop, and closes new connections beyond the limit. The first request
 /// loads the classes that it needs.
@@ -29,7 +29,7 @@ public final class AdminServer extends HttpServer {
             AdminGuard guard,
             Executor workers,
             AtomicInteger connections,
-            LongSupplier nanoTime) {}
+            MonotonicClock nanoTime) {}
 
     private AdminServer(
             InetSocketAddress address, IoTransport transport, ThreadFactory loops, Shared shared)
@@ -56,7 +56,7 @@ public final class AdminServer extends HttpServer {
             Collection<AdminRoute> routes,
             WebApplication console,
             AdminGuard guard,
-            LongSupplier nanoTime)
+            MonotonicClock nanoTime)
             throws IOException {
 
         Shared shared =

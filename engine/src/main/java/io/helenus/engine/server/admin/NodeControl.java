@@ -4,13 +4,11 @@ import io.helenus.engine.cluster.gossip.GossipNode;
 import io.helenus.engine.cluster.messaging.PeerStatistics;
 import io.helenus.engine.cluster.messaging.VerbStatistics;
 import io.helenus.engine.schema.system.NodeInfo;
-import io.helenus.engine.schema.system.ViewBuildTables;
 import io.helenus.engine.server.transport.ClientInfo;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /// The node's state and operations, as the admin routes use them. Any thread.
 public interface NodeControl {
@@ -35,8 +33,8 @@ public interface NodeControl {
     /// When it started, in seconds since 1970.
     int generation();
 
-    /// Failures that nobody asked for, such as damaged files and failed flushes.
-    long exceptions();
+    /// @throws AdminException while the node is joining its cluster
+    void requireStarted();
 
     boolean isServingClients();
 
@@ -68,9 +66,6 @@ public interface NodeControl {
     /// The same by verb, of all nodes together; empty if there is none.
     List<VerbStatistics> verbs();
 
-    /// How far each node is with building each materialized view.
-    List<ViewBuildTables.Status> viewBuilds();
-
     /// Takes the node out of its cluster for good. It serves nobody then.
     ///
     /// @param isForced also if fewer nodes are left than a keyspace wants replicas
@@ -81,21 +76,6 @@ public interface NodeControl {
     ///
     /// @throws AdminException if that is none, or is up
     CompletionStage<Void> removeNode(UUID hostId);
-
-    /// Copies all rows to their replicas, in a cluster that was created by a release without replication.
-    ///
-    /// @return null in any other cluster
-    default @Nullable CompletionStage<RepairReport> placeRows() {
-        return null;
-    }
-
-    /// Why this node fails to stream a keyspace whose replication has changed; null if it does not.
-    default @Nullable String streamingError() {
-        return null;
-    }
-
-    /// Records an import in the table's change feed, if it has one. Blocks.
-    void recordLoad(UUID table) throws IOException;
 
     /// Stops serving clients, flushes everything and takes no writes until the node is started anew.
     CompletionStage<Void> drain();

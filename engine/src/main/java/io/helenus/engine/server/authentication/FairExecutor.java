@@ -1,5 +1,6 @@
 package io.helenus.engine.server.authentication;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs expensive tasks on a few threads, in turn by client address and, within an address, in turn by role name.
@@ -36,7 +36,7 @@ final class FairExecutor {
     private final int threadsMax;
     private final int queuedMax;
     private final long waitNanosMax;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
 
     // Guarded by this. The first address is served next.
     private final SequencedMap<InetAddress, Client> clients = new LinkedHashMap<>();
@@ -48,7 +48,7 @@ final class FairExecutor {
             int threadsMax,
             int queuedMax,
             long waitNanosMax,
-            LongSupplier nanoTime) {
+            MonotonicClock nanoTime) {
         this.threads = threads;
         this.threadsMax = threadsMax;
         this.queuedMax = queuedMax;

@@ -9,6 +9,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.server.audit.AuditLog;
 import io.helenus.engine.server.audit.AuditType;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.metrics.LogText;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -19,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,7 +48,7 @@ public final class RoleAuthenticator implements Authenticator {
             Executor threads,
             int threadsMax,
             SecureRandom random,
-            LongSupplier nanoTime,
+            MonotonicClock nanoTime,
             Predicate<String> mayLog) {
         this.options = options;
         this.authorizer = authorizer;

@@ -1,13 +1,13 @@
 package io.helenus.engine.server.bulkload;
 
 import io.helenus.engine.storage.IncomingFile;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps partially received files whose connection has closed, until a sender resumes them or they expire. Any thread.
@@ -15,7 +15,7 @@ final class StreamReceptions implements AutoCloseable {
     private static final long KEPT_NANOS = 600_000_000_000L;
     private static final int KEPT_MAX = 64;
 
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Map<Key, Parked> parked = new HashMap<>(); // guarded by this
     private boolean closed; // guarded by this
 
@@ -24,7 +24,7 @@ final class StreamReceptions implements AutoCloseable {
 
     private record Parked(IncomingFile file, long sinceNanos) {}
 
-    StreamReceptions(LongSupplier nanoTime) {
+    StreamReceptions(MonotonicClock nanoTime) {
         this.nanoTime = nanoTime;
     }
 

@@ -2,12 +2,12 @@ package io.helenus.engine.server.bulkload;
 
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.util.budget.RequestBudget;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 
 /// Receives the SSTables that are bulk-loaded into this node. Connections arrive on the internode port, as kind
 /// [io.helenus.engine.cluster.messaging.connection.Hello#STREAMING]; each is served by its event loop and by workers.
@@ -33,7 +33,7 @@ public final class StreamService implements AutoCloseable {
             StreamSecurity security,
             Executor workers,
             RequestBudget budget,
-            LongSupplier nanoTime) {
+            MonotonicClock nanoTime) {
         this.security = security;
         refusals = new LogLimiter(nanoTime);
         shared = new Shared(tables, new StreamReceptions(nanoTime), workers, budget);

@@ -60,19 +60,14 @@ public final class ClusterCollector {
     }
 
     private final Executor workers;
-    private volatile @Nullable Messenger messenger;
+    private final Messenger messenger;
     private volatile @Nullable Source source; // null until the admin server starts
 
     /// @param workers the admin threads
-    public ClusterCollector(Executor workers) {
+    public ClusterCollector(Executor workers, Messenger messenger) {
         this.workers = workers;
-    }
-
-    /// Called before the node listens for other nodes, if it ever does.
-    public void connect(Messenger messages) {
-        messenger = messages;
-        messages.register(
-                Verb.ADMIN_READ, workers, (from, request) -> respond(messages, from, request));
+        this.messenger = messenger;
+        messenger.register(Verb.ADMIN_READ, workers, this::respond);
     }
 
     /// Starts to serve reports from this node's routes, and returns the route that collects them from all nodes.
@@ -120,16 +115,15 @@ public final class ClusterCollector {
     }
 
     private CompletionStage<Json> remote(ClusterView.Seen peer, List<String> reports) {
-        Messenger messages = messenger;
         Endpoint endpoint = peer.node().endpoint();
-        if (messages == null || !peer.up()) {
+        if (!peer.up()) {
             return unavailable("it is down");
         }
-        if (messages.versionOf(endpoint) < MessagingVersion.V4) {
+        if (messenger.versionOf(endpoint) < MessagingVersion.V4) {
             return unavailable("it runs an older release, or is not connected yet");
         }
         CompletableFuture<ByteBuffer> payload = new CompletableFuture<>();
-        messages.request(
+        messenger.request(
                 endpoint,
                 Verb.ADMIN_READ,
                 MessagingVersion.V4,
@@ -146,7 +140,7 @@ public final class ClusterCollector {
         return payload.thenApplyAsync(bytes -> Json.parse(text(bytes)), workers);
     }
 
-    private void respond(Messenger messages, Endpoint from, Message request) {
+    private void respond(Endpoint from, Message request) {
         Source self = source;
         Callbacks.whenComplete(
                 self == null
@@ -154,10 +148,10 @@ public final class ClusterCollector {
                         : self.run(List.of(text(request.payload()).split(","))),
                 (results, failure) -> {
                     if (failure == null) {
-                        messages.respond(
+                        messenger.respond(
                                 from, request, StandardCharsets.UTF_8.encode(results.text()));
                     } else {
-                        messages.fail(from, request, FAILURE_CODE, reason(failure));
+                        messenger.fail(from, request, FAILURE_CODE, reason(failure));
                     }
                 });
     }

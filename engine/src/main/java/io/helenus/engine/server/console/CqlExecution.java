@@ -13,6 +13,7 @@ import io.helenus.engine.server.admin.web.WebApplication;
 import io.helenus.engine.server.admin.web.WebApplication.Response;
 import io.helenus.engine.util.budget.RequestAccount;
 import io.helenus.engine.util.budget.RequestBudget;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.json.Json;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
@@ -25,7 +26,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /// Runs one statement from the CQL editor as a native connection of the same role would, and returns one page. It uses
 /// the same handler, so permissions, guardrails, masking and the audit log apply.
@@ -41,7 +41,7 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
     private static final int RESULT_BYTES_MAX = 4 << 20;
 
     private final RequestHandler handler;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final BooleanSupplier isClosed;
     private final String statement;
     private final Request request = new Request();
@@ -53,7 +53,7 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
             WebApplication.Request http,
             RequestHandler handler,
             RequestBudget budget,
-            LongSupplier nanoTime) {
+            MonotonicClock nanoTime) {
         this.handler = handler;
         this.nanoTime = nanoTime;
         isClosed = http.isClosed();

@@ -7,6 +7,7 @@ import io.helenus.engine.server.admin.AdminRequest;
 import io.helenus.engine.server.admin.web.WebApplication;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.engine.util.budget.RequestBudget;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ public final class WebConsole implements WebApplication {
     private final Supplier<@Nullable RequestHandler> handler;
     private final Executor requestThreads;
     private final RequestBudget budget;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
 
     /// @param handler the one that native connections use; null while the native transport is not running
     /// @param requestThreads may wait for disks and other nodes
@@ -35,7 +35,7 @@ public final class WebConsole implements WebApplication {
             Supplier<@Nullable RequestHandler> handler,
             Executor requestThreads,
             RequestBudget budget,
-            LongSupplier nanoTime) {
+            MonotonicClock nanoTime) {
         this.budget = budget;
         this.handler = handler;
         this.requestThreads = requestThreads;

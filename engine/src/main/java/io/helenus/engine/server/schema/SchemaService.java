@@ -30,6 +30,7 @@ import io.helenus.engine.server.transport.ServerEvent;
 import io.helenus.engine.storage.metadatalog.MetadataHistory;
 import io.helenus.engine.storage.metadatalog.SchemaListener;
 import io.helenus.engine.storage.metadatalog.SchemaStore;
+import io.helenus.engine.util.clock.WallClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +44,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
     private final SchemaStore store;
     private final TableLifecycle tables;
     private final EventSink events;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final Supplier<UUID> tableIds;
     private final boolean allowUnsafeExpiration;
     private final FunctionSupport functions;
@@ -77,7 +77,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
             LocalMetadata metadata,
             TableLifecycle tables,
             EventSink events,
-            LongSupplier wallMicros,
+            WallClock wallMicros,
             Supplier<UUID> tableIds,
             boolean allowUnsafeExpiration,
             FunctionSupport functions,
@@ -105,7 +105,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
     public static SchemaService open(
             LocalMetadata metadata,
             TableLifecycle tables,
-            LongSupplier wallMicros,
+            WallClock wallMicros,
             TimeUuids uuids,
             EventSink events,
             boolean allowUnsafeExpiration,

@@ -6,6 +6,7 @@ import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.server.authentication.Authenticator;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.RequestBudget;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.throttle.LatencyCounts;
 import io.helenus.engine.util.tls.TlsServer;
 import io.helenus.sstable.model.ByteWriter;
@@ -31,7 +32,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,7 +55,7 @@ public final class NativeServer implements AutoCloseable {
             TransportOptions options,
             Executor readers,
             RequestHandler handler,
-            LongSupplier nanoTime,
+            MonotonicClock nanoTime,
             Authenticator authenticator) {
         shared = new ServerContext(options, handler, readers, nanoTime, authenticator);
         transport = options.transport();

@@ -5,13 +5,13 @@ import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.select.SpareBuffers;
 import io.helenus.engine.server.authentication.Authenticator;
 import io.helenus.engine.util.budget.RequestBudget;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The state that all event loops of one server share. Everything in it is immutable or thread-safe.
@@ -19,7 +19,7 @@ final class ServerContext {
     final TransportOptions options;
     final RequestHandler handler;
     final Executor readers;
-    final LongSupplier nanoTime;
+    final MonotonicClock nanoTime;
     final Authenticator authenticator;
 
     final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -48,7 +48,7 @@ final class ServerContext {
             TransportOptions options,
             RequestHandler handler,
             Executor readers,
-            LongSupplier nanoTime,
+            MonotonicClock nanoTime,
             Authenticator authenticator) {
         this.options = options;
         budget = options.newBudget(nanoTime);

@@ -1,7 +1,7 @@
 package io.helenus.engine.server.transport;
 
 import io.helenus.engine.util.budget.RequestBudget;
-import java.util.function.LongSupplier;
+import io.helenus.engine.util.clock.MonotonicClock;
 
 /// The limits of the native protocol server, with their names in `helenus.yaml` in parentheses.
 ///
@@ -108,7 +108,7 @@ public record TransportOptions(
                 96L * MIB);
     }
 
-    public RequestBudget newBudget(LongSupplier nanoTime) {
+    public RequestBudget newBudget(MonotonicClock nanoTime) {
         return new RequestBudget(budgetBytesMax, requestBytesMax, nanoTime);
     }
 

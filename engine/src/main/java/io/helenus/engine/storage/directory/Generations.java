@@ -1,6 +1,6 @@
 package io.helenus.engine.storage.directory;
 
-import java.util.function.LongSupplier;
+import io.helenus.engine.util.clock.WallClock;
 import java.util.random.RandomGenerator;
 
 /// Allocates SSTable generations that are unique across tables and nodes, so that a file can be copied to any directory
@@ -20,11 +20,11 @@ public final class Generations {
     private static final long UNITS_MAX =
             (1L << 43) - 1; // 18 digits, which is what a name may have
 
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final RandomGenerator random;
     private long last; // guarded by this; in units
 
-    public Generations(LongSupplier wallMicros, RandomGenerator random) {
+    public Generations(WallClock wallMicros, RandomGenerator random) {
         this.wallMicros = wallMicros;
         this.random = random;
     }

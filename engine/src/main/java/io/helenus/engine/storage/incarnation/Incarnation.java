@@ -1,8 +1,8 @@
 package io.helenus.engine.storage.incarnation;
 
 import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /// Tracks which incarnation of a table a store holds, and decides whether a mutation belongs to an earlier one. An
 /// incarnation is identified by the schema epoch at which it began; [io.helenus.engine.server.schema] has the protocol.
@@ -12,13 +12,13 @@ public final class Incarnation {
     /// the `TRUNCATE`. A `TRUNCATE` that some node has missed therefore does not return any sooner.
     public static final long CONCURRENT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final long first; // of this store
     private volatile long stored;
     private volatile long accepted; // ahead of `stored` while the table is being emptied
     private volatile long concurrentUntilNanos;
 
-    public Incarnation(long stored, LongSupplier nanoTime) {
+    public Incarnation(long stored, MonotonicClock nanoTime) {
         this.nanoTime = nanoTime;
         this.stored = stored;
         first = stored;

@@ -2,9 +2,9 @@ package io.helenus.engine.storage.write;
 
 import io.helenus.commitlog.CommitLog;
 import io.helenus.commitlog.ReplayedRecord;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 
 /// Records in the commit log when writes arrived, because clients may choose any write timestamp. The first write of
 /// each millisecond is preceded by a *mark*: an ordinary record of a reserved table id, with the wall clock as i64
@@ -17,10 +17,10 @@ public final class ArrivalMarks {
     /// `CREATE TABLE` refuses it.
     public static final UUID ID = new UUID(ID_HIGH, ID_LOW);
 
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private volatile long markedMillis;
 
-    public ArrivalMarks(LongSupplier wallMicros) {
+    public ArrivalMarks(WallClock wallMicros) {
         this.wallMicros = wallMicros;
     }
 

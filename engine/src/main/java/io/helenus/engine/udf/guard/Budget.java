@@ -1,6 +1,6 @@
 package io.helenus.engine.udf.guard;
 
-import java.util.function.LongSupplier;
+import io.helenus.engine.util.clock.MonotonicClock;
 
 /// The time and memory budget of one function call. The instrumented bytecode charges one step for each backward jump,
 /// several steps for each call, and bytes for each allocation. Each thread has one instance, which it reuses for every
@@ -32,7 +32,7 @@ public final class Budget {
 
     final FunctionPatterns patterns = new FunctionPatterns();
 
-    private LongSupplier nanoTime = () -> 0;
+    private MonotonicClock nanoTime = () -> 0;
     private long begun;
     private long nanosMax;
     private MemoryPool pool = new MemoryPool(0);
@@ -54,7 +54,7 @@ public final class Budget {
     /// @param nanosMax how long it may take
     /// @param bytesMax how much it may allocate
     /// @param pool where what is more than little comes from
-    public void begin(LongSupplier nanoTime, long nanosMax, long bytesMax, MemoryPool pool) {
+    public void begin(MonotonicClock nanoTime, long nanosMax, long bytesMax, MemoryPool pool) {
         this.pool = pool;
         this.nanoTime = nanoTime;
         this.nanosMax = nanosMax;

@@ -1,23 +1,23 @@
 package io.helenus.engine.util.background;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.LongSupplier;
 
 /// The registry of a node's background tasks, with their timer and clock. Any thread.
 public final class BackgroundTasks {
     final Scheduler timer;
-    final LongSupplier nanoTime;
+    final MonotonicClock nanoTime;
     private final Map<String, BackgroundTask> byName;
 
-    public BackgroundTasks(Scheduler timer, LongSupplier nanoTime) {
+    public BackgroundTasks(Scheduler timer, MonotonicClock nanoTime) {
         this(timer, nanoTime, new ConcurrentSkipListMap<>());
     }
 
     private BackgroundTasks(
-            Scheduler timer, LongSupplier nanoTime, Map<String, BackgroundTask> byName) {
+            Scheduler timer, MonotonicClock nanoTime, Map<String, BackgroundTask> byName) {
         this.timer = timer;
         this.nanoTime = nanoTime;
         this.byName = byName;

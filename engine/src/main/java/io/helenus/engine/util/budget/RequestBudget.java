@@ -1,5 +1,6 @@
 package io.helenus.engine.util.budget;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -9,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The memory that all requests of a node may use while they execute. Any thread.
@@ -43,7 +43,7 @@ public final class RequestBudget {
     private final long bytesMax;
     private final long requestBytesMax;
     private final long waitNanosMax;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final AtomicInteger longRunning = new AtomicInteger();
 
     // The lock guards the fields below and the accounts' shares. Nobody holds it while working.
@@ -54,11 +54,11 @@ public final class RequestBudget {
     private long poolBytes;
     private @Nullable RequestAccount reserveHolder;
 
-    public RequestBudget(long bytesMax, long requestBytesMax, LongSupplier nanoTime) {
+    public RequestBudget(long bytesMax, long requestBytesMax, MonotonicClock nanoTime) {
         this(bytesMax, requestBytesMax, WAIT_MAX, nanoTime);
     }
 
-    RequestBudget(long bytesMax, long requestBytesMax, Duration waitMax, LongSupplier nanoTime) {
+    RequestBudget(long bytesMax, long requestBytesMax, Duration waitMax, MonotonicClock nanoTime) {
         if (requestBytesMax > bytesMax) {
             throw new IllegalArgumentException(
                     "%s is %s bytes, which is more than %s (%s bytes)"

@@ -1,7 +1,7 @@
 package io.helenus.engine.util.metrics;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /// Rate-limits a frequent log message with a token bucket: a number of lines per minute, and bursts of the same size.
 /// Thread-safe.
@@ -9,13 +9,13 @@ public final class LineBudget {
     private static final double MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final int perMinute;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
 
     // Guarded by this.
     private double left;
     private long atNanos;
 
-    public LineBudget(int perMinute, LongSupplier nanoTime) {
+    public LineBudget(int perMinute, MonotonicClock nanoTime) {
         this.perMinute = perMinute;
         this.nanoTime = nanoTime;
         left = perMinute;

@@ -1,16 +1,16 @@
 package io.helenus.engine.util.metrics;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.metrics.registry.MetricRegistry;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The combined metrics of all tables of a node, including dropped ones. Thread-safe.
 public final class NodeMetrics {
     private final Supplier<Stream<TableMetrics>> tables;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Map<Measure, DecayingHistogram> recents =
             new EnumMap<>(Measure.class); // guarded by itself
     private final TopPartitions topPartitions;
@@ -20,7 +20,7 @@ public final class NodeMetrics {
     /// @param tables of the node, as they are now
     /// @param slowMicros from when on a statement is slow; 0 for never
     public NodeMetrics(
-            Supplier<Stream<TableMetrics>> tables, long slowMicros, LongSupplier nanoTime) {
+            Supplier<Stream<TableMetrics>> tables, long slowMicros, MonotonicClock nanoTime) {
         this.tables = tables;
         this.nanoTime = nanoTime;
         topPartitions = new TopPartitions(nanoTime);

@@ -1,5 +1,6 @@
 package io.helenus.engine.util.metrics;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -8,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +56,7 @@ public final class SlowQueries {
 
     private final long thresholdMicros;
     private final LineBudget lines;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
 
     // Guarded by this.
     private Map<String, Slow> statements = new LinkedHashMap<>();
@@ -64,7 +64,7 @@ public final class SlowQueries {
     private final SequencedMap<String, Slow> recent = new LinkedHashMap<>();
 
     /// @param thresholdMicros that a statement may take; 0 for any time
-    public SlowQueries(long thresholdMicros, LongSupplier nanoTime) {
+    public SlowQueries(long thresholdMicros, MonotonicClock nanoTime) {
         this.thresholdMicros = thresholdMicros == 0 ? Long.MAX_VALUE : thresholdMicros;
         this.nanoTime = nanoTime;
         lines = new LineBudget(LINES_PER_MINUTE, nanoTime);

@@ -1,5 +1,6 @@
 package io.helenus.engine.util.metrics;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.gossip.ring.Murmur3Token;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the partitions for which this node coordinates the most requests. A sampled [PartitionSketch] always runs. A
@@ -170,11 +170,11 @@ public final class TopPartitions {
     private final LongAdder rateLimitedReads = new LongAdder();
     private final LongAdder rateLimitedWrites = new LongAdder();
     private final LongAdder sharedReads = new LongAdder();
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private long currentStartNanos; // of the sketches' windows; guarded by this, as the next
     private long previousStartNanos;
 
-    public TopPartitions(LongSupplier nanoTime) {
+    public TopPartitions(MonotonicClock nanoTime) {
         this.nanoTime = nanoTime;
         currentStartNanos = nanoTime.getAsLong();
         previousStartNanos = currentStartNanos;

@@ -1,9 +1,9 @@
 package io.helenus.engine.util.throttle;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 
 /// Holds a node's streaming and repair together to the [PacingRate]. Any thread.
 public final class LatencyPacer {
@@ -44,7 +44,7 @@ public final class LatencyPacer {
         }
     }
 
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final LongConsumer sleep;
 
     // Guarded by this.
@@ -60,7 +60,7 @@ public final class LatencyPacer {
     private long delayedNanosAtTick;
 
     /// @param sleep blocks the caller for a number of nanoseconds
-    public LatencyPacer(LongSupplier nanoTime, LongConsumer sleep) {
+    public LatencyPacer(MonotonicClock nanoTime, LongConsumer sleep) {
         this.nanoTime = nanoTime;
         this.sleep = sleep;
         freeAtNanos = nanoTime.getAsLong();

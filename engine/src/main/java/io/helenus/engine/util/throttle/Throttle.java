@@ -1,7 +1,7 @@
 package io.helenus.engine.util.throttle;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 
 /// Limits the combined bytes per second of its callers. Idle time earns no credit, so no burst follows a pause. Any
 /// thread.
@@ -9,7 +9,7 @@ public final class Throttle {
     private static final long SECOND = 1_000_000_000;
     private static final long SLACK_NANOS = 2_000_000;
 
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final LongConsumer sleep;
     private final LongConsumer pacer;
     private volatile long bytesPerSecond;
@@ -17,13 +17,13 @@ public final class Throttle {
 
     /// @param bytesPerSecond 0 for no limit
     /// @param sleep blocks the caller for a number of nanoseconds
-    public Throttle(long bytesPerSecond, LongSupplier nanoTime, LongConsumer sleep) {
+    public Throttle(long bytesPerSecond, MonotonicClock nanoTime, LongConsumer sleep) {
         this(bytesPerSecond, nanoTime, sleep, _ -> {});
     }
 
     /// @param pacer also gets the bytes of [#passed] and [#charge], and may block; see [LatencyPacer#pace]
     public Throttle(
-            long bytesPerSecond, LongSupplier nanoTime, LongConsumer sleep, LongConsumer pacer) {
+            long bytesPerSecond, MonotonicClock nanoTime, LongConsumer sleep, LongConsumer pacer) {
         this.pacer = pacer;
         this.bytesPerSecond = bytesPerSecond;
         this.nanoTime = nanoTime;
@@ -32,7 +32,7 @@ public final class Throttle {
     }
 
     /// A throttle for callers that use [#reserve] and wait in their own way.
-    public static Throttle nonBlocking(long bytesPerSecond, LongSupplier nanoTime) {
+    public static Throttle nonBlocking(long bytesPerSecond, MonotonicClock nanoTime) {
         return new Throttle(
                 bytesPerSecond,
                 nanoTime,

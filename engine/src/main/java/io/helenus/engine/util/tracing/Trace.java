@@ -1,10 +1,10 @@
 package io.helenus.engine.util.tracing;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.gossip.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,14 +16,13 @@ public final class Trace {
     /// A trace outlives its request and its account, so its size is bounded.
     private static final int EVENTS_MAX = 2_000;
 
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final long begunNanos;
     private List<TraceEvent> events = new ArrayList<>(); // guarded by this, as the next
     private @Nullable Consumer<TraceEvent> late;
     private int count;
 
-    /// @param nanoTime monotonic
-    public Trace(LongSupplier nanoTime) {
+    public Trace(MonotonicClock nanoTime) {
         this.nanoTime = nanoTime;
         begunNanos = nanoTime.getAsLong();
     }

@@ -11,6 +11,7 @@ import io.helenus.engine.cluster.messaging.MessageTransport;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.error.CqlException;
 import io.helenus.gossip.Endpoint;
@@ -65,7 +66,11 @@ final class ClusterSchedulingTest {
             byEndpoint.put(self, this);
             messenger =
                     new Messenger(
-                            this, cpu::nanoTime, cpu, () -> 1, _ -> true, new SplittableRandom(1));
+                            self,
+                            new Timing(cpu::nanoTime, () -> 0, cpu, new SplittableRandom(1)),
+                            () -> 1,
+                            _ -> true);
+            messenger.start(this);
             scheduler.connect(
                     messenger,
                     () ->

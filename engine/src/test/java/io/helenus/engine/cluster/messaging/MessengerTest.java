@@ -32,6 +32,7 @@ final class MessengerTest {
 
     private static final class Wire implements MessageTransport {
         final Queue<Sent> sent = new ArrayDeque<>();
+        boolean delivers;
 
         @Override
         public Endpoint self() {
@@ -39,7 +40,9 @@ final class MessengerTest {
         }
 
         @Override
-        public void start(Receiver receiver) {}
+        public void start(Receiver receiver) {
+            delivers = true;
+        }
 
         @Override
         public void send(Endpoint to, Message message) {
@@ -51,9 +54,7 @@ final class MessengerTest {
     private final Wire wire = new Wire();
     private final List<String> heard = new ArrayList<>();
     private long epoch = 7;
-    private final Messenger messenger =
-            new Messenger(
-                    wire, time::nanoTime, time, () -> epoch, _ -> true, new SplittableRandom(1));
+    private final Messenger messenger = unstarted();
 
     private final ResponseHandler noting =
             new ResponseHandler() {
@@ -99,6 +100,41 @@ final class MessengerTest {
                         time.nanoTime() + SECOND,
                         payload),
                 () -> heard.add("done"));
+    }
+
+    MessengerTest() {
+        messenger.start(wire);
+    }
+
+    private Messenger unstarted() {
+        Timing timing = new Timing(time::nanoTime, () -> 0, time, new SplittableRandom(1));
+        return new Messenger(SELF, timing, () -> epoch, _ -> true);
+    }
+
+    @Test
+    void allNodesAreUnreachableBeforeTheStart() {
+        Messenger idle = unstarted();
+        idle.send(OTHER, Verb.GOSSIP, bytes("lost"));
+        assertThat(time.waiting()).isZero();
+        idle.request(OTHER, Verb.GOSSIP, bytes("ping"), SECOND, noting);
+        assertThat(heard).isEmpty();
+        time.pass(1);
+        assertThat(heard).singleElement().asString().startsWith("10.0.0.2:7000 UNREACHABLE");
+        idle.start(wire);
+        assertThat(wire.sent).isEmpty();
+        assertThat(idle.pendingCount()).isZero();
+    }
+
+    @Test
+    void startActionsCanSendAndPrecedeDelivery() {
+        Messenger idle = unstarted();
+        Wire late = new Wire();
+        idle.onStart(() -> idle.send(OTHER, Verb.GOSSIP, bytes("hello")));
+        idle.onStart(() -> heard.add(late.sent.size() + " sent, delivers " + late.delivers));
+        assertThat(heard).isEmpty();
+        idle.start(late);
+        assertThat(heard).containsExactly("1 sent, delivers false");
+        assertThat(late.delivers).isTrue();
     }
 
     @Test

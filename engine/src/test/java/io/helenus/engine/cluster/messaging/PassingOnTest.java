@@ -49,12 +49,11 @@ final class PassingOnTest {
         private void add(Endpoint self) {
             Messenger messenger =
                     new Messenger(
-                            new Wire(self),
-                            time::nanoTime,
-                            time,
+                            self,
+                            new Timing(time::nanoTime, () -> 0, time, random),
                             () -> self.low() & 0xff,
-                            node -> !strangers.contains(node),
-                            random);
+                            node -> !strangers.contains(node));
+            messenger.start(new Wire(self));
             messenger.register(
                     Verb.GOSSIP,
                     (from, message) -> {

@@ -18,6 +18,7 @@ import io.helenus.engine.cluster.agreement.Agreement;
 import io.helenus.engine.cluster.agreement.AgreementRecord;
 import io.helenus.engine.cluster.agreement.AgreementRules;
 import io.helenus.engine.cluster.agreement.AgreementSettings;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.storage.metadatalog.MetadataLog;
 import io.helenus.engine.storage.metadatalog.NioMetadataFiles;
 import io.helenus.engine.storage.metadatalog.NodeIdentity;
@@ -100,9 +101,7 @@ final class EarlierLevelMetadataTest {
                             new MetadataEnvironment(
                                     Runnable::run,
                                     Runnable::run,
-                                    (_, _) -> {},
-                                    () -> 0,
-                                    new Random(1),
+                                    new Timing(() -> 0, () -> 0, (_, _) -> {}, new Random(1)),
                                     new BackgroundTasks((_, _) -> {}, () -> 0),
                                     _ -> {}),
                             () -> {});

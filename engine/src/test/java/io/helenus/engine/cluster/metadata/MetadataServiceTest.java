@@ -11,6 +11,7 @@ import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.metadata.ServiceCluster.Member;
 import io.helenus.engine.schema.TableSchema;
@@ -258,9 +259,7 @@ final class MetadataServiceTest {
                             new MetadataEnvironment(
                                     _ -> {},
                                     _ -> {},
-                                    (_, _) -> {},
-                                    () -> 0,
-                                    new Random(9),
+                                    new Timing(() -> 0, () -> 0, (_, _) -> {}, new Random(9)),
                                     new BackgroundTasks((_, _) -> {}, () -> 0),
                                     _ -> {}));
             restarted.restore(history);

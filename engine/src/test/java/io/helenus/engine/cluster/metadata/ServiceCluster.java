@@ -8,6 +8,7 @@ import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessageTransport;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import io.helenus.engine.storage.metadatalog.MetadataHistory;
 import io.helenus.engine.storage.metadatalog.MetadataLog;
@@ -176,19 +177,23 @@ final class ServiceCluster implements AutoCloseable {
                             new MetadataEnvironment(
                                     task -> after(0, task),
                                     task -> after(0, task),
-                                    ServiceCluster.this::after,
-                                    () -> nanos,
-                                    new Random(number + 31 * order),
+                                    new Timing(
+                                            () -> nanos,
+                                            () -> 0,
+                                            ServiceCluster.this::after,
+                                            new Random(number + 31 * order)),
                                     new BackgroundTasks(ServiceCluster.this::after, () -> nanos),
                                     _ -> {}));
             messenger =
                     new Messenger(
-                            this,
-                            () -> nanos,
-                            ServiceCluster.this::after,
+                            endpoint,
+                            new Timing(
+                                    () -> nanos,
+                                    () -> 0,
+                                    ServiceCluster.this::after,
+                                    new Random(number)),
                             service::epoch,
-                            _ -> true,
-                            new Random(number));
+                            _ -> true);
             service.whenForked(why -> forked = why);
             RestoreGuard guard =
                     new RestoreGuard(
@@ -199,8 +204,8 @@ final class ServiceCluster implements AutoCloseable {
                 guard.check();
             }
             service.addListener(guard);
-            service.connect(messenger, other -> !down.contains(other));
-            messenger.start();
+            messenger.onStart(() -> service.connect(messenger, other -> !down.contains(other)));
+            messenger.start(this);
         }
 
         @Override

@@ -1,5 +1,9 @@
 package io.helenus.engine.node.service;
 
+import static io.helenus.engine.node.service.ShutdownPhase.CLIENTS;
+import static io.helenus.engine.node.service.ShutdownPhase.JOBS;
+import static io.helenus.engine.node.service.ShutdownPhase.MESSAGING;
+import static io.helenus.engine.node.service.ShutdownPhase.STORAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,7 +17,16 @@ class NodePartsTest {
 
     private void add(String name) {
         AutoCloseable part = () -> ended.add(name);
-        assertThat(parts.add(name, part)).isSameAs(part);
+        assertThat(parts.add(JOBS, name, part)).isSameAs(part);
+    }
+
+    @Test
+    void phasesCloseInTheirOrderWheneverTheirPartsWereOpened() {
+        var _ = parts.add(CLIENTS, "clients", () -> ended.add("clients"));
+        var _ = parts.add(STORAGE, "storage", () -> ended.add("storage"));
+        var _ = parts.add(MESSAGING, "messaging", () -> ended.add("messaging"));
+        parts.close();
+        assertThat(ended).containsExactly("clients", "messaging", "storage");
     }
 
     @Test
@@ -30,6 +43,7 @@ class NodePartsTest {
         add("first");
         var _ =
                 parts.add(
+                        JOBS,
                         "second",
                         () -> {
                             throw new IOException("broken part");
@@ -40,9 +54,10 @@ class NodePartsTest {
 
     @Test
     void anInterruptionWaitsUntilAllHaveEnded() {
-        var _ = parts.add("first", () -> ended.add("interrupted: " + Thread.interrupted()));
+        var _ = parts.add(JOBS, "first", () -> ended.add("interrupted: " + Thread.interrupted()));
         var _ =
                 parts.add(
+                        JOBS,
                         "second",
                         () -> {
                             throw new InterruptedException();

@@ -1,5 +1,7 @@
 package io.helenus.engine.node.service;
 
+import static io.helenus.engine.node.service.ShutdownPhase.CLIENTS;
+import static io.helenus.engine.node.service.ShutdownPhase.JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,7 +57,7 @@ class NodeServicesTest {
 
     private void add(String... names) {
         for (String name : names) {
-            var _ = services.add(name, new Recording(name));
+            var _ = services.add(JOBS, new Recording(name));
         }
     }
 
@@ -63,7 +65,7 @@ class NodeServicesTest {
     void servicesStopBeforeThePortsCloseAndCloseAfterThem() throws IOException {
         add("a", "b");
         services.prepare();
-        var _ = parts.add("port", () -> calls.add("close port"));
+        var _ = parts.add(CLIENTS, "port", () -> calls.add("close port"));
         services.start();
         parts.close();
         assertThat(calls)

@@ -2,6 +2,7 @@ package io.helenus.engine.replication.hints;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.storage.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -110,10 +111,11 @@ final class HintWorld implements Hints.Members {
                         new HintsEnvironment(
                                 disk,
                                 work -> at(0, mine, work),
-                                (delay, action) -> at(delay, mine, action),
-                                () -> nowNanos,
-                                () -> TimeUnit.NANOSECONDS.toMicros(nowNanos),
-                                random),
+                                new Timing(
+                                        () -> nowNanos,
+                                        () -> TimeUnit.NANOSECONDS.toMicros(nowNanos),
+                                        (delay, action) -> at(delay, mine, action),
+                                        random)),
                         this);
         made.deliverWith(this::deliver);
         up.forEach(host -> made.isUp(host, true));

@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.messaging.ManualTime;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessageTransport;
 import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
@@ -44,16 +45,13 @@ final class PartitionRateLimiterTest {
                             .toList();
             Messenger messenger =
                     new Messenger(
-                            new Link(ClusterFixture.endpoint(self)),
-                            time::nanoTime,
-                            time,
+                            ClusterFixture.endpoint(self),
+                            new Timing(time::nanoTime, () -> 0, time, new SplittableRandom(self)),
                             () -> 0,
-                            _ -> true,
-                            new SplittableRandom(self));
+                            _ -> true);
             PartitionRateLimiter limiter =
-                    new PartitionRateLimiter(() -> peers, time::nanoTime, time);
-            limiter.connect(messenger);
-            messenger.start();
+                    new PartitionRateLimiter(() -> peers, time::nanoTime, time, messenger);
+            messenger.start(new Link(ClusterFixture.endpoint(self)));
             limiters.add(limiter);
         }
     }

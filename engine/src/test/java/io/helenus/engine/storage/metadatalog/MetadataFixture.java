@@ -10,6 +10,7 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.metadata.MetadataEnvironment;
 import io.helenus.engine.cluster.metadata.MetadataService;
 import io.helenus.engine.schema.Schema;
@@ -102,9 +103,11 @@ final class MetadataFixture implements Closeable {
                         new MetadataEnvironment(
                                 tasks::addLast,
                                 tasks::addLast,
-                                (_, action) -> timers.add(action),
-                                () -> nanos,
-                                new Random(7 + history.agreed().size()),
+                                new Timing(
+                                        () -> nanos,
+                                        () -> 0,
+                                        (_, action) -> timers.add(action),
+                                        new Random(7 + history.agreed().size())),
                                 new BackgroundTasks((_, action) -> timers.add(action), () -> nanos),
                                 _ -> {}));
         if (history.agreed().isEmpty()) {

@@ -1,8 +1,8 @@
 package io.helenus.tools.command.migrate;
 
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.throttle.Throttle;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /// Limits a cluster's scans by rows and by bytes. The size of a page is known only afterwards, so each page delays the
 /// next one. Any thread.
@@ -14,7 +14,7 @@ final class ScanThrottle {
     private final Throttle throttle; // counts the nanoseconds that pages cost at the stricter rate
 
     /// A rate of 0 is unlimited.
-    ScanThrottle(long rowsPerSecond, double bytesPerSecond, LongSupplier nanoTime) {
+    ScanThrottle(long rowsPerSecond, double bytesPerSecond, MonotonicClock nanoTime) {
         nanosPerRow = rowsPerSecond == 0 ? 0 : (double) SECOND / rowsPerSecond;
         nanosPerByte = bytesPerSecond == 0 ? 0 : SECOND / bytesPerSecond;
         throttle = Throttle.nonBlocking(SECOND, nanoTime);

@@ -25,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /// Checks that the other live nodes find the source of a restore. A directory may exist on one host only, and a node may lack
 /// the credentials of a bucket. Any thread; does not block.
@@ -33,39 +32,40 @@ public final class SourceProbe {
     private static final int NOT_FOUND = 256; // the first failure code that a verb may define
     private static final int TEXT_BYTES_MAX = 0xffff;
 
-    private record Peers(Messenger messenger, Predicate<Endpoint> isUp) {}
-
     private final RestoreService restores;
     private final ClusterMetadata cluster;
     private final Executor threads;
-    private volatile @Nullable Peers peers; // null on a node without a storage port
+    private final Messenger messenger;
+    private final Predicate<Endpoint> isUp; // null on a node without a storage port
 
     /// @param threads may block
-    public SourceProbe(RestoreService restores, ClusterMetadata cluster, Executor threads) {
+    public SourceProbe(
+            RestoreService restores,
+            ClusterMetadata cluster,
+            Executor threads,
+            Messenger messenger,
+            Predicate<Endpoint> isUp) {
         this.restores = restores;
         this.cluster = cluster;
         this.threads = threads;
+        this.messenger = messenger;
+        this.isUp = isUp;
+        messenger.register(Verb.FIND_RESTORE_SOURCE, this::serve);
     }
 
-    /// Before the messenger is started.
-    public void connect(Messenger messenger, Predicate<Endpoint> isUp) {
-        peers = new Peers(messenger, isUp);
-        messenger.register(
-                Verb.FIND_RESTORE_SOURCE,
-                (from, request) -> {
-                    ClusterInput in = new ClusterInput(request.payload().duplicate());
-                    String location = in.text("a location", TEXT_BYTES_MAX);
-                    String backup = in.text("a backup", TEXT_BYTES_MAX);
-                    UUID source = in.uuid("a cluster id");
-                    threads.execute(() -> {
-                        try {
-                            find(location, backup, source);
-                            messenger.respond(from, request, ByteBuffer.allocate(0));
-                        } catch (IOException | IllegalArgumentException e) {
-                            messenger.fail(from, request, NOT_FOUND, BackupException.describe(e));
-                        }
-                    });
-                });
+    private void serve(Endpoint from, Message request) {
+        ClusterInput in = new ClusterInput(request.payload().duplicate());
+        String location = in.text("a location", TEXT_BYTES_MAX);
+        String backup = in.text("a backup", TEXT_BYTES_MAX);
+        UUID source = in.uuid("a cluster id");
+        threads.execute(() -> {
+            try {
+                find(location, backup, source);
+                messenger.respond(from, request, ByteBuffer.allocate(0));
+            } catch (IOException | IllegalArgumentException e) {
+                messenger.fail(from, request, NOT_FOUND, BackupException.describe(e));
+            }
+        });
     }
 
     private void find(String location, String backup, UUID source) throws IOException {
@@ -97,22 +97,18 @@ public final class SourceProbe {
                         .toBytes();
         CompletionStage<Optional<String>> problem =
                 CompletableFuture.completedStage(Optional.empty());
-        Peers known = peers;
         for (ClusterNode node : cluster.state().nodes().values()) {
-            if (known != null
-                    && !node.hostId().equals(cluster.hostId())
-                    && known.isUp().test(node.endpoint())) {
+            if (!node.hostId().equals(cluster.hostId()) && isUp.test(node.endpoint())) {
                 problem =
                         problem.thenCombine(
-                                ask(known.messenger(), node.endpoint(), payload),
+                                ask(node.endpoint(), payload),
                                 (first, next) -> first.or(() -> next));
             }
         }
         return problem;
     }
 
-    private static CompletionStage<Optional<String>> ask(
-            Messenger messenger, Endpoint node, byte[] payload) {
+    private CompletionStage<Optional<String>> ask(Endpoint node, byte[] payload) {
         CompletableFuture<Optional<String>> problem = new CompletableFuture<>();
         messenger.request(
                 node,

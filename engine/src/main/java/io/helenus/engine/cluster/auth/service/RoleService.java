@@ -14,6 +14,7 @@ import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.proposal.StatementProposer;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +39,9 @@ public final class RoleService implements Roles {
     private final ClusterMetadata metadata;
     private final StatementProposer proposer;
     private final Timer timer;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
 
-    public RoleService(ClusterMetadata metadata, Timer timer, LongSupplier nanoTime) {
+    public RoleService(ClusterMetadata metadata, Timer timer, MonotonicClock nanoTime) {
         this.metadata = metadata;
         proposer =
                 new StatementProposer(

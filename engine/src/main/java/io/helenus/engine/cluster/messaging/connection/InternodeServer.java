@@ -2,6 +2,7 @@ package io.helenus.engine.cluster.messaging.connection;
 
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -16,7 +17,6 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Listens on `storage_port`, and passes each connection to the protocol that its [Hello] names. One thread starts and
@@ -47,7 +47,7 @@ public final class InternodeServer implements AutoCloseable {
             new DefaultChannelGroup("internode", ImmediateEventExecutor.INSTANCE, true);
     private @Nullable Channel listener;
 
-    public InternodeServer(Sockets sockets, Timer timer, LongSupplier nanoTime) {
+    public InternodeServer(Sockets sockets, Timer timer, MonotonicClock nanoTime) {
         this.sockets = sockets;
         shared =
                 new Shared(

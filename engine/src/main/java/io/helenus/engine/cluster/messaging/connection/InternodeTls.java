@@ -1,6 +1,7 @@
 package io.helenus.engine.cluster.messaging.connection;
 
 import io.helenus.engine.cluster.messaging.LogLimiter;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.tls.PeerVerifier;
 import io.helenus.engine.util.tls.TlsContexts;
 import io.helenus.engine.util.tls.TlsOptions;
@@ -15,7 +16,6 @@ import io.netty.channel.ChannelPipeline;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Applies `server_encryption_options` to the connections between nodes, in both directions. Any thread.
@@ -40,7 +40,7 @@ public final class InternodeTls {
         this.enabled = enabled;
     }
 
-    public static InternodeTls off(LongSupplier nanoTime) {
+    public static InternodeTls off(MonotonicClock nanoTime) {
         return new InternodeTls(
                 TlsServer.plain(
                         PORT, TlsOptions.INTERNODE_SECTION, new LogLimiter(nanoTime)::permits),
@@ -51,7 +51,7 @@ public final class InternodeTls {
             TlsContexts contexts,
             PeerVerifier verifier,
             Locations locations,
-            LongSupplier nanoTime) {
+            MonotonicClock nanoTime) {
         return new InternodeTls(
                 TlsServer.of(PORT, contexts, new LogLimiter(nanoTime)::permits),
                 new Enabled(contexts, verifier, locations, new LogLimiter(nanoTime)));

@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.PeerStatistics;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.util.budget.ByteBudget;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.gossip.Endpoint;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelOption;
@@ -21,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,7 +55,7 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
             HostDirectory hosts,
             MessagingOptions options,
             Sockets sockets,
-            LongSupplier nanoTime,
+            MonotonicClock nanoTime,
             Timer timer,
             RandomGenerator random,
             Runnable onContact) {

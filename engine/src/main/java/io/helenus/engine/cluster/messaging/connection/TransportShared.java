@@ -4,11 +4,11 @@ import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.cluster.messaging.MessageTransport;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.util.budget.ByteBudget;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.gossip.Endpoint;
 import io.netty.bootstrap.Bootstrap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ record TransportShared(
         MessagingOptions options,
         Bootstrap bootstrap,
         InternodeTls tls,
-        LongSupplier nanoTime,
+        MonotonicClock nanoTime,
         Timer timer,
         RandomGenerator random,
         LogLimiter limiter,

@@ -4,6 +4,7 @@ import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.ChangedTokens;
 import io.helenus.engine.storage.verification.ReplicatedRange;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.file.ColdReadException;
 import io.helenus.sstable.file.CorruptSSTableException;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Checks that the object store still has the objects of cold SSTables, without downloading them, and remembers the
@@ -23,10 +23,10 @@ public final class ColdObjectChecks {
 
     private record Result(long atNanos, @Nullable String failure) {}
 
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final Map<SSTable, Result> results = Collections.synchronizedMap(new WeakHashMap<>());
 
-    ColdObjectChecks(LongSupplier nanoTime) {
+    ColdObjectChecks(MonotonicClock nanoTime) {
         this.nanoTime = nanoTime;
     }
 

@@ -1,6 +1,7 @@
 package io.helenus.engine.maintenance.repair.merkle;
 
-import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.replication.sync.RepairTopology;
@@ -9,13 +10,10 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.throttle.LatencyPacer;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
-import java.util.random.RandomGenerator;
 
 /// The dependencies of repair.
 ///
 /// @param threads gives each task its own thread, which may block for long
-/// @param random for any thread
 public record RepairEnvironment(
         StorageEngine storage,
         RepairTopology topology,
@@ -23,11 +21,11 @@ public record RepairEnvironment(
         ReplicaSync sync,
         RequestTimeouts timeouts,
         Executor threads,
-        Timer timer,
-        LongSupplier nanoTime,
-        RandomGenerator random,
+        Timing timing,
+        Messenger messenger,
         LatencyPacer pacer,
-        BackgroundTasks tasks) {
+        BackgroundTasks tasks)
+        implements Timing.Source {
 
     /// Since 1970, by the clock that stamps verifications.
     public long nowMillis() {

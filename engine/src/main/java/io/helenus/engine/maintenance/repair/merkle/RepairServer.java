@@ -56,9 +56,9 @@ public final class RepairServer {
     private final Map<Long, Slot> slots = new HashMap<>(); // guarded by this
     private final Queue<RowTree> spareTrees = new ArrayDeque<>(); // guarded by this
     private final Map<UUID, Long> servedAtNanos = new ConcurrentHashMap<>(); // by table
+    private final Messenger messenger;
     private boolean isExpiryScheduled; // guarded by this
     private volatile boolean isClosed;
-    private volatile @Nullable Messenger messenger;
 
     /// @param bytesPerSecond that all repairs together may read on this node; 0 for no limit
     /// @param autoBytesPerSecond the same for the automatic repairs of all coordinators
@@ -75,11 +75,8 @@ public final class RepairServer {
                         environment.nanoTime(),
                         environment.timer()::sleep,
                         environment.pacer()::pace);
-    }
-
-    public void connect(Messenger messages) {
-        messages.register(Verb.REPAIR, (from, request) -> receive(messages, from, request));
-        messenger = messages;
+        messenger = environment.messenger();
+        messenger.register(Verb.REPAIR, this::receive);
     }
 
     /// Makes running scans end soon.
@@ -91,7 +88,7 @@ public final class RepairServer {
         return isClosed;
     }
 
-    @Nullable Messenger messenger() {
+    Messenger messenger() {
         return messenger;
     }
 
@@ -122,9 +119,9 @@ public final class RepairServer {
         return at != null && environment.nanoTime().getAsLong() - at < nanos;
     }
 
-    private void receive(Messenger messages, Endpoint from, Message request) {
+    private void receive(Endpoint from, Message request) {
         if (!remoteRequests.tryAcquire()) {
-            messages.reject(from, request);
+            messenger.reject(from, request);
             return;
         }
         ByteBuffer payload = ByteBuffer.allocate(request.payload().remaining());
@@ -132,14 +129,14 @@ public final class RepairServer {
         Runnable task =
                 () -> {
                     try {
-                        messages.respond(
+                        messenger.respond(
                                 from, request, serve(payload, request.deadlineNanos(), true));
                     } catch (ReplicaSyncException e) {
                         int code =
                                 e.reason() == Reason.UNREACHABLE
                                         ? Wire.RETRY
                                         : ReplicaServer.FAILED;
-                        messages.fail(from, request, code, String.valueOf(e.getMessage()));
+                        messenger.fail(from, request, code, String.valueOf(e.getMessage()));
                     } finally {
                         remoteRequests.release();
                     }
@@ -148,7 +145,7 @@ public final class RepairServer {
             environment.threads().execute(task);
         } catch (RejectedExecutionException _) {
             remoteRequests.release();
-            messages.reject(from, request); // the node is shutting down
+            messenger.reject(from, request); // the node is shutting down
         }
     }
 

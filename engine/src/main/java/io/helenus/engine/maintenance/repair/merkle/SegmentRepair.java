@@ -24,7 +24,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -114,7 +113,7 @@ public final class SegmentRepair {
     public boolean run(List<UUID> hostIds) throws ReplicaSyncException {
         nodes = environment.sync().live(hostIds);
         Messenger messenger = server.messenger();
-        if (messenger == null) {
+        if (!messenger.isStarted()) {
             throw new ReplicaSyncException(
                     Reason.UNREACHABLE, "Internode messaging has not started yet");
         }
@@ -153,8 +152,7 @@ public final class SegmentRepair {
     public void pull(ReplicaSync.Pace afterPage) throws ReplicaSyncException {
         nodes = environment.sync().live(segment.replicas());
         targets = ReplicaNode::isSelf;
-        SessionClient client =
-                new SessionClient(server, Objects.requireNonNull(server.messenger()), counters);
+        SessionClient client = new SessionClient(server, server.messenger(), counters);
         try {
             List<KeyRange> keys = open(client, segment.replicas());
             while (!keys.isEmpty()) {

@@ -15,6 +15,7 @@ import io.helenus.engine.util.background.BackgroundTask;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.model.RowKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +56,7 @@ public final class ViewBuilds implements AutoCloseable {
     private final ViewBuildStore store;
     private final Executor executor;
     private final BackgroundTask task;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
 
     private volatile boolean
             isSettled; // whether the writes from before the current view have ended
@@ -75,7 +75,10 @@ public final class ViewBuilds implements AutoCloseable {
 
     /// @param executor runs what may wait for a disk
     public ViewBuilds(
-            ViewBuildStore store, Executor executor, BackgroundTasks tasks, LongSupplier nanoTime) {
+            ViewBuildStore store,
+            Executor executor,
+            BackgroundTasks tasks,
+            MonotonicClock nanoTime) {
         this.store = store;
         this.executor = executor;
         this.nanoTime = nanoTime;

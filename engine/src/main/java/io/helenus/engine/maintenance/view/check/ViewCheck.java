@@ -23,12 +23,12 @@ import io.helenus.engine.schema.view.HiddenCells;
 import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Compares a materialized view with its base table row by row, and optionally repairs it. It reads and writes through
@@ -77,7 +77,7 @@ public final class ViewCheck {
     private final ReplicatedTable servedBase;
     private final ReplicatedTable servedView;
     private final ConsistencyLevel level;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final ViewMapping mapping;
     private final BaseKey baseKey;
     private final BaseKey viewKey;
@@ -99,7 +99,7 @@ public final class ViewCheck {
             ReplicatedTable servedBase,
             ReplicatedTable servedView,
             ConsistencyLevel level,
-            LongSupplier wallMicros) {
+            WallClock wallMicros) {
         this.coordinator = coordinator;
         this.base = base;
         this.view = view;

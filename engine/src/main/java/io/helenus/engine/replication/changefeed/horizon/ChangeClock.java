@@ -2,7 +2,7 @@ package io.helenus.engine.replication.changefeed.horizon;
 
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.clock.IssuedTimes;
-import java.util.function.LongSupplier;
+import io.helenus.engine.util.clock.WallClock;
 import org.jspecify.annotations.Nullable;
 
 /// This node's hybrid logical clock for change times, its fence, and the writes that it has stamped and not finished.
@@ -37,14 +37,14 @@ final class ChangeClock implements IssuedTimes {
         }
     }
 
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private volatile long latest; // written under this, as the rest
     private volatile long fence;
     private @Nullable Ticket first;
     private @Nullable Ticket last;
     private Runnable rewound = () -> {};
 
-    ChangeClock(LongSupplier wallMicros) {
+    ChangeClock(WallClock wallMicros) {
         this.wallMicros = wallMicros;
     }
 

@@ -1,6 +1,5 @@
 package io.helenus.engine.replication.changefeed.horizon;
 
-import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
@@ -58,7 +57,13 @@ public final class ChangeOrder {
         holds = new Holds(rows, environment, statistics);
         snapshots = new SnapshotFence(rows, clock, environment.nanoTime(), origin);
         local = new HorizonReplica(clock, limit, holds, snapshots, environment);
-        messages = new HorizonMessages(local, environment.epochs(), environment.replicas());
+        messages =
+                new HorizonMessages(
+                        local,
+                        environment.epochs(),
+                        environment.replicas(),
+                        environment.messenger(),
+                        this::lead);
         ClockRounds clocks = new ClockRounds(clock, messages, calls);
         shared = new HorizonFinder.Shared(clock, local, clocks, messages, environment);
         writes = new StampedWrites(shared, limit, calls.failures(), origin);
@@ -72,15 +77,11 @@ public final class ChangeOrder {
         return writes;
     }
 
-    public void connect(Messenger messenger) {
-        messages.connect(
-                messenger,
-                (id, level) -> {
-                    ReplicatedTable table = environment.tables().apply(id);
-                    return table == null
-                            ? CompletableFuture.completedStage(NO_HORIZON)
-                            : finder(table, level).lead();
-                });
+    private CompletionStage<Long> lead(UUID id, ConsistencyLevel level) {
+        ReplicatedTable table = environment.tables().apply(id);
+        return table == null
+                ? CompletableFuture.completedStage(NO_HORIZON)
+                : finder(table, level).lead();
     }
 
     /// Finds a time up to which the table's acknowledged changes are final. While all nodes are up, it covers every

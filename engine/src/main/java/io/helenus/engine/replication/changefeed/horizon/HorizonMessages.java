@@ -21,7 +21,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /// Carries the requests of the protocol to the [HorizonReplica] of this or another node. Any thread.
 final class HorizonMessages {
@@ -57,28 +56,29 @@ final class HorizonMessages {
     private final HorizonReplica local;
     private final ClusterReplicas replicas;
     private final ClusterEpochs epochs;
-    private volatile @Nullable Messenger messenger;
+    private final Messenger messenger;
 
-    HorizonMessages(HorizonReplica local, ClusterEpochs epochs, ClusterReplicas replicas) {
+    HorizonMessages(
+            HorizonReplica local,
+            ClusterEpochs epochs,
+            ClusterReplicas replicas,
+            Messenger messenger,
+            Leader leader) {
         this.replicas = replicas;
         this.local = local;
         this.epochs = epochs;
-    }
-
-    void connect(Messenger messages, Leader leader) {
-        messages.register(
+        this.messenger = messenger;
+        messenger.register(
                 Verb.CHANGE_HORIZON,
-                (from, message) -> respondAtEpoch(messages, from, message, in -> lead(leader, in)));
-        serve(messages, Verb.CHANGE_CLOCK, _ -> encoded(local.time()));
-        serve(messages, Verb.CHANGE_DRAIN, this::serveDrain);
-        serve(messages, Verb.CHANGE_STATE, _ -> local.state());
-        messages.register(
-                Verb.CHANGE_HOLD, (from, message) -> receiveHold(messages, from, message));
-        messages.register(
+                (from, message) -> respondAtEpoch(from, message, in -> lead(leader, in)));
+        serve(Verb.CHANGE_CLOCK, _ -> encoded(local.time()));
+        serve(Verb.CHANGE_DRAIN, this::serveDrain);
+        serve(Verb.CHANGE_STATE, _ -> local.state());
+        messenger.register(Verb.CHANGE_HOLD, this::receiveHold);
+        messenger.register(
                 Verb.CHANGE_FENCE,
                 (from, message) ->
                         respondAtEpoch(
-                                messages,
                                 from,
                                 message,
                                 in ->
@@ -87,7 +87,6 @@ final class HorizonMessages {
                                                         in.getLong(),
                                                         message.epoch())
                                                 .thenApply(SnapshotFence.Response::encode)));
-        messenger = messages;
     }
 
     private static CompletionStage<ByteWriter> lead(Leader leader, ByteBuffer in) {
@@ -102,17 +101,16 @@ final class HorizonMessages {
                 .thenApply(out -> out.writeLong(replicas.downDigest()));
     }
 
-    private void receiveHold(Messenger messages, Endpoint from, Message message) {
+    private void receiveHold(Endpoint from, Message message) {
         if (message.kind() == Message.Kind.ONE_WAY) {
             local.release(Binary.readUuid(message.payload()));
             return;
         }
-        respondAtEpoch(messages, from, message, in -> encoded(local.hold(HoldEntry.read(in))));
+        respondAtEpoch(from, message, in -> encoded(local.hold(HoldEntry.read(in))));
     }
 
     /// For requests that need the sender's schema: a hold's resolver would take an unknown table for a dropped one.
     private void respondAtEpoch(
-            Messenger messages,
             Endpoint from,
             Message request,
             Function<ByteBuffer, CompletionStage<ByteWriter>> operation) {
@@ -120,7 +118,6 @@ final class HorizonMessages {
         Runnable serve =
                 () ->
                         respond(
-                                messages,
                                 from,
                                 request,
                                 in -> {
@@ -170,11 +167,10 @@ final class HorizonMessages {
 
     /// Whether the nodes run a release that serves [#fence].
     boolean canFence(List<ReplicaNode> nodes) {
-        Messenger messages = messenger;
-        return messages == null
-                || nodes.stream()
-                        .allMatch(
-                                node -> messages.versionOf(node.endpoint()) >= MessagingVersion.V7);
+        return nodes.stream()
+                .allMatch(node ->
+                        node.isSelf()
+                                || messenger.versionOf(node.endpoint()) >= MessagingVersion.V7);
     }
 
     /// @see HorizonReplica#fence
@@ -189,12 +185,11 @@ final class HorizonMessages {
     }
 
     void release(ReplicaNode node, UUID hold) {
-        Messenger messages = messenger;
         if (node.isSelf()) {
             local.release(hold);
-        } else if (messages != null) {
+        } else {
             ByteWriter id = Binary.writeUuid(new ByteWriter(), hold);
-            messages.send(node.endpoint(), Verb.CHANGE_HOLD, MessagingVersion.V6, Binary.wrap(id));
+            messenger.send(node.endpoint(), Verb.CHANGE_HOLD, MessagingVersion.V6, Binary.wrap(id));
         }
     }
 
@@ -210,13 +205,8 @@ final class HorizonMessages {
 
     private CompletionStage<ByteBuffer> request(
             ReplicaNode node, Verb verb, ByteWriter payload, long timeoutNanos) {
-        Messenger messages = messenger;
-        if (messages == null) {
-            return CompletableFuture.failedStage(
-                    new IllegalStateException("Internode messaging has not started yet"));
-        }
         CompletableFuture<ByteBuffer> response = new CompletableFuture<>();
-        messages.request(
+        messenger.request(
                 node.endpoint(),
                 verb,
                 verb == Verb.CHANGE_FENCE || verb == Verb.CHANGE_HORIZON
@@ -232,20 +222,16 @@ final class HorizonMessages {
         return response;
     }
 
-    private void serve(
-            Messenger messages,
-            Verb verb,
-            Function<ByteBuffer, CompletionStage<ByteWriter>> operation) {
-        messages.register(verb, (from, request) -> respond(messages, from, request, operation));
+    private void serve(Verb verb, Function<ByteBuffer, CompletionStage<ByteWriter>> operation) {
+        messenger.register(verb, (from, request) -> respond(from, request, operation));
     }
 
     private void respond(
-            Messenger messages,
             Endpoint from,
             Message request,
             Function<ByteBuffer, CompletionStage<ByteWriter>> operation) {
         if (request.epoch() < epochs.oldestServed()) { // its quorums may be of former replicas
-            messages.fail(
+            messenger.fail(
                     from,
                     request,
                     FAILED,
@@ -257,12 +243,12 @@ final class HorizonMessages {
                 CompletableFuture.completedStage(request.payload()).thenCompose(operation),
                 (response, failure) -> {
                     if (failure == null) {
-                        messages.respond(from, request, Binary.wrap(response));
+                        messenger.respond(from, request, Binary.wrap(response));
                         return;
                     }
                     Throwable cause = Callbacks.cause(failure);
                     int code = cause instanceof FutureChangeTimeException ? IN_FUTURE : FAILED;
-                    messages.fail(from, request, code, String.valueOf(cause.getMessage()));
+                    messenger.fail(from, request, code, String.valueOf(cause.getMessage()));
                 });
     }
 

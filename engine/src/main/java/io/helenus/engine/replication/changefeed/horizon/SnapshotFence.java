@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.changefeed.horizon;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -10,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 
 /// This node's state for the snapshots of feeds: which feeds have had one, and when it last stored a write of each
 /// coordinator. Any thread.
@@ -51,13 +51,13 @@ final class SnapshotFence {
 
     private final HorizonRows rows;
     private final ChangeClock clock;
-    private final LongSupplier nanoTime;
+    private final MonotonicClock nanoTime;
     private final long origin;
     private final Map<UUID, Feed> feeds = new ConcurrentHashMap<>(); // by the id of the log
     private final Map<Long, AtomicLong> lastWriteNanos = new ConcurrentHashMap<>(); // by origin
     private final AtomicLong oldestEpoch = new AtomicLong();
 
-    SnapshotFence(HorizonRows rows, ChangeClock clock, LongSupplier nanoTime, long origin) {
+    SnapshotFence(HorizonRows rows, ChangeClock clock, MonotonicClock nanoTime, long origin) {
         this.rows = rows;
         this.clock = clock;
         this.nanoTime = nanoTime;

@@ -4,10 +4,10 @@ import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.replication.siblings.Dot;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.clock.WallClock;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// Keeps this node's actor for each table. An actor is valid only while the node has every version that the actor has
@@ -54,11 +54,11 @@ final class Actors {
     }
 
     private final RandomGenerator random;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final Map<TableStore, Actor> byTable =
             new WeakHashMap<>(); // guarded by this; never iterated
 
-    Actors(RandomGenerator random, LongSupplier wallMicros) {
+    Actors(RandomGenerator random, WallClock wallMicros) {
         this.random = random;
         this.wallMicros = wallMicros;
     }

@@ -17,6 +17,7 @@ import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.RowKeys;
@@ -32,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,7 @@ public final class BaseTableWriter implements ViewMaintenance {
     private final PartitionLocks queues;
     private final PartitionLocks memory;
     private final Executor executor;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final Queue<ReadContext> idle = new ConcurrentLinkedQueue<>();
     private LargeBaseWrite.Place place; // set before the first write
 

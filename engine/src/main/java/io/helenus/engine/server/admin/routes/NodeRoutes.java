@@ -2,6 +2,7 @@ package io.helenus.engine.server.admin.routes;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.maintenance.topology.RangeMovements;
 import io.helenus.engine.schema.system.NodeInfo;
 import io.helenus.engine.server.admin.AdminRequest;
 import io.helenus.engine.server.admin.AdminRoute;
@@ -22,9 +23,19 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// The node-wide routes: version, info, clients, flush, drain and the native transport.
-public record NodeRoutes(NodeControl node, StorageEngine storage, TableSelection tables) {
+///
+/// @param storageFailures counts corrupt files, failed flushes and the like
+/// @param movements null without a storage port
+public record NodeRoutes(
+        NodeControl node,
+        StorageEngine storage,
+        TableSelection tables,
+        LongSupplier storageFailures,
+        @Nullable RangeMovements movements) {
     private static final double MIB = 1 << 20;
 
     public List<AdminRoute> routes() {
@@ -90,11 +101,11 @@ public record NodeRoutes(NodeControl node, StorageEngine storage, TableSelection
                         .put("off_heap_mib", offHeapBytes() / MIB)
                         .put("data_center", info.datacenter())
                         .put("rack", info.rack())
-                        .put("exceptions", node.exceptions())
+                        .put("exceptions", storageFailures.getAsLong())
                         .put("percent_repaired", percentRepaired())
                         .putTexts("tokens", info.tokens());
         return answer.put("writes_refused", storage.writeRefusal())
-                .put("streaming_error", node.streamingError())
+                .put("streaming_error", movements == null ? null : movements.relocationError())
                 .put("block_cache", blockCache(cache));
     }
 

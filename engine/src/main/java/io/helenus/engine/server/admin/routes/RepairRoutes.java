@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The admin routes that run anti-entropy repair and report on it.
 public final class RepairRoutes {
@@ -31,15 +32,18 @@ public final class RepairRoutes {
     private final NodeControl node;
     private final TableSelection tables;
     private final RepairService repair;
+    private final RowPlacement placement;
 
     public RepairRoutes(
             NodeControl node,
             Supplier<Schema> schema,
             StorageEngine storage,
-            RepairService repair) {
+            RepairService repair,
+            RowPlacement placement) {
         this.node = node;
         this.repair = repair;
         tables = new TableSelection(schema, storage);
+        this.placement = placement;
     }
 
     public List<AdminRoute> routes() {
@@ -96,7 +100,7 @@ public final class RepairRoutes {
 
     private CompletionStage<Json> repair(AdminRequest request) {
         RepairRequest wanted = parse(request);
-        CompletionStage<RepairReport> placing = wanted.isPreview() ? null : node.placeRows();
+        CompletionStage<RepairReport> placing = wanted.isPreview() ? null : placeRows();
         if (placing != null) {
             return placing.thenApply(report ->
                     Json.object()
@@ -116,6 +120,11 @@ public final class RepairRoutes {
                 ? CompletableFuture.completedStage(
                         Json.object().put("id", job.id()).put("state", "running"))
                 : job.end().thenApply(RepairRoutes::result);
+    }
+
+    private @Nullable CompletionStage<RepairReport> placeRows() {
+        node.requireStarted();
+        return placement.placeRows();
     }
 
     private RepairRequest parse(AdminRequest request) {

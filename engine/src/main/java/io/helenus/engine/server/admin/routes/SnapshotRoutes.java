@@ -2,6 +2,7 @@ package io.helenus.engine.server.admin.routes;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.query.constraint.SSTableConstraints;
+import io.helenus.engine.replication.ChangeEvents;
 import io.helenus.engine.schema.ChangeLogTable;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -52,6 +53,7 @@ public final class SnapshotRoutes {
     private final TableSelection tables;
     private final LongSupplier wallMillis;
     private final Object taking = new Object(); // held while files are looked for and taken in
+    private final ChangeEvents changeEvents;
 
     /// The tables with an import that their change feeds lack. Guarded by `taking`.
     private final Set<UUID> unrecorded = new HashSet<>();
@@ -61,11 +63,13 @@ public final class SnapshotRoutes {
             NodeControl node,
             StorageEngine storage,
             TableSelection tables,
-            LongSupplier wallMillis) {
+            LongSupplier wallMillis,
+            ChangeEvents changeEvents) {
         this.node = node;
         this.storage = storage;
         this.tables = tables;
         this.wallMillis = wallMillis;
+        this.changeEvents = changeEvents;
     }
 
     public List<AdminRoute> routes() {
@@ -394,7 +398,7 @@ public final class SnapshotRoutes {
     private void recordLoad(TableSelection.Stored table) throws IOException {
         UUID id = table.schema().id();
         if (unrecorded.contains(id)) {
-            node.recordLoad(id);
+            changeEvents.recordLoad(id);
             unrecorded.remove(id);
         }
     }

@@ -4,14 +4,14 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.ViewBuildTables.Status;
 import io.helenus.engine.server.admin.AdminRequest;
 import io.helenus.engine.server.admin.AdminRoute;
-import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.server.admin.TableSelection;
 import io.helenus.engine.util.json.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// The route that reports the build status of a materialized view.
-public record ViewRoutes(NodeControl node, TableSelection tables) {
+public record ViewRoutes(Supplier<List<Status>> builds, TableSelection tables) {
 
     public List<AdminRoute> routes() {
         return List.of(
@@ -27,7 +27,7 @@ public record ViewRoutes(NodeControl node, TableSelection tables) {
         TableSchema view = tables.view(request);
         List<Json> nodes = new ArrayList<>();
         boolean isBuilt = true;
-        for (Status each : node.viewBuilds()) {
+        for (Status each : builds.get()) {
             if (each.keyspace().equals(view.keyspace()) && each.view().equals(view.name())) {
                 isBuilt &= each.isBuilt();
                 nodes.add(

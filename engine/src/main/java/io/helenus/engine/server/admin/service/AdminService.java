@@ -1,52 +1,39 @@
 package io.helenus.engine.server.admin.service;
 
 import io.helenus.engine.cluster.ClusterNode;
-import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.MoveChange;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationChecks;
 import io.helenus.engine.cluster.ReplicationChecks;
-import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.gossip.GossipNode;
 import io.helenus.engine.cluster.messaging.PeerStatistics;
 import io.helenus.engine.cluster.messaging.VerbStatistics;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.maintenance.topology.Membership;
-import io.helenus.engine.maintenance.topology.RangeMovements;
-import io.helenus.engine.maintenance.topology.TopologyChangeDriver;
-import io.helenus.engine.replication.ChangeEvents;
-import io.helenus.engine.replication.sync.AntiEntropyRepair;
-import io.helenus.engine.replication.sync.ReplicaSyncException;
-import io.helenus.engine.schema.KeyspaceSchema;
-import io.helenus.engine.schema.SchemaNames;
-import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.NodeInfo;
-import io.helenus.engine.schema.system.ViewBuildTables;
 import io.helenus.engine.server.admin.AdminException;
 import io.helenus.engine.server.admin.ClusterView;
 import io.helenus.engine.server.admin.NodeControl;
-import io.helenus.engine.server.admin.RepairReport;
 import io.helenus.engine.server.transport.ClientInfo;
 import io.helenus.engine.server.transport.NativeServer;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.util.clock.WallClock;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Carries out operator commands on a running node: status, enabling and disabling the native protocol, drain,
-/// decommission, node removal and repair. Any thread.
+/// decommission and node removal. Any thread.
 public final class AdminService implements NodeControl {
     private static final Logger LOG = LoggerFactory.getLogger(AdminService.class);
     private static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
@@ -64,58 +51,42 @@ public final class AdminService implements NodeControl {
 
     private final String clusterName;
     private final StorageEngine storage;
-    private final LongSupplier storageFailures;
     private final Supplier<NodeInfo> info;
     private final ClusterViewSource cluster;
-    private final Supplier<List<ViewBuildTables.Status>> viewBuilds;
-    private final ChangeEvents changeEvents;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final long startedMicros;
     private final Executor workers;
-    private final Executor repairs;
     private final @Nullable ClientPort clients;
     private final ClusterMetadata metadata;
     private final Membership membership;
-    private final @Nullable RangeMovements movements;
     private final @Nullable Internode internode;
     private volatile Mode mode = Mode.JOINING;
     private volatile boolean isGossipPaused;
     private @Nullable CompletionStage<Void> leaving; // the latest decommission; guarded by this
 
     /// @param workers the threads of the admin server
-    /// @param repairs gives each repair a thread that may block for long
     public AdminService(
             String clusterName,
             StorageEngine storage,
-            LongSupplier storageFailures,
             Supplier<NodeInfo> info,
             ClusterViewSource cluster,
             @Nullable ClientPort clients,
             ClusterMetadata metadata,
             Membership membership,
-            @Nullable RangeMovements movements,
             @Nullable Internode internode,
-            Supplier<List<ViewBuildTables.Status>> viewBuilds,
-            ChangeEvents changeEvents,
             Executor workers,
-            Executor repairs,
-            LongSupplier wallMicros) {
-        this.viewBuilds = viewBuilds;
-        this.changeEvents = changeEvents;
+            WallClock wallMicros) {
         this.clusterName = clusterName;
         this.storage = storage;
-        this.storageFailures = storageFailures;
         this.info = info;
         this.cluster = cluster;
         this.clients = clients;
         this.metadata = metadata;
         this.membership = membership;
-        this.movements = movements;
         this.internode = internode;
         this.wallMicros = wallMicros;
         startedMicros = wallMicros.getAsLong();
         this.workers = workers;
-        this.repairs = repairs;
     }
 
     /// Marks the end of the node's start. Until then, commands that need a member of the cluster are refused.
@@ -123,7 +94,8 @@ public final class AdminService implements NodeControl {
         mode = Mode.NORMAL;
     }
 
-    private void requireStarted() {
+    @Override
+    public void requireStarted() {
         if (mode == Mode.JOINING) {
             throw AdminException.conflict(
                     "The node is still joining the cluster; 'helenus node abortbootstrap' aborts that");
@@ -177,11 +149,6 @@ public final class AdminService implements NodeControl {
     @Override
     public int generation() {
         return (int) (startedMicros / MICROS_PER_SECOND);
-    }
-
-    @Override
-    public long exceptions() {
-        return storageFailures.getAsLong();
     }
 
     @Override
@@ -245,11 +212,6 @@ public final class AdminService implements NodeControl {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    @Override
-    public @Nullable String streamingError() {
-        return movements == null ? null : movements.relocationError();
     }
 
     @Override
@@ -387,65 +349,6 @@ public final class AdminService implements NodeControl {
                 .thenAccept(_ -> LOG.info("Removed node {}", node));
     }
 
-    @Override
-    public @Nullable CompletionStage<RepairReport> placeRows() {
-        requireStarted();
-        ClusterState state = metadata.state();
-        if (movements == null || state.nodes().size() == 1 || state.hasRowsPlaced()) {
-            return null;
-        }
-        CompletableFuture<RepairReport> end = new CompletableFuture<>();
-
-        Runnable work =
-                () -> {
-                    try {
-                        AntiEntropyRepair.Report done = placeRows(movements.repair(), state);
-                        boolean _ =
-                                end.complete(
-                                        new RepairReport(
-                                                done.tables(), done.bytes(), done.partitions()));
-                    } catch (ReplicaSyncException e) {
-                        boolean _ =
-                                end.completeExceptionally(
-                                        new AdminException(
-                                                AdminException.Reason.FAILED,
-                                                "Repair did not complete: " + e.getMessage()));
-                    } catch (IOException | RuntimeException | Error e) {
-                        boolean _ = end.completeExceptionally(e);
-                    }
-                };
-        repairs.execute(work);
-        return end;
-    }
-
-    @Override
-    public void recordLoad(UUID table) throws IOException {
-        changeEvents.recordLoad(table);
-    }
-
-    /// Rows of a cluster that an earlier release has made are given to those who are asked for them.
-    private AntiEntropyRepair.Report placeRows(AntiEntropyRepair by, ClusterState state)
-            throws ReplicaSyncException, IOException {
-        List<TableSchema> all = new ArrayList<>();
-        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
-            if (!SchemaNames.isSystem(keyspace.name())) {
-                all.addAll(keyspace.tables().values());
-            }
-        }
-        AntiEntropyRepair.Report report = by.run(state, all);
-        Outcome outcome =
-                TopologyChangeDriver.await(metadata.propose(ClusterPlans.rowsWerePlaced()));
-        if (!(outcome instanceof Outcome.Committed) && !(outcome instanceof Outcome.Unchanged)) {
-            throw new AdminException(
-                    AdminException.Reason.FAILED,
-                    outcome.told("User tables remain unavailable")
-                            + AdminException.advice(outcome));
-        }
-        LOG.info(
-                "All rows have been streamed to their replicas: user tables can be read and written");
-        return report;
-    }
-
     private CompletionStage<Void> goodbye() {
         return internode == null ? CompletableFuture.completedStage(null) : internode.goodbye();
     }
@@ -457,11 +360,6 @@ public final class AdminService implements NodeControl {
                     "The node does not listen for other nodes (storage_port is 0)");
         }
         return internode.nodes();
-    }
-
-    @Override
-    public List<ViewBuildTables.Status> viewBuilds() {
-        return viewBuilds.get();
     }
 
     @Override

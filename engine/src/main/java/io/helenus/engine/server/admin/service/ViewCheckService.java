@@ -12,6 +12,7 @@ import io.helenus.engine.schema.ViewSchema;
 import io.helenus.engine.server.admin.AdminException;
 import io.helenus.engine.server.admin.routes.ViewCheckRoutes;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.clock.WallClock;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +32,7 @@ public final class ViewCheckService implements ViewCheckRoutes.Checks {
     private final BiFunction<KeyspaceSchema, TableSchema, ReplicatedTable> tables;
     private final Supplier<Schema> schema;
     private final Executor threads;
-    private final LongSupplier wallMicros;
+    private final WallClock wallMicros;
     private final Map<UUID, TableSchema> toClean = new ConcurrentHashMap<>();
 
     /// @param threads gives each check a thread that may block for long
@@ -41,7 +41,7 @@ public final class ViewCheckService implements ViewCheckRoutes.Checks {
             BiFunction<KeyspaceSchema, TableSchema, ReplicatedTable> tables,
             Supplier<Schema> schema,
             Executor threads,
-            LongSupplier wallMicros) {
+            WallClock wallMicros) {
         this.threads = threads;
         this.coordinator = coordinator;
         this.tables = tables;

@@ -21,7 +21,7 @@ import java.util.UUID;
 ///
 /// Each snapshot adds a table's new requests to the series that the table has at that moment. No counter therefore
 /// falls or jumps when a table is dropped, or gains or loses its own series.
-final class RequestSource implements MetricSource {
+public final class RequestSource implements MetricSource {
     private record Drained(TableName name, List<RequestCounts.Increase> increases) {}
 
     private record Known(TableName name, RequestCounts counts) {}
@@ -37,7 +37,7 @@ final class RequestSource implements MetricSource {
     /// The tables of the last snapshot. One that has been dropped since is drained once more.
     private final Map<UUID, Known> known = new HashMap<>();
 
-    RequestSource(StorageEngine storage, TableSeries series) {
+    public RequestSource(StorageEngine storage, TableSeries series) {
         this.storage = storage;
         this.series = series;
         // Declared now, so that an idle node describes these metrics too.

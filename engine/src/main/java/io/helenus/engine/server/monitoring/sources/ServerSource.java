@@ -8,23 +8,18 @@ import io.helenus.engine.server.transport.TransportMetrics;
 import io.helenus.engine.util.metrics.registry.MetricFamily;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import io.helenus.engine.util.metrics.registry.MetricSource;
-import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-/// Metrics of the node's mode, its native protocol server and its thread pools.
-record ServerSource(NodeSources.Components components) implements MetricSource {
+/// Metrics of the native protocol server and the thread pools.
+public record ServerSource(@Nullable ClientPort clients, NodeViews.Source views)
+        implements MetricSource {
     @Override
     public void collect(MetricSnapshot out) {
-        out.gauge(
-                        "helenus_mode",
-                        "1 for the node's operation mode, such as joining, normal, leaving or drained.",
-                        "mode")
-                .add(1, components.node().mode().toLowerCase(Locale.ROOT));
-        ClientPort clients = components.clients();
         NativeServer server = clients == null ? null : clients.server();
         if (server != null) {
             clients(out, server);
         }
-        for (NodeViews.PoolRow pool : components.views().pools()) {
+        for (NodeViews.PoolRow pool : views.pools()) {
             out.gauge("helenus_thread_pool_active_tasks", "Tasks that run now.", "pool")
                     .add(pool.active(), pool.name());
             out.gauge("helenus_thread_pool_pending_tasks", "Tasks that wait for a thread.", "pool")

@@ -9,14 +9,16 @@ import io.helenus.engine.util.metrics.registry.MetricSource;
 import io.helenus.sstable.cache.BlockCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 
 /// Node-wide metrics of memtables, the commit log, the block cache, compaction and the disks.
-record StorageSource(NodeSources.Components components) implements MetricSource {
+public record StorageSource(
+        StorageEngine storage, Compactions compactions, Path dataDirectory, Path commitLogDirectory)
+        implements MetricSource {
     private static final double NANOS_PER_SECOND = 1e9;
 
     @Override
     public void collect(MetricSnapshot out) {
-        StorageEngine storage = components.storage();
         out.gauge("helenus_memtable_bytes", "Size of all memtables.").add(storage.memtableBytes());
         out.gauge(
                         "helenus_memtable_limit_bytes",
@@ -29,8 +31,8 @@ record StorageSource(NodeSources.Components components) implements MetricSource 
             commitLog(out, log);
         }
         cache(out, storage.blockCache().statistics());
-        compaction(out, components.compactions());
-        disks(out, storage); // last, as a broken disk makes it fail
+        compaction(out, compactions);
+        disks(out); // last, as a broken disk makes it fail
     }
 
     private static void commitLog(MetricSnapshot out, CommitLogStats log) {
@@ -75,15 +77,15 @@ record StorageSource(NodeSources.Components components) implements MetricSource 
                 .add(compactions.running().size());
     }
 
-    private void disks(MetricSnapshot out, StorageEngine storage) {
+    private void disks(MetricSnapshot out) {
         MetricFamily free =
                 out.gauge(
                         "helenus_disk_free_bytes",
                         "Free space on the disk of the data or commitlog directory.",
                         "directory");
         try {
-            free.add(storage.files().usableBytes(components.dataDirectory()), "data");
-            free.add(storage.files().usableBytes(components.commitLogDirectory()), "commitlog");
+            free.add(storage.files().usableBytes(dataDirectory), "data");
+            free.add(storage.files().usableBytes(commitLogDirectory), "commitlog");
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot determine the free disk space", e);
         }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 ///
 /// A table's weight is its recent requests plus its MiB on disk. It counts double while the table has its own series, so
 /// that tables of similar weight do not keep replacing each other.
-final class TableSeries {
+public final class TableSeries {
     /// The value of both labels. No keyspace or table can have this name.
     static final String OTHER = "(other)";
 
@@ -32,7 +32,7 @@ final class TableSeries {
     private Set<UUID> chosen = Set.of();
     private long updatedNanos;
 
-    TableSeries(int max) {
+    public TableSeries(int max) {
         this.max = max;
     }
 

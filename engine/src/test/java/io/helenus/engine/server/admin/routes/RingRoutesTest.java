@@ -14,7 +14,6 @@ import io.helenus.engine.cluster.messaging.PeerStatistics;
 import io.helenus.engine.cluster.messaging.VerbStatistics;
 import io.helenus.engine.schema.system.NodeInfo;
 import io.helenus.engine.schema.system.SystemSchema;
-import io.helenus.engine.schema.system.ViewBuildTables;
 import io.helenus.engine.server.admin.AdminException;
 import io.helenus.engine.server.admin.AdminRequest;
 import io.helenus.engine.server.admin.AdminRoute;
@@ -313,10 +312,6 @@ class RingRoutesTest {
 
     /// Knows nothing but the cluster and itself, node 1.
     private final class Control implements NodeControl {
-        @Override
-        public void recordLoad(UUID table) {
-            throw new UnsupportedOperationException();
-        }
 
         @Override
         public NodeInfo info() {
@@ -366,9 +361,7 @@ class RingRoutesTest {
         }
 
         @Override
-        public long exceptions() {
-            return 0;
-        }
+        public void requireStarted() {}
 
         @Override
         public boolean isServingClients() {
@@ -403,11 +396,6 @@ class RingRoutesTest {
         @Override
         public CompletionStage<List<GossipNode>> gossip() {
             throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public List<ViewBuildTables.Status> viewBuilds() {
-            return List.of();
         }
 
         @Override
