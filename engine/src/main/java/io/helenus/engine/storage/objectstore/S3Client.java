@@ -1,17 +1,13 @@
 package io.helenus.engine.storage.objectstore;
 
-import com.github.davidmoten.aws.lw.client.Client;
 import com.github.davidmoten.aws.lw.client.Credentials;
-import com.github.davidmoten.aws.lw.client.Request;
-import com.github.davidmoten.aws.lw.client.ResponseInputStream;
 import io.helenus.engine.util.background.Backoff;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +15,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Signs and sends the requests of an [S3Store], each within a deadline, and repeats those that fail for a
-/// transient reason. The library only signs: its own HTTP client has no timeout for writing.
+/// transient reason.
 final class S3Client implements AutoCloseable {
     private static final int SLOWEST_BYTES_PER_SECOND = 128 << 10;
     private static final int ERROR_BYTES_MAX = 64 << 10;
@@ -163,40 +159,18 @@ final class S3Client implements AutoCloseable {
     private HttpRequest.Builder sign(
             S3Request request, AwsEnvironment.Access known, Credentials credentials)
             throws ObjectStoreException {
-        HttpRequest.Builder signed =
-                HttpRequest.newBuilder()
-                        .method(request.method().name(), new ArrayPublisher(request.body()));
-        Request unsigned =
-                Client.s3()
-                        .region(known.region())
-                        .credentials(credentials)
-                        .clock(clock::millis)
-                        .retryMaxAttempts(1)
-                        .retryException(_ -> false)
-                        .httpClient((url, _, headers, _, _, _) -> {
-                            signed.uri(URI.create(url.toString()));
-                            headers.forEach(
-                                    (name, value) -> HttpTransport.addHeader(signed, name, value));
-                            return new ResponseInputStream(
-                                    () -> {}, 200, Map.of(), InputStream.nullInputStream());
-                        })
-                        .build()
-                        .url(known.bucketUrl() + request.path().replace("=", "%3D"))
-                        .method(request.method())
-                        .requestBody(request.body());
-        request.query().forEach(unsigned::query);
-        request.headers().forEach(unsigned::header);
+        Map<String, String> headers = new HashMap<>(request.headers());
         if (request.createsObject()) {
-            bucket.encryptionHeaders().forEach(unsigned::header);
+            headers.putAll(bucket.encryptionHeaders());
         }
         try {
-            var _ = unsigned.responseInputStream();
+            return new S3Signer(known.region(), credentials, clock.instant())
+                    .sign(known.bucketUrl(), request, headers);
         } catch (IllegalArgumentException _) {
             // The exception would show the header with the credentials.
             throw new ObjectStoreException(
                     "the credentials contain a character that HTTP does not allow");
         }
-        return signed;
     }
 
     @Override

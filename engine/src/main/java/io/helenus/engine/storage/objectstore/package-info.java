@@ -10,7 +10,7 @@
 /// |---|---|
 /// | `AwsEnvironment` | chooses the URL, region, `HttpRoute` and `CredentialSource`; contacts nothing |
 /// | `CredentialCache`, `SdkCredentials` | obtain and refresh temporary credentials, on the thread of a request |
-/// | `S3Client`, `HttpTransport` | sign and retry a request; send one attempt |
+/// | `S3Client`, `S3Signer`, `HttpTransport` | retry a request; sign it; send one attempt |
 /// | `S3ObjectLock` | extends the retention of an object that is used again |
 ///
 /// # The marker of a directory

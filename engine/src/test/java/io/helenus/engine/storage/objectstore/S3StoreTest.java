@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
@@ -65,6 +66,22 @@ final class S3StoreTest extends ObjectStoreContract {
                 retries,
                 InstantSource.system(),
                 new Random(1)::nextLong);
+    }
+
+    /// Other digits, and another calendar.
+    @ParameterizedTest
+    @ValueSource(strings = {"fa-IR", "th-TH"})
+    void requestsDoNotDependOnTheLocale(String language) throws IOException {
+        Locale before = Locale.getDefault(Locale.Category.FORMAT);
+        Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag(language));
+        try {
+            store.put("large", bytes(TWO_PARTS));
+            assertThat(store.list(""))
+                    .extracting(ObjectInfo::size)
+                    .containsExactly((long) TWO_PARTS);
+        } finally {
+            Locale.setDefault(Locale.Category.FORMAT, before);
+        }
     }
 
     @ParameterizedTest
