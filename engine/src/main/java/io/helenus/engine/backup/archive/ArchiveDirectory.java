@@ -160,7 +160,7 @@ public final class ArchiveDirectory {
         Set<Path> kept = fileSets.stream().map(this::folder).collect(Collectors.toSet());
         for (Path folder : files.list(directory.resolve(PENDING))) {
             if (!kept.contains(folder)) {
-                for (Path link : files.list(folder)) {
+                for (Path link : files.entries(folder)) {
                     files.delete(link);
                 }
                 files.delete(folder);
