@@ -60,6 +60,54 @@ public record TableSettings(
                 : sstable;
     }
 
+    public TableSettings withSSTable(SSTableOptions options) {
+        return new TableSettings(
+                options,
+                schemaHeader,
+                dropped,
+                durableWrites,
+                flushPeriodMillis,
+                backup,
+                indexes,
+                keepsSiblings);
+    }
+
+    public TableSettings withDurableWrites(boolean durable) {
+        return new TableSettings(
+                sstable,
+                schemaHeader,
+                dropped,
+                durable,
+                flushPeriodMillis,
+                backup,
+                indexes,
+                keepsSiblings);
+    }
+
+    public TableSettings withFlushPeriodMillis(long millis) {
+        return new TableSettings(
+                sstable,
+                schemaHeader,
+                dropped,
+                durableWrites,
+                millis,
+                backup,
+                indexes,
+                keepsSiblings);
+    }
+
+    public TableSettings withBackup(TableBackup settings) {
+        return new TableSettings(
+                sstable,
+                schemaHeader,
+                dropped,
+                durableWrites,
+                flushPeriodMillis,
+                settings,
+                indexes,
+                keepsSiblings);
+    }
+
     public static TableSettings defaults() {
         return new TableSettings(
                 SSTableOptions.defaults(),

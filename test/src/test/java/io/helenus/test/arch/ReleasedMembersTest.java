@@ -8,6 +8,7 @@ import io.helenus.cql.ast.Relation;
 import io.helenus.cql.ast.Select;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.TableSettings;
 import io.helenus.engine.storage.TableStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,6 +51,28 @@ class ReleasedMembersTest {
         assertThat(built).isEqualTo(parsed);
         assertThat(CqlFormatter.format(built)).isEqualTo(text);
         assertThat(CqlFormatter.format(built.table())).isEqualTo("k.t");
+    }
+
+    @Test
+    void aProgramDerivesTheSettingsOfATable() {
+        TableSettings base = TableSettings.defaults();
+        var options = base.sstable().withFilterFpChance(0.5);
+
+        assertThat(
+                        base.withDurableWrites(false)
+                                .withFlushPeriodMillis(7)
+                                .withSSTable(options)
+                                .withBackup(base.backup()))
+                .isEqualTo(
+                        new TableSettings(
+                                options,
+                                base.schemaHeader(),
+                                null,
+                                false,
+                                7,
+                                base.backup(),
+                                List.of(),
+                                false));
     }
 
     @Test
