@@ -9,10 +9,12 @@ import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.reflect.AccessFlag;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,14 +36,21 @@ final class Declarations {
     Declarations(Collection<Path> classFiles) throws IOException {
         for (Path file : classFiles) {
             if (!LOCAL_CLASS.matcher(file.getFileName().toString()).find()) {
-                add(ClassFile.of().parse(file));
+                byte[] bytes = Files.readAllBytes(file);
+                ClassModel type = ClassFile.of().parse(bytes);
+                add(type);
+                if (type.flags()
+                        .has(AccessFlag.ANNOTATION)) { // its targets, retention and defaults
+                    implicit.add(HexFormat.of().formatHex(bytes));
+                }
             }
         }
     }
 
     /// The names of the members that differ, or [#EVERYTHING].
     Set<String> changedSince(Declarations old) {
-        if (!implicit.containsAll(old.implicit)) {
+        // A new class can hide another of the same name.
+        if (old.implicit.isEmpty() || !implicit.containsAll(old.implicit)) {
             return Set.of(EVERYTHING);
         }
         Set<String> names = new HashSet<>(members.keySet());
@@ -56,6 +65,11 @@ final class Declarations {
         header.append(names(type.superclass().stream().toList())).append(names(type.interfaces()));
         type.findAttribute(Attributes.permittedSubclasses())
                 .ifPresent(sealed -> header.append(names(sealed.permittedSubclasses())));
+        // The modifiers of a nested class are only in this attribute.
+        type.findAttribute(Attributes.innerClasses()).stream()
+                .flatMap(nested -> nested.classes().stream())
+                .filter(nested -> nested.innerClass().asInternalName().equals(owner))
+                .forEach(nested -> header.append(nested.flagsMask()));
         for (FieldModel field : type.fields()) {
             String name = field.fieldName().stringValue();
             String text = owner + name + field.fieldType().stringValue() + signature(field);
@@ -91,10 +105,12 @@ final class Declarations {
         members.computeIfAbsent(name, _ -> new HashSet<>()).add(declaration);
     }
 
+    /// Includes deprecation, because warnings are errors.
     private static String signature(AttributedElement element) {
         return element.findAttribute(Attributes.signature())
-                .map(generic -> generic.signature().stringValue())
-                .orElse("");
+                        .map(generic -> generic.signature().stringValue())
+                        .orElse("")
+                + element.findAttribute(Attributes.deprecated()).isPresent();
     }
 
     private static List<String> names(List<ClassEntry> types) {

@@ -6,6 +6,7 @@ import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,7 +24,7 @@ final class SourceRoot {
     /// As in the root pom.
     private static final String OPTIONS =
             "-g -parameters -encoding UTF-8 -proc:none -implicit:none -Xpkginfo:always -Werror"
-                    + " -Xlint:all,-processing,-serial,-classfile,-path,-options";
+                    + " -Xlint:all,-processing,-serial,-classfile,-path,-options --release 25";
 
     private final Path output;
     private final Path stateFile;
@@ -59,11 +60,20 @@ final class SourceRoot {
                 compiledByMaven.add(source);
             }
             if (recorded == null
-                    ? Files.getLastModifiedTime(source.file).toMillis() > source.compiledAt
+                    ? mayHaveChanged(source)
                     : Long.parseLong(recorded) != source.checksum) {
                 edited.add(source);
             }
         }
+    }
+
+    /// For a class file that Maven or a failed run has written. Its source may have been edited during that build, or
+    /// replaced by an older copy, which only the inode's change time shows.
+    private boolean mayHaveChanged(Source source) throws IOException {
+        var changed = (FileTime) Files.getAttribute(source.file, "unix:ctime");
+        return Files.getLastModifiedTime(source.file).toMillis() > source.compiledAt
+                || (Files.exists(stateFile)
+                        && changed.compareTo(Files.getLastModifiedTime(stateFile)) >= 0);
     }
 
     Collection<Source> sources() {
@@ -102,10 +112,11 @@ final class SourceRoot {
                         .map(source ->
                                 source.checksum + " " + source.compiledAt + " " + source.name)
                         .toList());
+        dependents.finish(this);
         return true;
     }
 
-    private boolean contains(Source source) {
+    boolean contains(Source source) {
         return source.equals(sources.get(source.name));
     }
 

@@ -34,6 +34,12 @@ final class RecompilerTest {
                     interface A { void f(); } | interface A { void f(); void h(); } | Object a = (A) () -> {};
                     interface A { int N = 1; } | interface A { int N = 1000; } | byte b = A.N;
                     class A { class I {} } | class A {} | A.I i;
+                    class A { interface I {} } | class A { private interface I {} } | A.I i;
+                    class A { void f() {} } | class A { @Deprecated void f() {} } | void g(A a) { a.f(); }
+                    @interface A { int n() default 1; } | @interface A { int n(); } | @A int i;
+                    @interface A {} | @java.lang.annotation.Target({}) @interface A {} | @A int i;
+                    interface A { int N = 1; } | interface A { int N = 1000; } | @interface T { byte n(); } @T(n = A.N) int i;
+                    class A {} | class A<T> {} | Object list = new java.util.ArrayList<A>();
                     """)
     void anEditThatBreaksAnotherModuleFailsUntilItIsUndone(String before, String after, String use)
             throws IOException {
@@ -68,6 +74,37 @@ final class RecompilerTest {
         Files.delete(source);
         assertThat(compile()).isFalse();
         assertThat(ModuleFiles.list(directory.resolve("classes"))).isEmpty();
+    }
+
+    @Test
+    void anExceptionIsFollowedToTheCallersOfAMethodThatDeclaresIt() throws IOException {
+        write("main", "A", "class A extends RuntimeException {}");
+        write("main", "Thrower", "class Thrower { Thrower() throws A {} }");
+        write("test", "B", "class B { Object o = new Thrower(); }");
+        assertThat(compile()).isTrue();
+        write("main", "A", "class A extends Exception {}");
+        assertThat(compile()).isFalse();
+    }
+
+    @Test
+    void aNewClassHidesOneOfTheJdk() throws IOException {
+        write("test", "B", "class B { int i = Math.abs(1); }");
+        assertThat(compile()).isTrue();
+        write("main", "Math", "class Math {}");
+        assertThat(compile()).isFalse();
+    }
+
+    @Test
+    void anOlderCopyThatReplacesASourceIsCompiled() throws IOException {
+        Path source = write("main", "A", "class A { int i; }");
+        write("main", "B", "class B { int i = new A().i; }");
+        assertThat(compile()).isTrue();
+        Path copy = Files.move(source, directory.resolve("copy"));
+        write("main", "A", "class A {}");
+        assertThat(compile()).isFalse();
+        Files.delete(source);
+        Files.move(copy, source);
+        assertThat(compile()).as("%s", log).isTrue();
     }
 
     private Path write(String root, String name, String text) throws IOException {
