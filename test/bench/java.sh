@@ -1,21 +1,9 @@
 # shellcheck shell=bash
-# Sourced by the scripts beside it, with the root of the project as the current folder. Sets java, a
-# JDK 25, and class_path, the programs of io.helenus.test.bench; compiles what has changed.
+# Sourced by the scripts beside it, with the root of the project as the current folder. Sets java, the one that the
+# launcher chooses, and class_path, the programs of io.helenus.test.bench; compiles what has changed.
 
-find_java() {
-  local home
-  for home in "${HELENUS_JAVA_HOME:-}" "${JAVA_HOME:-}" /usr/lib/jvm/* /usr/java/* /opt/*jdk* \
-    "${HOME:-/}"/.sdkman/candidates/java/*; do
-    if grep -qs '^JAVA_VERSION="25[".-]' "$home/release"; then
-      java=$home/bin/java
-      return
-    fi
-  done
-  echo "There is no JDK 25; HELENUS_JAVA_HOME may name one." >&2
-  exit 1
-}
-
-find_java
+# shellcheck disable=SC2016 # for the inner shell
+java=$("$BASH" -c '. tools/bin/helenus; find_java; echo "$java_home/bin/java"') || exit 1
 tools/src/build/recompile.sh "${java%/bin/java}" || exit 1
 class_path=test/target/test-classes:test/kit/target/classes
 # A class is looked for in one jar after another: ours come first, and what they need to write files.

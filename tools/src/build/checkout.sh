@@ -15,14 +15,19 @@ is_built() {
   [ -n "$newest" ] && [ -d "$target/lib" ]
 }
 
-# Whether a source is newer than all that was built. The shell's jar contains the pages that HELP shows.
+# The shell's jar contains the pages that HELP shows.
+find_sources() { # expression of find
+  find "$home"/pom.xml "$home"/{cql-parser,sstable,commitlog,gossip,engine,shell,tools}/{pom.xml,src/main} \
+    "$home"/tools/manual/{cql,operate/restore.md,operate/service-levels.md} \
+    "$@" 2>/dev/null
+}
+
+# Whether a source is newer than all that was built.
 is_stale() {
   [ -d "$home/engine/src/main" ] || return 1
   local changed checked=$newest
   [ ! "$target/recompiled-at" -nt "$checked" ] || checked=$target/recompiled-at
-  changed=$(find "$home"/pom.xml "$home"/{cql-parser,sstable,commitlog,gossip,engine,shell,tools}/{pom.xml,src/main} \
-    "$home"/tools/manual/{cql,operate/restore.md,operate/service-levels.md} \
-    -newer "$checked" -print 2>/dev/null | head -n 1) || return 1
+  changed=$(find_sources -newer "$checked" -print | head -n 1) || return 1
   [ -n "$changed" ]
 }
 
@@ -31,10 +36,13 @@ build() {
   echo "$1" >&2
   mkdir -p "$target"
   local log=$target/build.log
+  touch "$target/build-begun"
   (cd "$home" && JAVA_HOME=$java_home HELENUS_BUILDING=1 mvn -q -Dmaven.test.skip -pl tools -am package) \
     </dev/null >"$log" 2>&1 ||
     fail "The build failed; the end of $log:" "$(tail -n 20 "$log")"
-  touch "$target/built" # jars whose content did not change keep their age
+  # A source that was edited meanwhile may be older than its outdated class.
+  find_sources -newer "$target/build-begun" -exec touch {} + || true
+  touch -r "$target/build-begun" "$target/built" # jars whose content did not change keep their age
 }
 
 # Makes the AOT caches once for each build, whether or not that succeeds.

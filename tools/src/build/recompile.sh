@@ -30,9 +30,11 @@ sources=test/kit/src/main/java/io/helenus/testing/build
 program=test/kit/target/classes
 class=$program/io/helenus/testing/build/Recompiler.class
 if [ ! -e "$class" ] || [ -n "$(find "$sources" -name '*.java' -newer "$class")" ]; then
-  "$java_home/bin/javac" -g -parameters -d "$program" "$sources"/*.java
+  "$java_home/bin/javac" --release 25 -g -parameters -d "$program" "$sources"/*.java
 fi
 version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' pom.xml)
 "$java_home/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms512m -XX:MetaspaceSize=128m -cp "$program" \
   io.helenus.testing.build.Recompiler "$version" "${modules[@]}"
+# The launcher compares sources with the jars, which are newer than an edit during this run.
+find "${modules[@]/%//src}" -newer "$begun" -exec touch {} +
 mv "$begun" tools/target/recompiled-at

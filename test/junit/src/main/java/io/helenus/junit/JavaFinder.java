@@ -8,15 +8,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
-/// Finds a Java 25 for the child process, without starting any candidate.
+/// Finds a Java 25, or else a later one, for the child process, without starting any candidate.
 final class JavaFinder {
     private static final String PROPERTY = "helenus.java.home";
     private static final String VARIABLE = "HELENUS_JAVA_HOME";
-    private static final Pattern RELEASE = Pattern.compile("(?m)^JAVA_VERSION=\"25[\".-]");
+    private static final Pattern RELEASE = Pattern.compile("(?m)^JAVA_VERSION=\"(\\d{1,4})");
+    private static final int TESTED_VERSION = 25;
 
     /// The last two are set by GitHub's `setup-java`.
     private static final List<String> HOME_VARIABLES =
@@ -38,6 +39,7 @@ final class JavaFinder {
                     "/Library/Java/JavaVirtualMachines",
                     "~/Library/Java/JavaVirtualMachines",
                     "/opt/homebrew/opt/openjdk@25/libexec",
+                    "/opt/homebrew/opt/openjdk/libexec",
                     "C:/Program Files/Eclipse Adoptium",
                     "C:/Program Files/Java",
                     "C:/Program Files/Microsoft");
@@ -48,11 +50,22 @@ final class JavaFinder {
     static Path find() {
         String named = System.getProperty(PROPERTY, System.getenv(VARIABLE));
         boolean isNamed = named != null && !named.isBlank();
+        Path newer = null;
         for (Path home : isNamed ? List.of(Path.of(named)) : candidates()) {
-            Path java = executable(home);
-            if (java != null) {
-                return java;
+            int version = version(home);
+            if (version == TESTED_VERSION) {
+                return executable(home);
+            } else if (version > TESTED_VERSION && newer == null) {
+                newer = home;
             }
+        }
+        if (newer != null) {
+            System.getLogger(JavaFinder.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "'%s' is Java %s, and Helenus is tested only with Java 25; %s selects a JDK"
+                                    .formatted(newer, version(newer), VARIABLE));
+            return executable(newer);
         }
         throw new ExtensionConfigurationException(
                 ("Helenus runs in a child process that needs Java 25, but %s. The project itself keeps its Java"
@@ -85,13 +98,20 @@ final class JavaFinder {
         return homes;
     }
 
-    private static @Nullable Path executable(Path home) {
-        Path java = home.resolve("bin").resolve(File.separatorChar == '/' ? "java" : "java.exe");
+    private static Path executable(Path home) {
+        return home.resolve("bin").resolve(File.separatorChar == '/' ? "java" : "java.exe");
+    }
+
+    /// The major version, or 0.
+    private static int version(Path home) {
         try {
             String release = Files.readString(home.resolve("release"), StandardCharsets.ISO_8859_1);
-            return RELEASE.matcher(release).find() && Files.isExecutable(java) ? java : null;
+            Matcher version = RELEASE.matcher(release);
+            return version.find() && Files.isExecutable(executable(home))
+                    ? Integer.parseInt(version.group(1))
+                    : 0;
         } catch (IOException e) {
-            return null; // not a Java installation
+            return 0; // not a Java installation
         }
     }
 }
