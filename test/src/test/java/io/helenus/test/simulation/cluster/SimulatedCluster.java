@@ -206,7 +206,8 @@ public final class SimulatedCluster {
                 .anyMatch(table ->
                         table.isBeingRestored()
                                 || table.restore() != null
-                                        && !table.restore().parallel().lagging().isEmpty());
+                                        && table.restore().parallel().lagging().keySet().stream()
+                                                .anyMatch(state().nodes()::containsKey));
     }
 
     /// The keyspace's current factors by data centre. `SimpleStrategy` is drawn only with one.
