@@ -23,6 +23,11 @@ public final class SimulatedJvm {
                     "-Xlog:disable",
                     "-XX:-PrintWarnings",
                     "-XX:ReservedCodeCacheSize=256m",
+                    "-XX:MetaspaceSize=256m",
+                    "-XX:+IgnoreUnrecognizedVMOptions", // the next flag exists only on Linux
+                    "-XX:+UseTransparentHugePages",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:-BytecodeVerificationRemote",
                     "-XX:+UnlockExperimentalVMOptions",
                     "-XX:hashCode=2", // the same identity hash code for all objects
                     "-XX:-OmitStackTraceInFastThrow",
@@ -39,6 +44,17 @@ public final class SimulatedJvm {
                     "-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider",
                     "-Dslf4j.internal.verbosity=ERROR");
 
+    /// Only the optimizing compiler has intrinsics for AES-GCM and inlines interface calls. A scenario runs most of the
+    /// product, so the compiler is limited to the hottest methods and to small units.
+    private static final List<String> LONG_RUN_FLAGS =
+            List.of(
+                    "-XX:Tier4InvocationThreshold=40000",
+                    "-XX:Tier4MinInvocationThreshold=2000",
+                    "-XX:Tier4CompileThreshold=80000",
+                    "-XX:Tier4BackEdgeThreshold=200000",
+                    "-XX:FreqInlineSize=100",
+                    "-XX:InlineSmallCode=1000");
+
     private SimulatedJvm() {}
 
     /// @param directory for the agent's jar
@@ -49,7 +65,7 @@ public final class SimulatedJvm {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(FLAGS);
-        command.add("-XX:TieredStopAtLevel=" + (isLong ? 4 : 1));
+        command.addAll(isLong ? LONG_RUN_FLAGS : List.of("-XX:TieredStopAtLevel=1"));
         command.add("-Dhelenus.root=" + System.getProperty("helenus.root", "."));
         command.add("-javaagent:" + writeAgent(directory));
         command.addAll(List.of("-cp", classPath(), main.getName()));

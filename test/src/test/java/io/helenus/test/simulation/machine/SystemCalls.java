@@ -29,7 +29,9 @@ import java.nio.file.Path;
 import java.nio.file.spi.FileSystemProvider;
 import java.security.SecureRandomSpi;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -47,6 +49,7 @@ public final class SystemCalls extends JdkCalls {
     public static final int PROCESSORS = 2;
 
     private static final int INITIALIZER_DEPTH = 10;
+    private static final int PRODUCT_SOURCES_MAX = 64;
 
     /// Training takes milliseconds of real time, so most SSTables go without it.
     private static final double TRAINING_PROBABILITY = 0.1;
@@ -57,7 +60,11 @@ public final class SystemCalls extends JdkCalls {
     private final FileSystemProvider files = new SimulatedFileSystem();
 
     private final Chance unrecorded = new Chance(0);
-    private @Nullable Object lastSource; // saves most of the stack walks
+    private @Nullable Object lastSource;
+
+    /// The generators that were injected into nodes. No class initializer uses them, so they need no stack walk. Not a
+    /// hash set, because all objects have the same hash code here.
+    private final Deque<Object> productSources = new ArrayDeque<>();
 
     SystemCalls() {}
 
@@ -73,16 +80,35 @@ public final class SystemCalls extends JdkCalls {
 
     @Override
     protected RandomGenerator entropy(Object source) {
-        if (source instanceof SecureRandomSpi && source.equals(lastSource)) {
+        if (source instanceof SecureRandomSpi
+                && (source.equals(lastSource) || productSources.contains(source))) {
+            lastSource = source;
             return World.current().process().entropy;
         }
-        boolean isInitializing =
-                StackWalker.getInstance()
-                        .walk(frames ->
-                                frames.limit(INITIALIZER_DEPTH)
-                                        .anyMatch(SystemCalls::runsOncePerJvm));
-        lastSource = isInitializing ? null : source;
-        return isInitializing ? unrecorded : World.current().process().entropy;
+        List<StackWalker.StackFrame> callers =
+                StackWalker.getInstance().walk(frames -> frames.limit(INITIALIZER_DEPTH).toList());
+        if (callers.stream().anyMatch(SystemCalls::runsOncePerJvm)) {
+            lastSource = null;
+            return unrecorded;
+        }
+        lastSource = source;
+        if (source instanceof SecureRandomSpi && isDrawnByProduct(callers)) {
+            productSources.addFirst(source);
+            if (productSources.size() > PRODUCT_SOURCES_MAX) {
+                productSources.removeLast();
+            }
+        }
+        return World.current().process().entropy;
+    }
+
+    private static boolean isDrawnByProduct(List<StackWalker.StackFrame> callers) {
+        for (StackWalker.StackFrame caller : callers) {
+            String name = caller.getClassName();
+            if (!name.endsWith("Calls") && !name.contains("Random")) {
+                return name.startsWith("io.helenus.");
+            }
+        }
+        return false;
     }
 
     /// Only the first run of a JVM initializes a class, or unpacks a native library into a temporary file.

@@ -139,7 +139,7 @@ public final class Campaign {
                         scenario.plan.actions(),
                         violation.getMessage().replaceAll("\\s+", " "));
             } else if (violation != null && (options.listed.isEmpty() || options.shrinks)) {
-                System.out.println(Shrinker.shrink(scenario, violation, options.omitted));
+                System.out.println(Shrinker.shrink(scenario, violation, options));
                 if (options.listed.isEmpty()) {
                     break;
                 }

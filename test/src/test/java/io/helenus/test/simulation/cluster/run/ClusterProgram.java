@@ -49,7 +49,7 @@ public final class ClusterProgram {
             List<String> all =
                     Stream.concat(Stream.of(directory.toString()), Stream.of(arguments)).toList();
             Process jvm =
-                    SimulatedJvm.command(directory, options.minutes >= 15, Campaign.class, all)
+                    SimulatedJvm.command(directory, options.isLong(), Campaign.class, all)
                             .redirectErrorStream(true)
                             .start();
             try {

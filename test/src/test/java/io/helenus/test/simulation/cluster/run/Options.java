@@ -21,6 +21,8 @@ import picocli.CommandLine.Option;
                 "Simulates whole clusters. Exits with 1 on a violation, or if an injected bug is not found.")
 final class Options {
     private static final String REGRESSIONS = "test/simulation-seeds.txt";
+    private static final int LONG_RUN_SCENARIOS = 40;
+    private static final int LONG_RUN_MINUTES = 4;
 
     @Option(
             names = "--seed",
@@ -80,6 +82,12 @@ final class Options {
     @Option(names = "--shrink", description = "Also shrink the failures of --seed.")
     boolean shrinks;
 
+    @Option(
+            names = "--shrink-seconds",
+            paramLabel = "N",
+            description = "Stop shrinking a failure after this time (default: 60).")
+    int shrinkSeconds = 60;
+
     @Option(names = "--twice", description = "Run each seed twice, and require the same trace.")
     boolean runsTwice;
 
@@ -110,6 +118,18 @@ final class Options {
 
     long scenarios() {
         return Objects.requireNonNullElse(seeds, bugs == null ? 100L : 1000L);
+    }
+
+    /// Whether the run repays the optimizing compiler.
+    boolean isLong() throws IOException {
+        if (minutes > 0) {
+            return minutes >= LONG_RUN_MINUTES;
+        }
+        if (bugs != null) { // each runs at least once with the bug and once without
+            return 2 * selectedBugs().size() >= LONG_RUN_SCENARIOS;
+        }
+        int fixed = listed.size() + (runsRegressions ? regressions().size() : 0);
+        return (fixed > 0 ? fixed : scenarios()) * (runsTwice ? 2 : 1) >= LONG_RUN_SCENARIOS;
     }
 
     List<KnownBug> selectedBugs() {

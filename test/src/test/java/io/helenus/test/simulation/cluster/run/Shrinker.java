@@ -6,22 +6,22 @@ import io.helenus.test.simulation.cluster.Violation;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 
 /// Omits steps and features of a failing scenario for as long as the same check fails.
 final class Shrinker {
-    private static final int RUNS_MAX = 60;
-
     private Shrinker() {}
 
     /// Returns the event log of the smallest failure, and the command that repeats it.
-    static String shrink(Scenario failed, Violation violation, Set<String> omittedBefore) {
+    static String shrink(Scenario failed, Violation violation, Options options) {
         long seed = failed.plan.seed;
-        Set<String> omitted = new TreeSet<>(omittedBefore);
+        Set<String> omitted = new TreeSet<>(options.omitted);
         List<String> left = failed.plan.elements();
         String events = failed.events.toString();
-        int runs = 0;
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.shrinkSeconds);
         for (int chunk = Math.max(1, left.size() / 3); chunk > 0; chunk /= 2) {
-            for (int from = 0; from < left.size() && runs < RUNS_MAX; runs++) {
+            int from = 0;
+            while (from < left.size() && System.nanoTime() - deadline < 0) {
                 Set<String> more = new TreeSet<>(omitted);
                 more.addAll(left.subList(from, Math.min(from + chunk, left.size())));
                 Scenario smaller = new Scenario(new Plan(seed, more), null);
