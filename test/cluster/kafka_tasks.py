@@ -41,6 +41,7 @@ class Worker:
         self.runner, self.session, self.table = runner, session, table
         self.random = random.Random(table)
         self.avro = False
+        self.command = "TaskRunner"
         self.tasks = 0
         self.topic: list[Any] = []
         self.published: dict[str, Any] = {}
@@ -52,7 +53,7 @@ class Worker:
             self.session.execute(statement.replace("@", self.table))
 
     def request(self, **members: object) -> Any:
-        members |= {"offsets": self.committed, "avro": self.avro}
+        members |= {"offsets": self.committed, "avro": self.avro, "command": self.command}
         print(json.dumps(members), file=self.runner.stdin, flush=True)
         response = json.loads(self.runner.stdout.readline())
         if "error" in response:

@@ -3,6 +3,7 @@
 import random
 import re
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -197,6 +198,7 @@ def test_avro_round_trip(worker: Worker) -> None:
         ("first_u002dname", "first_u005fu002dname"): odd,
         ("1.é😀", "_u0031_u002e_u00e9_ud83d_ude00"): odd,
         ("string", "string"): odd,
+        ("größe", "größe"): odd,
         ("sets", "sets"): ("set<frozen<map<int, text>>>", "{{1: 'a'}}", [[[1, "a"]]]),
         ("maps", "maps"): ("map<frozen<map<text, int>>, frozen<map<text, text>>>", "{{'a': 1}: {'b': 'c'}}",
                            [[{"a": 1}, {"b": "c"}]]),
@@ -221,7 +223,7 @@ def test_avro_round_trip(worker: Worker) -> None:
     assert event["removed"]["first_u002dname"] == ["x_u002dy"] and "more_u0020maps" in event["unchanged"]
 
 
-def test_field_names(worker: Worker) -> None:
+def test_field_names(worker: Worker, tmp_path: Path) -> None:
     def key_field(**settings: object) -> str:
         worker.execute('INSERT INTO @ ("a-b") VALUES (1)')
         worker.start(**settings)
@@ -229,12 +231,22 @@ def test_field_names(worker: Worker) -> None:
         return next(iter(worker.topic[-1]["key"]))
 
     worker.execute(f'CREATE TABLE @ ("a-b" int PRIMARY KEY) {FEED}')
-    converter = "org.apache.kafka.connect.json.JsonConverter"
-    assert key_field(key_converter=converter, value_converter=converter) == "a-b"
-    worker.committed = {}
-    assert key_field(value_converter=converter) == "a-b"
-    worker.committed = {}
-    assert key_field(key_converter="StringConverter", value_converter="JsonSchemaConverter") == "a-b"
+    json, avro = "org.apache.kafka.connect.json.JsonConverter", "io.confluent.connect.avro.AvroConverter"
+    properties = tmp_path / "worker.properties"
+    worker.command = f"org.apache.kafka.connect.cli.ConnectStandalone {properties} connector.properties"
+    assert key_field() == "a-b", "the worker's converter is unknown"
+    cases: list[tuple[str, dict[str, str], str]] = [
+        (json, {}, "a-b"),
+        (json, {"value_converter": avro}, "a_u002db"),
+        (avro, {}, "a_u002db"),
+        (avro, {"value_converter": json}, "a-b"),
+        (avro, {"value_converter": "com.example.CsvConverter"}, "a-b"),
+        (avro, {"value_converter": avro, "value_converter_scrub_invalid_names": "true"}, "a-b"),
+        (avro, {"transforms_fix_renames": "a-b:ab"}, "a-b")]
+    for default, own, expected in cases:
+        properties.write_text(f"value.converter={default}")
+        worker.committed = {}
+        assert key_field(**own) == expected, (default, own)
     worker.committed = {each: {"ranges": "4", "position": worker.position()} for each in RANGES}
     assert [key_field(), key_field()] == ["a-b"] * 2, "a topic with offsets of version 1 keeps its names"
     assert key_field(field_name_adjustment_mode="avro") == "a_b"

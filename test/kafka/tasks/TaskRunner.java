@@ -33,11 +33,13 @@ public final class TaskRunner implements SourceTaskContext, OffsetStorageReader 
     /// @param settings restart the tasks with these; null to poll `task`
     /// @param offsets the committed ones of the only table, by range
     /// @param avro whether records make a round trip through Avro
+    /// @param command the main class and arguments that the tasks see as those of their process
     public record Request(
             Map<String, String> settings,
             int task,
             Map<String, Map<String, Object>> offsets,
-            boolean avro) {}
+            boolean avro,
+            String command) {}
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -71,6 +73,7 @@ public final class TaskRunner implements SourceTaskContext, OffsetStorageReader 
     private int restart() {
         tasks.forEach(SourceTask::stop);
         tasks.clear();
+        System.setProperty("sun.java.command", request.command);
         var connector = new HelenusSourceConnector();
         connector.start(request.settings);
         for (var settings :

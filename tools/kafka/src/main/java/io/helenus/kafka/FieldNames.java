@@ -23,6 +23,10 @@ enum FieldNames {
     private static final Pattern FORBIDDEN = Pattern.compile("\\W|^(?=\\d)");
     private static final Pattern ESCAPED = Pattern.compile("\\W|^\\d|_(?=u[0-9a-f]{4})");
 
+    /// Avro's Java library accepts the letters and digits of every script in the Basic Multilingual Plane.
+    private static final Pattern KEPT =
+            Pattern.compile("(?!\\p{Nd}|.*_u[0-9a-f]{4})[\\p{L}\\p{Nd}_&&[\\x00-\\x{ffff}]]+");
+
     static FieldNames parse(String mode) {
         return valueOf(mode.toUpperCase(Locale.ROOT));
     }
@@ -35,7 +39,10 @@ enum FieldNames {
         return switch (this) {
             case NONE -> name;
             case AVRO -> FORBIDDEN.matcher(name).replaceAll("_");
-            case ESCAPE -> ESCAPED.matcher(name).replaceAll(match -> escape(match.group()));
+            case ESCAPE ->
+                    KEPT.matcher(name).matches()
+                            ? name
+                            : ESCAPED.matcher(name).replaceAll(match -> escape(match.group()));
         };
     }
 

@@ -42,7 +42,6 @@ final class SourceConfig extends AbstractConfig {
     static final String BATCH_SIZE = "max.batch.size";
     static final String POLL_INTERVAL = "poll.interval.ms";
     static final String HEARTBEAT_INTERVAL = "heartbeat.interval.ms";
-    private static final String TEXT_CONVERTER = ".*(Json|JsonSchema|String)(Converter)?";
 
     private static final Pattern TABLE = Pattern.compile("\\w+\\.\\w+");
     private static final Pattern TOPIC = Pattern.compile("[\\w.-]+");
@@ -219,15 +218,9 @@ final class SourceConfig extends AbstractConfig {
                 return offset.fieldNames();
             }
         }
-        // A converter that only the worker's configuration names is not visible here.
-        List<String> converters =
-                Stream.of("key.converter", "value.converter")
-                        .map(name -> String.valueOf(originals().get(name)).strip())
-                        .toList();
-        boolean acceptsAnyName =
-                converters.get(1).matches(TEXT_CONVERTER)
-                        && converters.get(0).matches("null|" + TEXT_CONVERTER);
-        return acceptsAnyName || !offsets.isEmpty() ? FieldNames.NONE : FieldNames.ESCAPE;
+        return offsets.isEmpty() && Converters.needAvroNames(originals())
+                ? FieldNames.ESCAPE
+                : FieldNames.NONE;
     }
 
     boolean takesSnapshot() {
