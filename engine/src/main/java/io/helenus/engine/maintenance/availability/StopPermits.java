@@ -165,10 +165,12 @@ public final class StopPermits {
     }
 
     /// A node that lacks the capability itself takes nothing from its quorums, so only stopped nodes count then. Otherwise
-    /// two full replicas could never restart to get larger disks.
+    /// two full replicas could never restart to get larger disks. A node that heals or catches up still serves some reads,
+    /// so it has no such exemption.
     private void requireQuorums(ClusterState state, QuorumCheck check, Capability capability) {
         Map<UUID, String> unavailable = health.lacking(state, capability);
-        if (unavailable.containsKey(cluster.hostId())) {
+        Impairment own = health.obstacle(self(state).member(), capability);
+        if (own != null && own != Impairment.HEALING && own != Impairment.ROLLED_BACK) {
             state.nodes().values().stream()
                     .filter(node -> !health.has(node.member(), Impairment.DOWN))
                     .forEach(node -> unavailable.remove(node.hostId()));

@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.placement.OwnedRanges;
 import io.helenus.engine.maintenance.streaming.QuorumOverlap;
 import io.helenus.engine.maintenance.streaming.RangeSet;
+import io.helenus.engine.maintenance.streaming.RolledBackSources;
 import io.helenus.engine.maintenance.streaming.SSTableReceiver;
 import io.helenus.engine.maintenance.streaming.SizedRange;
 import io.helenus.engine.maintenance.streaming.Transfer;
@@ -35,6 +36,7 @@ final class ReplicaRefetch {
     private final Transfer transfer;
     private final TableStore table;
     private final UUID self;
+    private final RolledBackSources rolledBack;
     private final Map<UUID, RangeSet> received = new HashMap<>(); // by source; never iterated
     private final Map<UUID, Integer> corruptReports = new HashMap<>(); // never iterated
     private long bytesDone;
@@ -44,6 +46,7 @@ final class ReplicaRefetch {
         this.transfer = transfer;
         this.table = table;
         self = transfers.environment().cluster().hostId();
+        rolledBack = new RolledBackSources(transfers.environment());
     }
 
     /// Fetches those of the ranges that this node replicates.
@@ -51,6 +54,15 @@ final class ReplicaRefetch {
     /// @param isLossAccepted whether the operator has discarded the files, so that the remains of other replicas will do
     ///     if none of them is complete
     void fetch(ClusterState state, KeyspaceSchema keyspace, RangeSet lost, boolean isLossAccepted)
+            throws TransferException {
+        boolean _ = rolledBack.refresh();
+        do {
+            planAndFetch(state, keyspace, lost, isLossAccepted);
+        } while (rolledBack.refresh());
+    }
+
+    private void planAndFetch(
+            ClusterState state, KeyspaceSchema keyspace, RangeSet lost, boolean isLossAccepted)
             throws TransferException {
         RangeSet wanted = lost.intersect(new RangeSet(OwnedRanges.of(state, keyspace, self)));
         ReplicationParams replication = state.readBy(keyspace);
@@ -93,9 +105,10 @@ final class ReplicaRefetch {
         return corruptReports.getOrDefault(member.hostId(), 0) >= CORRUPT_REPORTS_MAX;
     }
 
-    /// The nearest live replicas that overlap every quorum.
+    /// The nearest live replicas that overlap every quorum, also without those that have lost writes in a rollback.
     private List<Member> sources(ReplicationParams replication, ClusterNode node, List<Member> all)
             throws TransferException {
+        String datacenter = node.location().dataCenter();
         List<Member> sources = new ArrayList<>();
         List<String> obstacles = new ArrayList<>();
         for (Member member : all) {
@@ -106,7 +119,12 @@ final class ReplicaRefetch {
             } else {
                 obstacles.add(obstacle.blocksStreamingFrom(member));
             }
-            if (QuorumOverlap.holds(replication, node.location().dataCenter(), all, sources)) {
+            if (QuorumOverlap.holds(replication, datacenter, all, sources)
+                    && QuorumOverlap.holds(
+                            replication,
+                            datacenter,
+                            rolledBack.unaffected(all),
+                            rolledBack.unaffected(sources))) {
                 return sources;
             }
         }

@@ -3,6 +3,7 @@ package io.helenus.engine.maintenance.streaming;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.maintenance.streaming.RangeFetch.Part;
+import io.helenus.gossip.ring.Member;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -11,19 +12,19 @@ import java.util.Set;
 import java.util.UUID;
 
 /// Adds the other replicas as sources wherever a source is catching up after a rollback, and so lacks writes that it has
-/// acknowledged. Waiting for it instead would let its full disk block a bootstrap. One for each [RangeFetch], on its thread.
-final class RolledBackSources {
+/// acknowledged. Waiting for it instead would let its full disk block a bootstrap. One for each fetch, on its thread.
+public final class RolledBackSources {
     private final TransferEnvironment environment;
 
     /// Never shrinks: what a node has sent stays incomplete after it has caught up.
     private final Set<UUID> rolledBack = new HashSet<>();
 
-    RolledBackSources(TransferEnvironment environment) {
+    public RolledBackSources(TransferEnvironment environment) {
         this.environment = environment;
     }
 
     /// @return whether gossip reports a rollback that was not known before
-    boolean refresh() {
+    public boolean refresh() {
         boolean isNew = false;
         for (ClusterNode node : environment.cluster().state().nodes().values()) {
             if (environment.health().has(node.member(), Impairment.ROLLED_BACK)) {
@@ -31,6 +32,11 @@ final class RolledBackSources {
             }
         }
         return isNew;
+    }
+
+    /// Those of the replicas that were not seen rolled back.
+    public List<Member> unaffected(List<Member> replicas) {
+        return replicas.stream().filter(each -> !rolledBack.contains(each.hostId())).toList();
     }
 
     List<Part> widen(List<Part> parts) {

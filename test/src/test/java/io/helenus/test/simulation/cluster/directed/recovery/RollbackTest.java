@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.cluster.directed.recovery;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import io.helenus.test.simulation.machine.disk.Disk;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -208,6 +209,56 @@ final class RollbackTest {
             }
             script.failure(script.node(2), ALL, "SELECT k FROM kv");
         }
+    }
+
+    /// Makes a node lose the SSTable with all its rows.
+    private static void discardRows(Script script, SimulatedNode node) {
+        script.post(node, "/v1/flush");
+        Path file = script.table(node, "kv").sstables().getFirst().path();
+        node.disk.corrupt(file, 100);
+        script.post(node, "/v1/sstables/recheck?files=" + file);
+        script.post(node, "/v1/discard?keyspace=ks&table=kv&file=" + file.getFileName());
+    }
+
+    @Test
+    void aHealingNodeMayNotStopWhileItCatchesUp(Script script) {
+        forgetRows(script, 3, "kv");
+        failCatchUp(script);
+        script.faults.drop(Verb.STREAM_PREPARE);
+        script.startAll();
+        discardRows(script, script.node(1));
+        script.sleep(5 * SECOND); // for gossip
+        String safestop = "/v1/safestop?timeout_seconds=3";
+        assertThat(script.scenario.admin.post(script.node(1), safestop).error())
+                .contains("is catching up");
+        assertThat(script.scenario.admin.post(script.node(0), safestop).error())
+                .contains("has SSTables to heal");
+    }
+
+    /// Of the three nodes that have acknowledged the rows, only node 4 keeps them.
+    @Test
+    void healingDoesNotCountItAsASource(Script script) {
+        script.disableHints();
+        script.start(5);
+        script.topology.alter(5);
+        SimulatedNode healing = script.node(1);
+        Disk.Image copy = script.node(0).disk.image();
+        try (var _ = script.faults.rejectWrites(script.node(2));
+                var _ = script.faults.rejectWrites(script.node(3))) {
+            script.insert(healing, QUORUM, ROWS);
+            script.sleep(5 * SECOND);
+        }
+        script.stop(script.node(0));
+        script.node(0).disk.restore(copy, false);
+        failCatchUp(script);
+        script.startAll();
+        try (var _ = script.faults.drop(Verb.STREAM_PREPARE)) {
+            discardRows(script, healing);
+        }
+        script.await("the healing", 300, () -> script.table(healing, "kv").missingRanges() == null);
+        script.stop(script.node(4));
+        script.stop(script.node(0));
+        assertThat(script.execute(healing, QUORUM, "SELECT k FROM kv")).hasSize(ROWS);
     }
 
     @Test
