@@ -298,6 +298,20 @@ final class NodeIdentityTest {
     }
 
     @Test
+    void oneOldSeedStopsASecondClusterOfTheSameSize() throws Exception {
+        start("a", 1, 1, 2);
+        start("b", 2, 1, 2);
+        stop("a", "b");
+        GossipingNode wiped = start("wiped", 1, 1, 2);
+        start("new", 4, 1, 2);
+        wiped.execute(Keyspaces.create("ks"));
+        wiped.execute("CREATE TABLE ks.t (k int PRIMARY KEY)");
+        GossipingNode old = start("b", 2, 1, 2);
+        Waiting.until("the CQL port closed", () -> wiped.servesClients() ? "it is open" : null);
+        assertThat(old.servesClients()).isTrue();
+    }
+
+    @Test
     void aNodeDoesNotStartInAnotherRack() throws Exception {
         start("a", 1);
         start("b", 2, 1);

@@ -147,6 +147,7 @@ public final class AddressClaims implements GossipListener {
         // addresses.
         return nodes == 1
                 || !own.hasUserTables()
-                || claim.nodes() > nodes && (isSeed.test(from) || claim.liveNodes() >= nodes);
+                || claim.nodes() >= nodes && isSeed.test(from)
+                || claim.nodes() > nodes && claim.liveNodes() >= nodes;
     }
 }

@@ -36,7 +36,8 @@
 /// | the sender's cluster | the recipient's cluster |
 /// |---|---|
 /// | has the recipient's address registered | has one node, or no user tables |
-/// | has it registered, and is larger | has the sender as a seed, or no more nodes than the sender sees up |
+/// | has it registered, and is no smaller | has the sender as a seed |
+/// | has it registered, and is larger | has no more nodes than the sender sees up |
 /// | has several nodes | has one node, which has the sender as a seed, or is a seed of itself and of the sender |
 ///
 /// A cluster of one node has no other addresses to claim, so it never stops the established one.
