@@ -35,7 +35,13 @@ import java.util.stream.Stream;
 ///
 /// Each instance is confined to one thread; does I/O.
 public final class TableImport {
-    private static final Pattern PUT_ASIDE = Pattern.compile("[1-9][0-9]{0,17}\\.sst(\\.[0-9]+)?");
+    /// The directory of a table from which ScyllaDB's `refresh` reads.
+    public static final String UPLOAD = "upload";
+
+    /// Hidden files are left out: macOS and copying tools create them beside the real ones.
+    private static final Pattern SSTABLE = Pattern.compile("[^.].*\\.sst");
+
+    private static final Pattern PUT_ASIDE = Pattern.compile("[^.].*\\.sst(\\.[0-9]+)?");
 
     private final TableStore table;
     private final StorageFiles files;
@@ -84,9 +90,7 @@ public final class TableImport {
 
     /// The SSTables that lie in a directory, in order of name; none if it is no directory.
     public List<Path> found(Path directory) throws IOException {
-        return files.entries(directory).stream()
-                .filter(path -> OrphanFiles.generation(path) > 0)
-                .toList();
+        return files.entries(directory).stream().filter(path -> matches(SSTABLE, path)).toList();
     }
 
     /// Why a file, or the files in a directory, cannot be imported if they are Cassandra's SSTables; otherwise empty.
@@ -104,7 +108,7 @@ public final class TableImport {
         return new SnapshotFiles(files).isOfNoRows(directory);
     }
 
-    /// SSTables in the table's own directory, or in its `lost+found`, that are not the table's.
+    /// SSTables in the table's own directory, its `upload` or its `lost+found`, that are not the table's.
     public List<Path> foundInPlace() throws IOException {
         List<Path> found = new ArrayList<>();
         synchronized (table.tracker().fileLock()) {
@@ -116,6 +120,7 @@ public final class TableImport {
                 }
             }
         }
+        found.addAll(found(table.directory().resolve(UPLOAD)));
         for (Path path : files.list(table.directory().resolve(OrphanFiles.LOST_AND_FOUND))) {
             if (matches(PUT_ASIDE, path)) {
                 found.add(path);

@@ -370,6 +370,24 @@ class AdminServerTest {
         assertThat(rows()).isEqualTo(1);
     }
 
+    @Test
+    void refreshImportsSSTablesOfAnyName() throws Exception {
+        session.execute("INSERT INTO ks.t (k, v) VALUES (1, 'a')");
+        var _ = done("POST", "/v1/flush", "{\"keyspace\":\"ks\"}");
+        Path table = node.storage().tables().iterator().next().directory();
+        Path own = sstable(table);
+        for (String name : List.of("saved.sst", "007.sst", "upload/1.sst", "lost+found/a b.sst")) {
+            Files.createDirectories(table.resolve(name).getParent());
+            Files.copy(own, table.resolve(name));
+        }
+        Files.createFile(table.resolve("._saved.sst"));
+        Path empty = Files.createFile(table.resolve("empty.sst"));
+        Json.Members response =
+                done("POST", "/v1/refresh", "{\"keyspace\":\"ks\",\"table\":\"t\"}");
+        assertThat(response.texts("imported")).hasSize(4);
+        assertThat(response.object("failed").values()).containsOnlyKeys(empty.toString());
+    }
+
     /// What is copied from one table's directory to another's replaces nothing there.
     @Test
     void noTwoTablesHaveFilesOfOneName() throws Exception {

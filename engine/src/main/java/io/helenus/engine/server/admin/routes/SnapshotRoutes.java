@@ -343,8 +343,7 @@ public final class SnapshotRoutes {
             noteImported(table, added);
             recordLoad(table);
             Path directory = table.store().directory();
-            // ScyllaDB's refresh reads "upload".
-            for (Path each : List.of(directory, directory.resolve("upload"))) {
+            for (Path each : List.of(directory, directory.resolve(TableImport.UPLOAD))) {
                 importer.cassandraRefusal(each).ifPresent(why -> refused.put(each, why));
             }
             Json.Members failures = Json.object();
