@@ -29,7 +29,9 @@ final class S3ObjectLock {
     /// @param days 0 if it has none, or if the credentials cannot apply it
     private record Rule(String mode, long days, Instant readAt) {}
 
-    private record Lock(String mode, Instant until) {}
+    private record Lock(String mode, Instant until) {
+        static final Lock NONE = new Lock("", Instant.EPOCH);
+    }
 
     private final S3Client client;
     private final InstantSource clock;
@@ -93,9 +95,15 @@ final class S3ObjectLock {
     private static Lock lock(HttpResponse<byte[]> response) throws IOException {
         if (response.statusCode() == NOT_FOUND
                 || S3Failure.of(response).code().equals("NoSuchObjectLockConfiguration")) {
-            return new Lock("", Instant.EPOCH); // the object is older than the rule
+            return Lock.NONE; // the object is older than the rule
         }
-        XmlElement document = S3Failure.document(S3Store.successful(response), "Retention");
+        if (S3Store.successful(response).body().length == 0) {
+            return Lock.NONE;
+        }
+        XmlElement document = S3Failure.document(response, "Retention");
+        if (isBlank(document, "Mode") || isBlank(document, "RetainUntilDate")) {
+            return Lock.NONE; // as after a lock was lifted
+        }
         try {
             return new Lock(
                     S3Store.text(document, "Mode"),
@@ -131,14 +139,17 @@ final class S3ObjectLock {
     }
 
     private static Rule parseRule(HttpResponse<byte[]> response, Instant now) throws IOException {
+        if (S3Store.successful(response).body().length == 0) {
+            return new Rule("", 0, now);
+        }
         XmlElement retention =
-                S3Failure.document(S3Store.successful(response), "ObjectLockConfiguration")
+                S3Failure.document(response, "ObjectLockConfiguration")
                         .childrenWithName("Rule")
                         .stream()
                         .flatMap(rule -> rule.childrenWithName("DefaultRetention").stream())
                         .findFirst()
                         .orElse(null);
-        return retention == null
+        return retention == null || isBlank(retention, "Mode")
                 ? new Rule("", 0, now)
                 : new Rule(
                         S3Store.text(retention, "Mode"),
@@ -146,11 +157,14 @@ final class S3ObjectLock {
                         now);
     }
 
+    /// Services differ in whether they omit an unset element or leave it empty.
+    private static boolean isBlank(XmlElement parent, String name) {
+        return parent.childrenWithName(name).stream().allMatch(each -> each.content().isBlank());
+    }
+
     private static long number(XmlElement parent, String name) throws IOException {
         try {
-            return parent.childrenWithName(name).isEmpty()
-                    ? 0
-                    : Integer.parseInt(S3Store.text(parent, name));
+            return isBlank(parent, name) ? 0 : Integer.parseInt(S3Store.text(parent, name));
         } catch (NumberFormatException e) {
             throw new IOException("the response has an invalid number of " + name, e);
         }
