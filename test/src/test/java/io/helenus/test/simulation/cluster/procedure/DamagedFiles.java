@@ -9,14 +9,26 @@ import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Step;
+import io.helenus.test.simulation.cluster.Violation;
+import io.helenus.test.simulation.cluster.client.AdminClient;
 import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.cluster.model.Disturbance.Kind;
 import io.helenus.test.simulation.cluster.model.Workload;
+import io.helenus.test.simulation.machine.disk.Disk;
+import io.helenus.tools.command.sstable.SstableCommand;
+import io.helenus.tools.lib.cli.Context;
+import io.helenus.tools.lib.cli.UsageException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,6 +36,7 @@ import java.util.stream.Stream;
 /// Damage that only the operator can undo.
 final class DamagedFiles implements Part {
 
+    private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
     private static final Pattern ADVICE = Pattern.compile("run: echo (\\S+) > '([^']+)'");
 
     private final Scenario scenario;
@@ -37,17 +50,24 @@ final class DamagedFiles implements Part {
         Plan plan = scenario.plan;
 
         // An import is an event of a feed and of the archive, and may bring purged rows back.
+        boolean mayImport =
+                !plan.hasAny("short-grace", "object-store", "feed", "serialfeed", "corruption");
+        plan.procedure("salvage", mayImport ? 0.08 : 0, step -> salvage(step, false));
         plan.procedure(
-                "salvage",
-                plan.hasAny("short-grace", "object-store", "feed", "serialfeed", "corruption")
-                        ? 0
-                        : 0.08,
-                this::salvage);
+                "scrub",
+                mayImport && !plan.hasAny("shared-key", "separate-keys", "salvage") ? 0.04 : 0,
+                step -> salvage(step, true));
+        plan.procedure(
+                "lost-object",
+                plan.has("cold-storage") && !plan.has("corruption") ? 0.1 : 0,
+                this::loseObject);
         plan.procedure("broken-store", plan.has("object-store") ? 0.12 : 0, this::loseMarker);
     }
 
     /// Discards a corrupt SSTable, which may be the only replica, and imports an intact copy. No write may be lost.
-    private void salvage(Step step) throws IOException {
+    ///
+    /// @param scrubs whether the output of `sstable scrub` is imported, and the copy only if that reports a loss
+    private void salvage(Step step, boolean scrubs) throws IOException, UsageException {
         operator.beginAlone(step);
         SimulatedNode node = cluster.anyNode(step.chance);
         Workload workload = step.chance.pick(scenario.workloads);
@@ -65,6 +85,7 @@ final class DamagedFiles implements Part {
             Path saved = Files.write(node.disk.path.resolve("saved"), Files.readAllBytes(file));
             Disturbance unreadable = scenario.health.begin(Kind.UNREADABLE, node);
             node.disk.corrupt(file);
+            boolean needsCopy = !scrubs || !scrub(step, node, file, saved);
             scenario.admin.post(node, "/v1/sstables/recheck?files=" + file);
             step.log(
                     "discards %s: %s"
@@ -76,23 +97,102 @@ final class DamagedFiles implements Part {
                                                     + table
                                                     + "&file="
                                                     + file.getFileName())));
-            Files.move(saved, file.resolveSibling("1.sst"));
+            if (needsCopy) {
+                Files.move(saved, file.resolveSibling("1.sst"));
+            }
             operator.insist(node, "/v1/refresh" + table);
-            scenario.await(
-                    "corruption is not healed",
-                    () ->
-                            scenario.admin
-                                            .get(node, "/v1/sstables/damaged")
-                                            .body()
-                                            .items("damaged")
-                                            .isEmpty()
-                                    ? null
-                                    : node);
+            if (scrubs && Files.exists(file.resolveSibling("upload").resolve(file.getFileName()))) {
+                throw new Violation("scrubbed SSTable is refused", file.toString());
+            }
+            awaitHealed(node);
             unreadable.end();
             step.exercised(List.of(workload), "the copy is imported");
         }
         operator.insist(node, "/v1/autocompaction/enable");
         workload.resumeClients();
+    }
+
+    /// Scrubs a copy, because the node may heal and remove the file meanwhile.
+    ///
+    /// @return whether the command reports that it has saved everything
+    private static boolean scrub(Step step, SimulatedNode node, Path file, Path like)
+            throws IOException, UsageException {
+        Path copy =
+                Files.write(node.disk.path.resolve(file.getFileName()), Files.readAllBytes(file));
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream printer = new PrintStream(output, true, StandardCharsets.UTF_8);
+        List<String> arguments =
+                List.of(
+                        "scrub",
+                        "--like",
+                        like.toString(),
+                        "--to",
+                        file.resolveSibling("upload").toString(),
+                        copy.toString());
+        Context context = new Context(printer, printer, Map.of(), Optional.empty());
+        int exitCode = new SstableCommand().run(arguments, context);
+        step.log("exit code %s: %s".formatted(exitCode, output.toString(StandardCharsets.UTF_8)));
+        return exitCode == 0;
+    }
+
+    private void awaitHealed(SimulatedNode node) {
+        scenario.await(
+                "corruption is not healed",
+                () -> {
+                    AdminClient.Reply reply = scenario.admin.get(node, "/v1/sstables/damaged");
+                    return reply.isOk() && reply.body().items("damaged").isEmpty() ? null : reply;
+                });
+    }
+
+    /// The object of a cold SSTable, which replicas may share, is missing during a repair and is then put back. No write
+    /// may be lost.
+    private void loseObject(Step step) throws IOException {
+        operator.beginAlone(step);
+        cluster.nodes().forEach(node -> operator.insist(node, "/v1/flush"));
+        operator.repairAll();
+        cluster.nodes().forEach(node -> operator.insist(node, "/v1/cold-storage/move"));
+        SimulatedNode node = cluster.anyNode(step.chance);
+        List<Path> objects = coldObjects(node);
+        if (objects.isEmpty()) {
+            return;
+        }
+        List<Disturbance> all = disturbStore();
+        cluster.nodes().forEach(each -> all.add(scenario.health.begin(Kind.UNREADABLE, each)));
+        Path object = step.chance.pick(objects);
+        Path saved = Files.move(object, scenario.world.disk("store").path.resolve("saved"));
+        step.log(object + " is lost");
+        step.log("repair: " + scenario.admin.post(node, "/v1/repair"));
+        operator.letClientsWork(step);
+        Files.move(saved, object, StandardCopyOption.REPLACE_EXISTING);
+        cluster.nodes().forEach(this::awaitHealed);
+        operator.repairAll();
+        all.forEach(Disturbance::end);
+        step.exercised("the object is back");
+    }
+
+    private List<Path> coldObjects(SimulatedNode node) throws IOException {
+        Disk store = scenario.world.disk("store");
+        Path root = store.path.resolve("helenus");
+        List<Path> objects = new ArrayList<>();
+        for (Path file : store.files()) {
+            if (file.startsWith(root.resolve("references/cold/" + node.hostId()))) {
+                HASH.matcher(Files.readString(file))
+                        .results()
+                        .map(hash -> root.resolve("sstables/" + hash.group()))
+                        .filter(Files::exists)
+                        .forEach(objects::add);
+            }
+        }
+        return objects;
+    }
+
+    private List<Disturbance> disturbStore() {
+        List<Disturbance> all =
+                new ArrayList<>(List.of(scenario.health.begin(Kind.OBJECT_STORE, null)));
+        if (scenario.plan.has("cold-storage")) {
+            scenario.workloads.forEach(each -> all.add(scenario.health.begin(Kind.TABLE, each)));
+        }
+        return all;
     }
 
     /// The store was moved without its marker. It stays unusable until the operator runs the command that an error names.
@@ -102,11 +202,7 @@ final class DamagedFiles implements Part {
         if (!Files.exists(marker)) {
             return;
         }
-        List<Disturbance> all =
-                new ArrayList<>(List.of(scenario.health.begin(Kind.OBJECT_STORE, null)));
-        if (scenario.plan.has("cold-storage")) {
-            scenario.workloads.forEach(each -> all.add(scenario.health.begin(Kind.TABLE, each)));
-        }
+        List<Disturbance> all = disturbStore();
         Files.delete(marker);
         step.log("the store loses its marker");
         operator.letClientsWork(step);

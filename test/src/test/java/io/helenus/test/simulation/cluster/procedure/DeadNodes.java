@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /// Nodes that stay dead until the operator follows `replace.md` and `metadata.md`.
@@ -172,8 +173,9 @@ final class DeadNodes implements Part {
         step.log(founder + " has founded a second cluster at the address of " + dead);
         others.forEach(SimulatedNode::start);
         cluster.awaitServing();
-        if (!scenario.world.await(
-                CONTACT_NANOS, () -> !succeeds(founder, "SELECT * FROM second.t"))) {
+        BooleanSupplier serves = () -> succeeds(founder, "SELECT * FROM second.t");
+        if (!scenario.world.await(CONTACT_NANOS, () -> !serves.getAsBoolean())
+                || scenario.world.await(5 * SECOND, serves)) {
             throw new Violation("second cluster keeps serving", founder.toString());
         }
         cluster.forget(founder);

@@ -9,6 +9,7 @@ import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Step;
+import io.helenus.test.simulation.cluster.client.AdminClient;
 import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.cluster.model.Disturbance.Kind;
 import io.helenus.test.simulation.machine.disk.Disk;
@@ -92,8 +93,10 @@ final class NodeCopies implements Part {
         scenario.await(
                 "rolled-back node does not catch up",
                 () -> {
-                    String status = scenario.admin.get(node, "/v1/status").body().text();
-                    return status.contains("catching up after a rollback") ? status : null;
+                    AdminClient.Reply status = scenario.admin.get(node, "/v1/status");
+                    boolean isBehind =
+                            status.body().text().contains("catching up after a rollback");
+                    return isBehind || !status.isOk() ? status : null;
                 });
         if (isByManual) {
             operator.insist(node, "/v1/repair");

@@ -14,6 +14,7 @@ import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Step;
+import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.cluster.model.Disturbance.Kind;
@@ -118,8 +119,9 @@ final class RingChanges implements Part {
                 CREATE_BALLAST
                         + " WITH cold_storage = {'after': '1d'} AND compaction = "
                         + Configuration.compaction("TimeWindow"));
+        int rows = 0;
         for (int day = 1; day <= COLD_DAYS; day++) {
-            writeBallast(step.chance, day);
+            rows += writeBallast(step.chance, day);
         }
         operator.repairAll();
         cluster.nodes().forEach(node -> operator.insist(node, "/v1/cold-storage/move"));
@@ -136,8 +138,20 @@ final class RingChanges implements Part {
             operator.join(step, added);
             step.exercised("the cold rows have moved");
             resetDiskSizes();
+            checkBallast(added, rows);
         }
         scenario.cql.define("DROP TABLE IF EXISTS " + BALLAST);
+    }
+
+    /// The rows were repaired, so every replica must have them. At `ONE` the node reads its own copy.
+    private void checkBallast(SimulatedNode node, int acknowledged) {
+        String count = "SELECT count(*) FROM " + BALLAST;
+        var rows =
+                scenario.cql.insist(() -> new Query(ConsistencyLevel.ONE, count).via(node)).rows();
+        if ((long) rows.getFirst().get("count") < acknowledged) {
+            throw new Violation(
+                    "lost cold rows", "%s counts %s of %s".formatted(node, rows, acknowledged));
+        }
     }
 
     private void setDiskSize(SimulatedNode node, String size) {
@@ -146,20 +160,24 @@ final class RingChanges implements Part {
     }
 
     /// @param day of the timestamps, since 1970
-    private void writeBallast(Chance chance, int day) {
+    /// @return the number of acknowledged rows
+    private int writeBallast(Chance chance, int day) {
+        int acknowledged = 0;
         for (int k = 0; k < BALLAST_ROWS; k++) {
             byte[] value = new byte[BALLAST_ROW_BYTES];
             chance.nextBytes(value);
-            scenario.cql.execute(
+            Query insert =
                     new Query(
                                     ConsistencyLevel.ONE,
                                     "INSERT INTO " + BALLAST + " (k, v) VALUES (?, ?)",
                                     day * BALLAST_ROWS + k,
                                     ByteBuffer.wrap(value))
-                            .timestamp(TimeUnit.DAYS.toMicros(day)));
+                            .timestamp(TimeUnit.DAYS.toMicros(day));
+            acknowledged += scenario.cql.execute(insert).isOk() ? 1 : 0;
         }
         cluster.nodes()
                 .forEach(node -> operator.insist(node, "/v1/flush?keyspace=ks&tables=ballast"));
+        return acknowledged;
     }
 
     /// The balancing cannot finish. It must back out by itself, or yield to a new node.
