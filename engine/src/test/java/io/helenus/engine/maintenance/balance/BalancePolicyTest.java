@@ -220,4 +220,14 @@ final class BalancePolicyTest {
         // Equal shares would give 1.33. Within one rack, 16 tokens do not reach twice the share.
         assertThat(fullestDisk()).isLessThan(racks == 1 ? 1.2 : 1.05);
     }
+
+    @ParameterizedTest
+    @CsvSource({"4, 1, 10", "6, 3, 1000"})
+    void aVerySmallDiskIsRelieved(int nodes, int racks, int divisor) {
+        create(nodes, racks, 0);
+        disks.put(new UUID(0, 0), new DiskUsage(DISK / divisor, 0, DISK / 2, DiskLevel.FULL));
+        double before = fullestDisk();
+        assertThat(run(BalancePolicy.SUSTAINED_CHECKS, random::nextLong)).hasSize(1);
+        assertThat(fullestDisk()).isLessThan(before / 5);
+    }
 }

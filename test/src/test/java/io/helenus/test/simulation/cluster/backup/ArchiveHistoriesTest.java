@@ -11,6 +11,7 @@ import io.helenus.engine.backup.archive.format.Head;
 import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.bugs.KnownBugs;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import io.helenus.test.simulation.machine.World;
@@ -24,6 +25,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +55,7 @@ final class ArchiveHistoriesTest {
         copy.putBack(isMarked);
         Instant current = insert(3);
 
+        assertThat(keysAt(current)).as("the current rows").containsExactly(1, 3);
         assertThat(
                         script.execute(
                                 ONE,
@@ -60,7 +63,6 @@ final class ArchiveHistoriesTest {
                 .satisfiesExactly(
                         first -> assertThat(first.getLast()).asString().contains("went back"),
                         second -> assertThat(second).containsOnlyNulls());
-        assertThat(keysAt(current)).containsExactly(1, 3);
         assertThat(keysAt(shared)).containsExactly(1);
         assertThat(messages()).doesNotContain("abandoned");
         assertThat(keysAt(abandoned)).containsExactly(1, 2);
@@ -69,6 +71,19 @@ final class ArchiveHistoriesTest {
         UUID cluster = script.cluster.state().clusterId();
         assertThat(keysAfterLossOfAllNodes()).containsExactly(1, 3, 4);
         assertThat(merge(cluster.toString(), abandoned.toString())).containsExactly(1, 2, 3, 4);
+    }
+
+    @Test
+    @Tag("ci")
+    void followingTheAbandonedHistoryIsNoticed() throws IOException {
+        Directed.assertExposes(
+                KnownBugs.matching("the archive follows an abandoned history").getFirst(),
+                "the current rows",
+                getClass(),
+                "eachMomentResolvesAlongTheHistoryThatWasCurrent",
+                1,
+                true,
+                "TRUNCATE kv");
     }
 
     /// The second copy is of the last state of its timeline, so only the timeline in between shows the rollback.

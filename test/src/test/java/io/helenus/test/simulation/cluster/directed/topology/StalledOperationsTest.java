@@ -176,4 +176,20 @@ final class StalledOperationsTest {
                 getClass(),
                 "aBalancingYieldsToANewNode");
     }
+
+    @Test
+    void aNodeWithMoreDataThanDiskIsRelieved(Script script) {
+        script.settings.putAll(Map.of("auto_balance", "true", "auto_balance_interval", "1s"));
+        script.start(4, WIDE);
+        insert(script);
+        script.postAll("/v1/flush");
+        Ring before = script.cluster.state().ring();
+        script.post(script.node(1), "/v1/guardrails?data_disk_usage_max_disk_size=128KiB");
+        script.sleep(60 * SECOND);
+        assertThat(script.cluster.state().ring())
+                .as("%s", script.nodes().stream().map(node -> notices(script, node)).toList())
+                .isNotEqualTo(before);
+        script.execute(ALL, Script.INSERT, 1, 1);
+        assertThat(script.execute(ALL, "SELECT k FROM wide")).hasSize(ROWS);
+    }
 }
