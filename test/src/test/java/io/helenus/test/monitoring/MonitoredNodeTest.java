@@ -48,7 +48,8 @@ final class MonitoredNodeTest {
         return Helenus.embedded()
                 .dataDirectory(directory.resolve(name))
                 .nativeAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .set("start_admin", "true");
+                .set("start_admin", "true")
+                .set("admin_port", "0");
     }
 
     private static CqlSession connect(Helenus node) {
