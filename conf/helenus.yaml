@@ -222,7 +222,8 @@
 # The timeout of a counter update.
 # counter_write_request_timeout: 5s
 
-# How long a lightweight transaction retries its Paxos rounds when others contend for the partition.
+# How long a lightweight transaction waits for its partition and retries its Paxos rounds. One that has been proposed gets as long
+# again to learn its outcome.
 # cas_contention_timeout: 1800ms
 
 # The timeout of TRUNCATE.

@@ -77,6 +77,10 @@ final class NodeQueries implements NodeService {
                         node.disks(),
                         metrics);
         opened.timestamps().continueIn(processor);
+        node.coordinator()
+                .environment()
+                .messenger()
+                .onStart(() -> processor.serveForwarded(opened.threads().requests().budget()));
     }
 
     QueryProcessor processor() {

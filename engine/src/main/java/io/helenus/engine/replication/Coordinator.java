@@ -26,6 +26,8 @@ import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.siblings.write.SiblingWrites;
 import io.helenus.engine.replication.sync.ReplicaSync;
+import io.helenus.engine.replication.transaction.Participant;
+import io.helenus.engine.replication.transaction.PartitionRead;
 import io.helenus.engine.replication.transaction.Transactions;
 import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.replication.write.TruncateRound;
@@ -39,6 +41,7 @@ import io.helenus.engine.storage.incarnation.EndedIncarnationException;
 import io.helenus.engine.storage.write.StorageFullException;
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -353,7 +356,7 @@ public final class Coordinator {
         parts.counterClock.startAfter(micros);
     }
 
-    /// Where several nodes have the rows, a conditional write is decided among them.
+    /// Decides a conditional write among several replicas, below feature level 7.
     ///
     /// @param partition token, length and key
     /// @param rows by which it is decided; the replicas answer with them at once if they can
@@ -378,9 +381,25 @@ public final class Coordinator {
     /// @return see [PaxosRequests#finish]
     public @Nullable ReplicaReadMerger finishDecided(
             ReadCommand command, ConsistencyLevel level, boolean mayWait) {
-        return level.isSerial() && !command.table().replicas().areHereOnly()
-                ? parts.paxos.finish(command, level, mayWait)
-                : null;
+        ReplicatedTable table = command.table();
+        if (!level.isSerial() || table.replicas().areHereOnly()) {
+            return null;
+        }
+        if (!mayWait) {
+            throw BlockNotCachedException.INSTANCE;
+        }
+        // A scan sees what a quorum has, as in Cassandra. A vector search is not a transaction.
+        if (command.kind() == ReadCommand.Kind.SCAN || table.isTransactional()) {
+            return null;
+        }
+        if (!parts.transactions.isUnified()) {
+            return parts.paxos.finish(command, level);
+        }
+        for (int i = 0; i < command.partitions(); i++) {
+            Participant partition = new Participant(table, command.partitionOf(i), null);
+            var _ = parts.transactions.execute(new PartitionRead(partition, level));
+        }
+        return null;
     }
 
     /// Sends the requests to replicas, and holds their timeouts.

@@ -6,14 +6,12 @@ import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.replication.batchlog.BatchIds;
 import io.helenus.engine.replication.batchlog.Batchlog;
 import io.helenus.engine.replication.batchlog.LoggedBatchWriter;
-import io.helenus.engine.replication.changefeed.horizon.ChangeHold;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.changefeed.read.ChangeReader;
 import io.helenus.engine.replication.counter.CounterLeader;
 import io.helenus.engine.replication.counter.ReplicatedCounterWrites;
 import io.helenus.engine.replication.hints.HintSender;
 import io.helenus.engine.replication.paxos.Ballots;
-import io.helenus.engine.replication.paxos.LwtHolds;
 import io.helenus.engine.replication.paxos.PaxosAcceptor;
 import io.helenus.engine.replication.paxos.PaxosRequests;
 import io.helenus.engine.replication.paxos.PaxosStatistics;
@@ -134,9 +132,8 @@ final class CoordinatorComponents {
         // Consensus and change feeds.
         PaxosAcceptor acceptor = newAcceptor();
         paxos = newPaxos(acceptor);
-        changeOrder.resolveWith(
-                ChangeHold.Kind.LWT, LwtHolds.resolver(paxos, environment.tables()));
-        transactions = new Transactions(storage, environment, paxos);
+
+        transactions = new Transactions(storage, environment, paxos, queues);
         changeReader =
                 new ChangeReader(storage, calls, changeOrder, environment.readers(), recoveryGate);
 

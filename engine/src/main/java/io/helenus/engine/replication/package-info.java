@@ -17,8 +17,7 @@
 /// | read, read repair | [io.helenus.engine.replication.read] |
 /// | logged batch | [io.helenus.engine.replication.batchlog] |
 /// | counter update | [io.helenus.engine.replication.counter] |
-/// | LWT, serial read | [io.helenus.engine.replication.paxos] |
-/// | any write or read by partition key of a transactional table | [io.helenus.engine.replication.transaction] |
+/// | LWT, serial read; any write or read by partition key of a transactional table | [io.helenus.engine.replication.transaction] |
 /// | hint replay | [io.helenus.engine.replication.hints] |
 /// | view update | [io.helenus.engine.replication.view.update] |
 /// | anti-entropy repair, streaming | [io.helenus.engine.replication.sync] |

@@ -66,4 +66,10 @@ public final class ScheduledLevel {
     long weighted(long nanos) {
         return nanos * ServiceLevel.SHARES_MAX / definition.shares();
     }
+
+    /// A task for another thread, which runs in the calling thread's level.
+    public static Runnable inCurrent(Runnable task) {
+        ScheduledLevel level = current();
+        return level == null ? task : () -> level.run(task);
+    }
 }

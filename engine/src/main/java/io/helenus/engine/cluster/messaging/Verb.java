@@ -92,6 +92,8 @@ public enum Verb {
     RING_LOAD(202, false, Duration.ofMinutes(1)),
     /// Since version 8: witness the state of a data directory; see [io.helenus.engine.cluster.lineage].
     LINEAGE(203, true, Duration.ofSeconds(5)),
+    /// Since version 8: execute a serial statement; see [io.helenus.engine.replication.forward].
+    FORWARD(210, false, Duration.ofSeconds(10)),
     /// A request of [io.helenus.engine.maintenance.topology].
     FETCH_ROWS(20, false, Duration.ofSeconds(10));
 

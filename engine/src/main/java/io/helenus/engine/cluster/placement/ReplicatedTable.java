@@ -90,6 +90,11 @@ public final class ReplicatedTable {
         return options.isTransactional();
     }
 
+    /// Whether it is transactional, and all earlier plain writes are on its replicas.
+    public boolean acceptsTransactions() {
+        return options.transactionalMode().acceptsTransactions();
+    }
+
     public boolean hasMixedReads() {
         return options.transactionalMode().hasMixedReads();
     }

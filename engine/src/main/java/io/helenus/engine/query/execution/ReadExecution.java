@@ -21,7 +21,6 @@ import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.transaction.PartitionRead;
-import io.helenus.engine.replication.transaction.Snapshot;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.tracing.Trace;
@@ -31,7 +30,6 @@ import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.function.Consumer;
 
 /// Executes `SELECT` on stored tables, virtual tables and change feeds, and `EXPLAIN`. Any thread.
 public final class ReadExecution {
@@ -129,7 +127,10 @@ public final class ReadExecution {
             partitions.admitRead(command, begun);
             request.isPartitionAdmitted = true;
         }
-        if (PartitionRead.isNeededFor(command, request.consistency)) {
+        if (PartitionRead.isNeededFor(command, request.consistency)
+                || PartitionRead.isPossibleFor(command, request.consistency)
+                        && coordinator.transactions().isUnified()
+                        && !worker.reads.isProfiling()) {
             request.begunMicros = begun;
             return ioAllowed
                     ? readInTransaction(worker, bound, read, request, command, body)
@@ -197,23 +198,14 @@ public final class ReadExecution {
             Request request,
             ReadCommand command,
             ByteWriter body) {
-        int start = body.length();
-        ReadCommand fixed = command.copy();
-        Consumer<Snapshot> reader =
-                snapshot -> {
-                    body.setLength(start);
-                    worker.select.discardGroup();
-                    var _ = worker.select.begin(read.plan(), request, read.table(), true);
-                    try (RowAccess rows = snapshot.open(fixed)) {
-                        var _ = worker.select.execute(rows, body);
-                    }
-                };
         try {
-            var _ = coordinator.transactions().execute(new PartitionRead(fixed, reader));
+            new SerialRead(worker, bound, read, request, command, body)
+                    .run(coordinator.transactions()::execute);
         } catch (CorruptSSTableException | SSTableVersionException | UncheckedIOException e) {
             throw coordinator.readFailed(e, request.consistency);
         }
         meter.read(worker, bound, read, request, 0, request.begunMicros);
+        trace(read, worker, 0);
         return Outcome.DONE;
     }
 

@@ -231,10 +231,20 @@ public final class ModificationPlan {
 
     /// The rows that it writes or deletes, also by a slice or with their partition.
     public List<PositionRange> writtenRanges(Workspace workspace) {
+        byte[] row = rowPosition(workspace);
+        if (row != null) {
+            return List.of(PositionRange.row(row));
+        }
         if (extent == Extent.PARTITION) {
             return List.of(PositionRange.rows());
         }
         return deletesSlice() ? clustering.deletedRanges(workspace.evaluation) : rows(workspace);
+    }
+
+    /// Whether each of the [#writtenRanges] is one row.
+    public boolean namesRows() {
+        return clustering.isOneRow()
+                || !deletesUnnamedRows() && !deletesSlice() && !table.isCompact();
     }
 
     /// Whether it deletes whole partitions, and so rows that it does not name.

@@ -28,7 +28,7 @@ public final class Preparation {
     final Tables tables;
     private final PreparedStatements prepared;
     private final QueryProcessor.PreparedStore preparedStore;
-    private final WallClock wallMicros;
+    final WallClock wallMicros;
     private final AtomicInteger changes = new AtomicInteger();
 
     /// @param preparedMax how many prepared statements are kept
@@ -79,6 +79,15 @@ public final class Preparation {
         }
         writePrepared(statement, binding, request.protocolVersion, body);
         return statement;
+    }
+
+    /// Binds a text to the current schema, without parsing it if it is prepared.
+    Statement.Bound bind(String keyspace, String text) {
+        PreparedStatement statement = known(keyspace, text);
+        return statement != null
+                ? bound(statement).bound()
+                : StatementBinder.bind(
+                        schemas.current(), tables, keyspace, StatementBinder.parse(text), text);
     }
 
     /// The statement if it is there and can still be bound.

@@ -30,6 +30,7 @@ import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.ratelimit.PartitionAdmission;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.describe.DescribeResult;
+import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.NodeMetrics;
 import io.helenus.sstable.model.ByteWriter;
@@ -128,6 +129,14 @@ public final class QueryProcessor implements RequestHandler {
                         cluster,
                         clock,
                         wallMicros);
+    }
+
+    /// Executes the statements that other coordinators forward from now on.
+    public void serveForwarded(RequestBudget budget) {
+        coordinator
+                .transactions()
+                .decodeWith(
+                        new ForwardedStatements(preparation, admission, workers, writes, budget));
     }
 
     /// Takes back a statement that was prepared before a restart. One that no longer fits the schema is

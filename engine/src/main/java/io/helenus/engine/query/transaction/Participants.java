@@ -46,12 +46,15 @@ final class Participants {
         boolean isDeleted;
 
         private final boolean hasStatics;
+        private final boolean namesRows;
         private final List<PositionRange> rows = new ArrayList<>(1); // sorted; each is one row
         private @Nullable ReadCommand read;
 
-        private Partition(ReplicatedTable table, boolean hasStatics, byte[] prefix) {
+        private Partition(ReplicatedTable table, TableSchema schema, byte[] prefix) {
             this.table = table;
-            this.hasStatics = hasStatics;
+            hasStatics = schema.hasStatic();
+            namesRows = !schema.isCompact(); // whose clusterings can be incomplete
+
             this.prefix = prefix;
         }
 
@@ -87,7 +90,7 @@ final class Participants {
             Partition partition =
                     partitions.computeIfAbsent(
                             new Key(table.id(), ByteBuffer.wrap(prefix)),
-                            _ -> new Partition(table, schema.hasStatic(), prefix));
+                            _ -> new Partition(table, schema, prefix));
             if (partitions.size() > Transactions.PARTITIONS_MAX) {
                 throw CqlException.invalid(
                         "The transaction reads or writes more than the limit of %s partitions"
@@ -115,7 +118,10 @@ final class Participants {
             if (partition.isDeleted) {
                 participants.add(
                         Participant.writing(
-                                partition.table, partition.prefix, List.of(PositionRange.rows())));
+                                partition.table,
+                                partition.prefix,
+                                List.of(PositionRange.rows()),
+                                false));
                 continue;
             }
             if (partition.hasStatics || !partition.rows.isEmpty()) {
@@ -124,7 +130,12 @@ final class Participants {
                         .writeBytes(partition.prefix);
                 partition.read = read;
             }
-            participants.add(new Participant(partition.table, partition.prefix, partition.read));
+            participants.add(
+                    new Participant(
+                            partition.table,
+                            partition.prefix,
+                            partition.read,
+                            partition.namesRows));
         }
         return participants;
     }

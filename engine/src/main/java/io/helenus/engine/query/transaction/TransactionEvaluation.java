@@ -4,6 +4,7 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.Request;
+import io.helenus.engine.query.StatementMessage;
 import io.helenus.engine.query.modification.MutationCollector;
 import io.helenus.engine.query.modification.StoredValueReader;
 import io.helenus.engine.query.modification.WriteTimes;
@@ -51,7 +52,7 @@ final class TransactionEvaluation implements Transaction {
     private record Step(Write write, Partition partition, int rank) {}
 
     private final TransactionPlan plan;
-    private final long schemaEpoch;
+    private final TransactionRunner.Source source;
     private final Request request;
     private final Workspace workspace;
     private final SelectExecution select;
@@ -66,13 +67,13 @@ final class TransactionEvaluation implements Transaction {
     /// @param request asks for one page without metadata
     TransactionEvaluation(
             TransactionPlan plan,
-            long schemaEpoch,
+            TransactionRunner.Source source,
             Request request,
             TransactionRunner.Buffers buffers,
             Predicate<TableSchema> mayUnmask,
             @Nullable RequestToken token) {
         this.plan = plan;
-        this.schemaEpoch = schemaEpoch;
+        this.source = source;
         this.request = request;
         this.mayUnmask = mayUnmask;
         this.token = token;
@@ -146,10 +147,27 @@ final class TransactionEvaluation implements Transaction {
     }
 
     @Override
+    public long groupEpoch() {
+        return request.isTraced() || source.callsUsers() ? -1 : source.schemaEpoch();
+    }
+
+    @Override
+    public byte @Nullable [] encode() {
+        String keyspace = plan.tables().getFirst().keyspace();
+        return plan.tables().stream().allMatch(table -> table.keyspace().equals(keyspace))
+                ? StatementMessage.encode(source.schemaEpoch(), keyspace, request, source.text())
+                : null;
+    }
+
+    @Override
     public Evaluation evaluate(Snapshot snapshot) {
         var evaluation = workspace.evaluation;
         evaluation.start(
-                evaluation.values(), evaluation.timestampMicros(), evaluation.nowSeconds());
+                evaluation.values(),
+                evaluation.timestampMicros(),
+                request.nowInSeconds == Request.NO_NOW
+                        ? snapshot.nowSeconds()
+                        : evaluation.nowSeconds());
         LetValues values = new LetValues();
         LetValues shown = new LetValues();
         boolean hasHidden = false;
@@ -241,7 +259,7 @@ final class TransactionEvaluation implements Transaction {
         }
         long nowSeconds = workspace.evaluation.nowSeconds();
         WriteTimes times = new WriteTimes();
-        collector.start(schemaEpoch);
+        collector.start(source.schemaEpoch());
         for (Step step : steps) {
             collector.into(step.write.table());
             workspace.stored = step.write.plan().readsFirst() ? stored(step, snapshot) : null;

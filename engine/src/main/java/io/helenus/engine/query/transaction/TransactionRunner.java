@@ -24,6 +24,7 @@ import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.transaction.Participant;
 import io.helenus.engine.replication.transaction.RequestToken;
+import io.helenus.engine.replication.transaction.Transaction;
 import io.helenus.engine.replication.transaction.TransactionResult;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.util.tracing.Trace;
@@ -48,6 +49,9 @@ public final class TransactionRunner {
     public record Buffers(
             Workspace workspace, SelectExecution select, MutationCollector collector) {}
 
+    /// What a plan was bound from.
+    public record Source(String text, long schemaEpoch, boolean callsUsers) {}
+
     private final Coordinator coordinator;
     private final PartitionAdmission admission;
     private final Authorizer authorizer;
@@ -62,8 +66,7 @@ public final class TransactionRunner {
     /// Returns when the transaction has committed, with the response in `body`.
     public void run(
             TransactionPlan plan,
-            String text,
-            long schemaEpoch,
+            Source source,
             Request request,
             Buffers buffers,
             ByteWriter body) {
@@ -72,14 +75,7 @@ public final class TransactionRunner {
         request.skipMetadata = true;
         request.resultMetadataId = null;
         request.pageSize = 0;
-        TransactionEvaluation transaction =
-                new TransactionEvaluation(
-                        plan,
-                        schemaEpoch,
-                        request,
-                        buffers,
-                        table -> mayUnmask(request.client, table),
-                        requestToken(plan, text, request.client, buffers.workspace()));
+        TransactionEvaluation transaction = evaluation(plan, source, request, buffers);
         admit(transaction.partitions(), buffers.workspace().evaluation.timestampMicros());
         Trace.tell(() ->
                 "Executing a transaction over %s partitions"
@@ -91,6 +87,7 @@ public final class TransactionRunner {
                     .changeOrder()
                     .requireCaptured(each.table(), request.consistency, WriteType.CAS, 0);
         }
+        result.warnings().forEach(request::warn);
         request.trimWarnings(WARNINGS_MAX);
         if (result.isReplay()) {
             request.warn(
@@ -110,6 +107,23 @@ public final class TransactionRunner {
                 null,
                 hasChanged ? metadata.id() : null);
         body.writeBytes(result.result());
+    }
+
+    /// For another coordinator, which has admitted the request and builds the response.
+    public Transaction forwarded(
+            TransactionPlan plan, Source source, Request request, Buffers buffers) {
+        return evaluation(plan, source, request, buffers);
+    }
+
+    private TransactionEvaluation evaluation(
+            TransactionPlan plan, Source source, Request request, Buffers buffers) {
+        return new TransactionEvaluation(
+                plan,
+                source,
+                request,
+                buffers,
+                table -> mayUnmask(request.client, table),
+                requestToken(plan, source.text(), request.client, buffers.workspace()));
     }
 
     private TransactionResult execute(TransactionEvaluation transaction, Request request) {

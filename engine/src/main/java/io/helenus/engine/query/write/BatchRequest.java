@@ -17,6 +17,7 @@ import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.schema.Schema;
+import io.helenus.engine.util.Preconditions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +27,18 @@ import org.slf4j.LoggerFactory;
 /// The writes of one request, with its options and completion.
 ///
 /// @param kind null for a single statement
+/// @param completion null for a forwarded request, which ends on its thread
 record BatchRequest(
         Schema schema,
         @Nullable BatchKind kind,
         Request request,
         List<BatchPart> parts,
-        Completion later) {
+        @Nullable Completion completion) {
     private static final Logger LOG = LoggerFactory.getLogger(BatchRequest.class);
+
+    Completion later() {
+        return Preconditions.present(completion, "A forwarded request does not end later");
+    }
 
     boolean isConditional() {
         for (BatchPart part : parts) {
@@ -67,10 +73,10 @@ record BatchRequest(
                 (isConditional() ? timeouts.conditional() : timeouts.write()).toNanos(),
                 () -> deadline != null && deadline.nanosLeft() <= 0,
                 () ->
-                        later.failed(
-                                deadline != null && deadline.nanosLeft() <= 0
-                                        ? deadline.error().get()
-                                        : lockTimeoutError(calls.failures(), partitions)));
+                        later().failed(
+                                        deadline != null && deadline.nanosLeft() <= 0
+                                                ? deadline.error().get()
+                                                : lockTimeoutError(calls.failures(), partitions)));
     }
 
     private CqlException lockTimeoutError(ClientErrors errors, int partitions) {
@@ -91,11 +97,11 @@ record BatchRequest(
     /// Tells the client, where nobody else would.
     void failed(RuntimeException why) {
         if (why instanceof CqlException known) {
-            later.failed(known);
+            later().failed(known);
             return;
         }
         LOG.error("A write of {} failed", request.client.remoteAddress(), why);
-        later.failed(new CqlException(ErrorCode.SERVER_ERROR, String.valueOf(why)));
+        later().failed(new CqlException(ErrorCode.SERVER_ERROR, String.valueOf(why)));
     }
 
     BatchRequest detach() {
@@ -113,6 +119,6 @@ record BatchRequest(
         // No transport runs this copy again, and the recipient waits for `later`.
         detached.recipient = request.recipient;
         request.warnings().forEach(detached::warn);
-        return new BatchRequest(schema, kind, detached, copies, later);
+        return new BatchRequest(schema, kind, detached, copies, completion);
     }
 }

@@ -23,10 +23,13 @@ import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.changefeed.capture.ChangeCapture;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.ratelimit.PartitionAdmission;
+import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.RowAccess;
+import io.helenus.engine.replication.read.RowTimestamps;
 import io.helenus.engine.replication.replica.PartitionLocks.Turn;
 import io.helenus.engine.replication.request.WriteType;
+import io.helenus.engine.replication.transaction.Participant;
 import io.helenus.engine.replication.transaction.Snapshot;
 import io.helenus.engine.replication.view.update.ViewWriteLimit;
 import io.helenus.engine.replication.write.MutationBatch;
@@ -34,7 +37,13 @@ import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.Counts;
 import io.helenus.sstable.model.ByteWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +58,9 @@ final class BatchRun {
             RequestMeter meter,
             PartitionAdmission admission) {}
 
+    /// Of one range that an event loop searches for timestamps.
+    private static final int LOOP_STEPS_MAX = 256;
+
     private final Shared shared;
     private final Coordinator coordinator;
     private final WriteClock clock;
@@ -59,7 +71,7 @@ final class BatchRun {
     private final boolean isConditional;
     private final long begunMicros; // before it had to wait for others
     private final long micros;
-    private final long now;
+    private long now;
     private long timestamp;
     private @Nullable StoredValueReader stored;
     private byte @Nullable [] decided; // the partition, if there are conditions
@@ -91,6 +103,56 @@ final class BatchRun {
         return next;
     }
 
+    /// The same once more, at the time of a snapshot.
+    BatchRun at(Snapshot snapshot) {
+        BatchRun next = anew();
+        next.now = next.nowSeconds(snapshot);
+        return next;
+    }
+
+    /// Whether it has the time of a snapshot.
+    boolean isAt(Snapshot snapshot) {
+        return now == nowSeconds(snapshot);
+    }
+
+    private long nowSeconds(Snapshot snapshot) {
+        return request.nowInSeconds == Request.NO_NOW ? snapshot.nowSeconds() : now;
+    }
+
+    /// The rows that a statement writes or deletes.
+    List<PositionRange> writtenRanges(BatchPart part) {
+        worker.workspace.evaluation.start(worker.inOrder(part.bound(), part.given()), micros, now);
+        return part.write().plan().writtenRanges(worker.workspace);
+    }
+
+    /// After [#decide] on the only replica: raises the timestamp above the rows that a batch writes without a condition.
+    void supersedeWrittenRows(boolean mayWait) {
+        if (batch.parts().size() == 1) {
+            return;
+        }
+        List<PositionRange> ranges = new ArrayList<>();
+        batch.parts().forEach(part -> ranges.addAll(writtenRanges(part)));
+        ReadCommand command =
+                Participant.writing(
+                                batch.parts().getFirst().write().table(),
+                                Objects.requireNonNull(decided),
+                                ranges,
+                                false)
+                        .rows();
+        if (command != null) {
+            try (RowAccess rows =
+                    worker.reads.open(command.copy(), request.serialConsistency, mayWait)) {
+                long latest =
+                        RowTimestamps.latest(
+                                command,
+                                rows,
+                                timestamp - 1,
+                                mayWait ? Integer.MAX_VALUE : LOOP_STEPS_MAX);
+                timestamp = latest == Long.MAX_VALUE ? latest : latest + 1;
+            }
+        }
+    }
+
     /// The conditions, with their values.
     LwtConditions conditions() {
         Statement.Write first = batch.parts().getFirst().write();
@@ -112,7 +174,7 @@ final class BatchRun {
     /// @return whether the conditions hold; if not, `body` has the answer
     boolean decide(
             LwtConditions conditions,
-            @Nullable RowAccess given,
+            Function<ReadCommand, @Nullable RowAccess> given,
             long least,
             boolean mayWait,
             ByteWriter body) {
@@ -242,7 +304,7 @@ final class BatchRun {
     /// Throws if the write must not be acknowledged; see [ChangeOrder#requireCaptured].
     Runnable captureCheck(WriteType type) {
         ChangeOrder order = coordinator.changeOrder();
-        ReplicatedTable[] tables = worker.collector.tables();
+        ReplicatedTable[] tables = tables();
         ConsistencyLevel level = request.consistency;
         long begun = begunMicros;
         return () -> {
@@ -252,8 +314,18 @@ final class BatchRun {
         };
     }
 
+    /// The written tables. The collector has none if another node has evaluated the batch.
+    private ReplicatedTable[] tables() {
+        if (worker.collector.count() > 0) {
+            return worker.collector.tables();
+        }
+        Map<UUID, ReplicatedTable> byId = new LinkedHashMap<>();
+        batch.parts().forEach(part -> byId.put(part.write().table().id(), part.write().table()));
+        return byId.values().toArray(ReplicatedTable[]::new);
+    }
+
     private RequestMeter.BatchEnd end() {
-        return meter.batch(worker.collector.tables(), batch.parts(), request.client, micros);
+        return meter.batch(tables(), batch.parts(), request.client, micros);
     }
 
     /// Counts the write when it has ended, by the slot of the thread.

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Evaluates the `IF` clauses of one statement, or of all statements of a batch, which must name one partition. Used
@@ -163,12 +164,15 @@ final class LwtConditions {
 
     /// Reads what the conditions are about.
     ///
-    /// @param given has it, if somebody has read it before
+    /// @param given opens the rows of a command; where it returns null, they are read at the serial level
     /// @param mayWait for a disk
     /// @param body gets the answer if they do not hold
     /// @return the latest timestamp of what is there, or null if they do not hold
     @Nullable Long decide(
-            @Nullable RowAccess given, boolean mayWait, int protocolVersion, ByteWriter body) {
+            Function<ReadCommand, @Nullable RowAccess> given,
+            boolean mayWait,
+            int protocolVersion,
+            ByteWriter body) {
         boolean isAboutExistence = isAboutExistence();
         List<ColumnSchema> ofConditions = ofConditions();
         List<ColumnSchema> shown = shown(isAboutExistence, ofConditions);
@@ -181,7 +185,7 @@ final class LwtConditions {
         }
         SortedSet<byte[]> told = positions(true);
         if (told.isEmpty()) { // the first row stands for the partition
-            read(existing, List.of(PositionRange.rows()), null, mayWait);
+            read(existing, List.of(PositionRange.rows()), given, mayWait);
         } else {
             existing.keep(told);
         }
@@ -218,11 +222,11 @@ final class LwtConditions {
     private void read(
             ExistingRows existing,
             List<PositionRange> ranges,
-            @Nullable RowAccess given,
+            Function<ReadCommand, @Nullable RowAccess> given,
             boolean mayWait) {
         int count = ranges.size();
-        try (RowAccess rows =
-                given != null ? given : worker.reads.open(command(ranges), serial, mayWait)) {
+        RowAccess known = given.apply(command(ranges));
+        try (RowAccess rows = known != null ? known : worker.reads.open(command, serial, mayWait)) {
             existing.read(rows, partition(), count, count);
         }
     }

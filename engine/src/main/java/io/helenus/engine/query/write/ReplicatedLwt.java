@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// An LWT on a partition with replicas on other nodes, run through Paxos. It holds the partition lock and its own
+/// An LWT on a partition with replicas on other nodes, below feature level 7. It holds the partition lock and its own
 /// [Worker] until it responds. One thread at a time.
 final class ReplicatedLwt implements ConditionalWrite {
     private final BatchRun.Shared shared;
@@ -94,8 +94,7 @@ final class ReplicatedLwt implements ConditionalWrite {
         }
         body.clear();
         try {
-            if (!run.decide(
-                    conditions, paxos.rows(conditions.rows()), paxos.timestamp(), mayWait, body)) {
+            if (!run.decide(conditions, paxos::rows, paxos.timestamp(), mayWait, body)) {
                 return null;
             }
             paxos.requireCommit();

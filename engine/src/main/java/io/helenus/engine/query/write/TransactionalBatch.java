@@ -3,6 +3,7 @@ package io.helenus.engine.query.write;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.StatementMessage;
 import io.helenus.engine.query.execution.Worker;
 import io.helenus.engine.query.modification.ModificationPlan;
 import io.helenus.engine.query.statement.BatchPart;
@@ -10,7 +11,6 @@ import io.helenus.engine.query.statement.Statement;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.read.PositionRange;
-import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.transaction.Participant;
@@ -24,11 +24,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/// Executes an ordinary write, an LWT or a batch on transactional tables as one transaction. One thread, which blocks.
+/// An LWT, or an ordinary write or batch on transactional tables, as one transaction. One thread at a time.
 final class TransactionalBatch implements Transaction {
     /// What a written row takes as a range in the read of its partition.
     private static final long ROW_BYTES = 64;
+
+    /// Each evaluation repeats its warnings.
+    private static final int WARNINGS_MAX = 16;
 
     /// The rows that the statements write in one partition.
     private record Written(ReplicatedTable table, List<PositionRange> rows) {}
@@ -39,29 +43,32 @@ final class TransactionalBatch implements Transaction {
     private final List<List<byte[]>> partitions = new ArrayList<>(); // of each statement
     private final List<Participant> participants = new ArrayList<>();
     private BatchRun run;
-    private boolean isApplied;
+    private @Nullable LwtConditions unused; // of that run
 
     /// Evaluates the partition keys, once: `uuid()` would give others later.
     TransactionalBatch(BatchRun.Shared shared, Worker worker, BatchRequest batch) {
         this.shared = shared;
         this.worker = worker;
         this.batch = batch;
-        batch.parts().forEach(TransactionalBatch::check);
+        if (batch.isTransactional()) {
+            batch.parts().forEach(TransactionalBatch::check);
+        }
         run = new BatchRun(shared, worker, batch);
-        byte[] ofConditions = batch.isConditional() ? run.conditions().partition() : null;
+        LwtConditions conditions = batch.isConditional() ? run.conditions() : null;
+        unused = conditions;
+        byte[] ofConditions = conditions == null ? null : conditions.partition();
+        boolean namesRows = true;
         Map<PaxosKey, Written> written = new LinkedHashMap<>();
         for (BatchPart part : batch.parts()) {
             ReplicatedTable table = part.write().table();
             ModificationPlan plan = part.write().plan();
-            worker.startEvaluation(
-                    batch.request(),
-                    worker.inOrder(part.bound(), part.given()),
-                    batch.request().begunMicros);
+            List<PositionRange> rows = run.writtenRanges(part);
+            namesRows &= plan.namesRows();
             List<byte[]> prefixes =
                     ofConditions != null
                             ? List.of(ofConditions)
                             : plan.partitionPrefixes(worker.workspace);
-            List<PositionRange> rows = plan.writtenRanges(worker.workspace);
+
             Charge.memory(ROW_BYTES * prefixes.size() * rows.size(), "the rows of a transaction");
             partitions.add(prefixes);
             for (byte[] prefix : prefixes) {
@@ -72,8 +79,15 @@ final class TransactionalBatch implements Transaction {
                         .addAll(rows);
             }
         }
-        written.forEach((key, each) ->
-                participants.add(Participant.writing(each.table(), key.partition(), each.rows())));
+        for (Map.Entry<PaxosKey, Written> each : written.entrySet()) {
+            List<PositionRange> rows = each.getValue().rows();
+            if (conditions != null) {
+                rows.addAll(conditions.rows().positions(0));
+            }
+            participants.add(
+                    Participant.writing(
+                            each.getValue().table(), each.getKey().partition(), rows, namesRows));
+        }
     }
 
     private static void check(BatchPart part) {
@@ -95,15 +109,26 @@ final class TransactionalBatch implements Transaction {
     }
 
     void execute(ByteWriter body) {
-        for (Participant each : participants) {
+        for (Participant each :
+                batch.request().isPartitionAdmitted ? List.<Participant>of() : participants) {
             shared.admission()
                     .admitConditional(each.table(), each.partition(), batch.request().begunMicros);
         }
         Supplier<TransactionResult> protocol =
                 () -> shared.coordinator().transactions().execute(this);
         RequestDeadline deadline = batch.request().deadline;
-        body.writeBytes((deadline == null ? protocol.get() : deadline.call(protocol)).result());
-        if (isApplied) {
+        TransactionResult result = deadline == null ? protocol.get() : deadline.call(protocol);
+        finish(result);
+        body.writeBytes(result.result());
+    }
+
+    /// Counts the outcome.
+    ///
+    /// @throws CqlException if it must not be acknowledged
+    void finish(TransactionResult result) {
+        result.warnings().forEach(batch.request()::warn);
+        batch.request().trimWarnings(WARNINGS_MAX);
+        if (result.hasWritten()) {
             run.captureCheck(WriteType.CAS).run();
             run.countChange();
         } else {
@@ -127,15 +152,83 @@ final class TransactionalBatch implements Transaction {
     }
 
     @Override
+    public ConsistencyLevel serialConsistency() {
+        return batch.request().serialConsistency;
+    }
+
+    @Override
+    public long groupEpoch() {
+        for (BatchPart part : batch.parts()) {
+            if (part.bound().callsUsers()) {
+                return -1;
+            }
+        }
+        return batch.request().isTraced() ? -1 : batch.schema().epoch();
+    }
+
+    @Override
+    public boolean isBlind() {
+        return batch.parts().stream().noneMatch(BatchPart::isDependent);
+    }
+
+    @Override
+    public byte[] resultIfApplied() {
+        return run.answer();
+    }
+
+    @Override
+    public byte @Nullable [] encode() {
+        BatchPart first = batch.parts().getFirst();
+        String keyspace = first.write().table().keyspace();
+        if (!batch.parts().stream()
+                .allMatch(part -> part.write().table().keyspace().equals(keyspace))) {
+            return null;
+        }
+        boolean isOneText = first.bound().statement() instanceof Statement.Batch;
+        List<StatementMessage.Entry> entries =
+                (isOneText ? List.of(first) : batch.parts())
+                        .stream()
+                                .map(part ->
+                                        new StatementMessage.Entry(
+                                                part.bound().text(), part.given()))
+                                .toList();
+        return new StatementMessage(
+                        batch.schema().epoch(),
+                        keyspace,
+                        batch.request(),
+                        isOneText ? null : batch.kind(),
+                        entries)
+                .encode();
+    }
+
+    @Override
     public Evaluation evaluate(Snapshot snapshot) {
-        run = run.anew();
-        isApplied = true;
+        LwtConditions bound = unused;
+        unused = null;
+        if (snapshot.mayWait()) {
+            return evaluate(snapshot, null);
+        }
+        worker.loopAccount.enter();
+        try {
+            return evaluate(snapshot, run.isAt(snapshot) ? bound : null);
+        } finally {
+            worker.loopAccount.exit();
+        }
+    }
+
+    /// @param bound the conditions, if they were bound a moment ago
+    private Evaluation evaluate(Snapshot snapshot, @Nullable LwtConditions bound) {
+        if (bound == null) {
+            run = run.at(snapshot);
+        }
         if (batch.isConditional()) {
-            LwtConditions conditions = run.conditions();
-            RowAccess rows = snapshot.open(conditions.rows());
-            ByteWriter refusal = new ByteWriter();
-            isApplied = run.decide(conditions, rows, 0, true, refusal);
-            if (!isApplied) {
+            ByteWriter refusal = new ByteWriter(0);
+            if (!run.decide(
+                    bound == null ? run.conditions() : bound,
+                    snapshot::open,
+                    0,
+                    snapshot.mayWait(),
+                    refusal)) {
                 return new Evaluation(refusal.toArray(), null);
             }
         }

@@ -30,6 +30,8 @@ import io.helenus.engine.replication.ratelimit.PartitionAdmission;
 import io.helenus.engine.replication.replica.PartitionLocks.Turn;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.siblings.Dot;
+import io.helenus.engine.replication.transaction.Transaction;
+import io.helenus.engine.replication.transaction.TransactionResult;
 import io.helenus.engine.replication.view.update.ViewWriteLimit;
 import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.schema.Schema;
@@ -44,6 +46,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Executes admitted writes: directly if they touch one partition without a read, otherwise as a batch or a
@@ -259,9 +262,18 @@ public final class WriteExecution {
         if (!isDependent) {
             return run(worker, batch, body, null, ioAllowed);
         }
+        boolean usesRegister = batch.isReplicatedLwt() && coordinator.transactions().isUnified();
+        if (usesRegister && ioAllowed) {
+            return runTransaction(worker, batch, body);
+        }
         long[] tokens = tokens(worker, request, parts);
         admitConditional(worker, request, parts);
         Turn turn = coordinator.queues().tryEnter(tokens);
+        if (usesRegister) {
+            return turn != null && new LoopLwt(runs, workers, batch.detach(), turn).begin()
+                    ? Outcome.LATER
+                    : Outcome.NEEDS_IO;
+        }
         if (turn != null) {
             try {
                 return run(worker, batch, body, turn, ioAllowed);
@@ -295,15 +307,45 @@ public final class WriteExecution {
                         request, write.table(), write.plan(), worker.workspace, WriteType.CAS);
             }
         }
-        var buffers =
-                new TransactionRunner.Buffers(worker.workspace, worker.select, worker.collector);
+
         try {
-            transactions.run(plan, bound.text(), bound.schema().epoch(), request, buffers, body);
+            transactions.run(plan, source(bound), request, buffers(worker), body);
         } finally {
             worker.endWrite();
         }
         meter.transaction(plan.tables().getFirst(), bound, request, begun);
         return Outcome.DONE;
+    }
+
+    private static TransactionRunner.Source source(Statement.Bound bound) {
+        return new TransactionRunner.Source(
+                bound.text(), bound.schema().epoch(), bound.callsUsers());
+    }
+
+    private static TransactionRunner.Buffers buffers(Worker worker) {
+        return new TransactionRunner.Buffers(worker.workspace, worker.select, worker.collector);
+    }
+
+    /// A `BEGIN TRANSACTION` that another coordinator has admitted.
+    public Transaction forwarded(
+            Worker worker, Statement.Bound bound, TransactionPlan plan, Request request) {
+        worker.startEvaluation(
+                request, worker.inOrder(bound, request.values), wallMicros.getAsLong());
+        return transactions.forwarded(plan, source(bound), request, buffers(worker));
+    }
+
+    /// Executes the writes that another coordinator has admitted.
+    public TransactionResult runForwarded(
+            Worker worker,
+            @Nullable BatchKind kind,
+            Request request,
+            List<BatchPart> parts,
+            Function<Transaction, TransactionResult> protocol) {
+        BatchRequest batch =
+                new BatchRequest(parts.getFirst().bound().schema(), kind, request, parts, null);
+        TransactionResult result = protocol.apply(new TransactionalBatch(runs, worker, batch));
+        meter.sample(worker.collector);
+        return result;
     }
 
     private void checkDisks(Worker worker, BatchRequest batch) {
@@ -401,16 +443,27 @@ public final class WriteExecution {
             boolean ioAllowed) {
         Outcome outcome = Outcome.DONE;
         try {
-            if (turn != null && batch.isReplicatedLwt()) {
+            if (turn != null
+                    && batch.isReplicatedLwt()
+                    && !coordinator.transactions().isUnified()) {
                 Executor loop = ioAllowed ? null : batch.later().loop();
                 new ReplicatedLwt(runs, workers, batch.detach(), turn).begin(loop);
                 outcome = Outcome.LATER;
                 return outcome;
             }
             BatchRun run = new BatchRun(runs, worker, batch);
-            if (batch.isConditional() && !run.decide(run.conditions(), null, 0, ioAllowed, body)) {
-                run.countConditional(worker.slot);
-                return outcome;
+            if (turn != null && batch.isConditional()) {
+                LwtConditions conditions = run.conditions();
+                ReplicatedTable table = batch.parts().getFirst().write().table();
+                if (coordinator.transactions().needsRegister(table, conditions.partition())) {
+                    turn.end();
+                    return ioAllowed ? runTransaction(worker, batch, body) : Outcome.NEEDS_IO;
+                }
+                if (!run.decide(conditions, _ -> null, 0, ioAllowed, body)) {
+                    run.countConditional(worker.slot);
+                    return outcome;
+                }
+                run.supersedeWrittenRows(ioAllowed);
             }
             run.addAll();
             if (batch.request().isTraced()) {

@@ -6,8 +6,8 @@
 /// | one partition, no read | encoded and passed to the coordinator by its [io.helenus.engine.query.statement.WriteRoute] |
 /// | several statements or partitions | `BatchRun` collects one mutation per partition |
 /// | read before write, or an LWT on this node only | `BatchRun`, under the partition locks |
-/// | LWT with other replicas | `ReplicatedLwt` runs Paxos, under the partition lock |
-/// | transactional tables | `TransactionalBatch` runs one transaction |
+/// | transactional tables, or an LWT with other replicas | `TransactionalBatch` is one transaction; `LoopLwt` begins an LWT on its event loop |
+/// | LWT with other replicas below feature level 7 | `ReplicatedLwt` runs Paxos, under the partition lock |
 @NullMarked
 package io.helenus.engine.query.write;
 

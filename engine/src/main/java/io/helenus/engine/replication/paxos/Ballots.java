@@ -11,6 +11,7 @@ public final class Ballots {
     public static final long LEAD_MICROS_MAX = 1_000_000;
 
     private final WallClock wallMicros;
+    private final long run;
     private long owners; // the latest one used; guarded by this, as the rest
     private long owner; // of the increasing sequence
     private long last;
@@ -18,8 +19,14 @@ public final class Ballots {
     /// @param random a number that no other node uses, and that this one did not use before a restart
     public Ballots(WallClock wallMicros, long random) {
         this.wallMicros = wallMicros;
+        run = random;
         owners = random >>> 2;
         owner = withVariant(owners);
+    }
+
+    /// The number that tells this run of the node from all others.
+    public long run() {
+        return run;
     }
 
     private static long withVariant(long number) {

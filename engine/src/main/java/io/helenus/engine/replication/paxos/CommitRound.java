@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.replica.WriteOrigin;
 import io.helenus.engine.replication.request.ReplicaClient;
@@ -12,20 +13,29 @@ import io.helenus.engine.replication.request.ResponseWaiter;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.write.WriteRound;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Sends a decided value to all replicas of its partition. One thread at a time waits for it; responses arrive on any.
+/// Sends a decided value to all replicas of its partition. Any thread.
 public final class CommitRound implements WriteRound.Listener, WriteCallback {
     private final ReplicaClient calls;
     private final AtomicInteger missingLocally = new AtomicInteger(Integer.MAX_VALUE);
-    private volatile ResponseWaiter waiter;
+    private final List<ResponseWaiter> waiters = new CopyOnWriteArrayList<>();
+    private final List<ReplicaNode> acknowledged = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Void> settled = new CompletableFuture<>();
+    private volatile boolean wakesForEach;
     private volatile boolean isOver;
     private volatile @Nullable CqlException failure;
 
     CommitRound(RegisterSession session) {
         calls = session.paxos().calls();
-        waiter = session.waiter();
+        waiters.add(session.waiter());
     }
 
     /// Writes a decided mutation without the register's next value, so that reads which ignore registers find it.
@@ -78,6 +88,7 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
                     .begin();
         } catch (CqlException.Unavailable e) {
             failed(e);
+            settled(false);
         }
     }
 
@@ -91,29 +102,70 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
     }
 
     /// Null unless it has ended below its consistency level.
-    @Nullable CqlException failure() {
+    public @Nullable CqlException failure() {
         return failure;
     }
 
     /// @param isLocalEnough whether to return as soon as a quorum of this data centre has it
     /// @return the cause if too few replicas have it, otherwise null
     public @Nullable CqlException await(RegisterSession session, boolean isLocalEnough) {
-        waiter = session.waiter();
-        waiter.await(isLocalEnough ? this::isOverLocally : this::isOver);
+        waiters.add(session.waiter());
+        session.waiter().await(isLocalEnough ? this::isOverLocally : this::isOver);
         return failure;
+    }
+
+    /// Whether its consistency level has been met.
+    public boolean hasSucceeded() {
+        return isOver && failure == null;
+    }
+
+    /// @return false if fewer replicas of a data centre have acknowledged it when all have responded or timed out
+    public boolean awaitIn(RegisterSession session, String datacenter, int required) {
+        BooleanSupplier isMet =
+                () -> count(replica -> replica.datacenter().equals(datacenter)) >= required;
+        wakesForEach = true;
+        waiters.add(session.waiter());
+        session.waiter().await(() -> settled.isDone() || isMet.getAsBoolean());
+        return isMet.getAsBoolean();
+    }
+
+    /// Reports whether a quorum of the serial level has it, once all replicas have responded or timed out.
+    void whenSettled(ConsistencyLevel serial, int required, Consumer<Boolean> isOnQuorum) {
+        Callbacks.whenComplete(
+                settled,
+                (_, _) ->
+                        isOnQuorum.accept(count(replica -> replica.countsFor(serial)) >= required));
+    }
+
+    private long count(Predicate<ReplicaNode> counts) {
+        return acknowledged.stream().filter(counts).count();
+    }
+
+    private void wake() {
+        waiters.forEach(ResponseWaiter::wake);
+    }
+
+    @Override
+    public void settled(boolean isEnough) {
+        settled.complete(null);
+        if (wakesForEach) {
+            wake();
+        }
     }
 
     @Override
     public void acknowledgedBy(ReplicaNode replica) {
-        if (replica.isInLocalDatacenter() && missingLocally.decrementAndGet() == 0) {
-            waiter.wake();
+        acknowledged.add(replica);
+        if (replica.isInLocalDatacenter() && missingLocally.decrementAndGet() == 0
+                || wakesForEach) {
+            wake();
         }
     }
 
     @Override
     public void written() {
         isOver = true;
-        waiter.wake();
+        wake();
     }
 
     @Override

@@ -17,7 +17,7 @@ public final class LocalRegisters implements AutoCloseable {
     /// @param uncommitted a later value that it has accepted; null if there is none
     public record Copy(Register committed, @Nullable RegisterChange uncommitted) {
         public boolean isSettled() {
-            return !committed.isHeld() && uncommitted == null;
+            return !committed.isHeld() && (uncommitted == null || uncommitted.isPlain());
         }
     }
 

@@ -23,21 +23,30 @@ public final class LwtHolds {
 
     LwtHolds() {}
 
-    /// Resolves a hold by a serial read, which commits an accepted proposal to a quorum or prevents its decision.
-    ///
+    /// Commits a partition's accepted proposal to a quorum, or prevents its decision.
+    @FunctionalInterface
+    public interface Settler {
+        void settle(ReplicatedTable table, byte[] partition, ConsistencyLevel level);
+    }
+
     /// @param tables by id; null for a dropped one
     public static ChangeHold.Resolver resolver(
-            PaxosRequests requests, Function<UUID, @Nullable ReplicatedTable> tables) {
+            Settler settler, Function<UUID, @Nullable ReplicatedTable> tables) {
         return subject -> {
             ByteBuffer in = ByteBuffer.wrap(subject);
             ConsistencyLevel level = Objects.requireNonNull(ConsistencyLevel.of(in.get()));
             ReplicatedTable table = tables.apply(Binary.readUuid(in));
             byte[] partition = new byte[in.remaining()];
             in.get(partition);
-            if (table != null && !table.replicas().areHereOnly()) {
-                new PaxosRequest(requests, table, partition, level, null, null).begin();
+            if (table != null) {
+                settler.settle(table, partition, level);
             }
         };
+    }
+
+    public static byte[] subject(PaxosKey key, ConsistencyLevel level) {
+        ByteWriter subject = new ByteWriter().writeByte(level.code());
+        return Binary.writeUuid(subject, key.table()).writeBytes(key.partition()).toArray();
     }
 
     /// To be called after the promises and before the proposal.
@@ -47,17 +56,11 @@ public final class LwtHolds {
             byte[] partition,
             ConsistencyLevel level,
             long timeoutNanos) {
-        ByteWriter subject = new ByteWriter().writeByte(level.code());
-        Binary.writeUuid(subject, table.id()).writeBytes(partition);
+        byte[] subject = subject(new PaxosKey(table.id(), partition), level);
         ChangeOrder.Partition written =
                 new ChangeOrder.Partition(table, RowKeys.token(partition, 0));
         return holds.add(
-                order.hold(
-                        List.of(written),
-                        level,
-                        ChangeHold.Kind.LWT,
-                        subject.toArray(),
-                        timeoutNanos));
+                order.hold(List.of(written), level, ChangeHold.Kind.LWT, subject, timeoutNanos));
     }
 
     /// @see ChangeHolds#end

@@ -23,6 +23,7 @@ import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -38,7 +39,13 @@ public final class PaxosAcceptor {
     /// These waits add up to 127 ms, in which a commit arrives from a distant data centre.
     private static final int COMMIT_WAITS_MAX = 7;
 
-    /// A read without a ballot responds without its rows after this. They then get a round and a timeout of their own.
+    /// A prepare waits only 7 ms, for a commit that is being fsynced.
+    private static final int PREPARE_WAITS_MAX = 3;
+
+    /// A proposer needs a committed value only if another replica lacks it, and then requests it.
+    private static final int COMMITTED_VALUE_BYTES_MAX = 1 << 10;
+
+    /// A read that holds the partition lock responds without its rows after this. They then get a round and a timeout of their own.
     private static final long ROWS_NANOS_MAX = 100_000_000;
 
     private static final Backoff COMMIT_WAIT = Backoff.ofMillis(1, 64);
@@ -122,6 +129,7 @@ public final class PaxosAcceptor {
         private final byte[] partition;
         private Turn turn; // set before it is used
         private Ballot awaited = Ballot.NONE;
+        private Ballot nextPromise = Ballot.NONE;
         private int commitWaits;
         private Promise answer = new Promise(false, PaxosState.BLANK);
         private PromiseLimit.@Nullable Stored nextLimit; // forced with the promise
@@ -184,9 +192,17 @@ public final class PaxosAcceptor {
         }
 
         private void answer(Buffers buffers, ReadMode mode) {
+            if (question.isWithdrawal()) {
+                watchList.endClaim(key(), question.priority());
+                answer = new Promise(true, PaxosState.BLANK);
+                answer(buffers.rows);
+                return;
+            }
             PaxosState state = state(buffers, mode);
             Ballot ballot = question.ballot();
-            if (ballot.isNone() && question.hasRows() && awaitsCommit(state)) {
+            if ((ballot.isNone() || question.isExtended())
+                    && question.hasRows()
+                    && awaitsCommit(state)) {
                 turn.end();
                 timer.after(COMMIT_WAIT.nanos(commitWaits++), this::begin);
                 return;
@@ -195,25 +211,57 @@ public final class PaxosAcceptor {
             if (proposal != null) {
                 requireCurrentIncarnation();
             }
-            if (proposal != null && RegisterChange.isValueOf(proposal)) {
+            if (proposal != null && RegisterChange.needsRecovery(proposal)) {
                 watchList.proposed(key(), question.priority());
+            } else if (proposal != null && question.isOfRegister()) {
+                watchList.endClaim(key(), question.priority());
             }
             boolean isAdmitted =
                     proposal != null
                             || !question.isOfRegister()
                             || watchList.admits(key(), question.priority(), ballot.isNone());
             if (ballot.isNone() || !isAdmitted) {
-                answer = new Promise(isAdmitted, state);
+                answer = new Promise(isAdmitted, forResponse(state));
                 applied();
             } else if (proposal == null) {
-                answer = new Promise(RULES.mayPromise(ballot, state), state);
+                answer = new Promise(RULES.mayPromise(ballot, state), forResponse(state));
                 answer(buffers.rows);
             } else {
-                // Who proposes wants to know ballots only.
-                PaxosState ballots = new PaxosState(state.promised(), null, state.committed());
-                answer = new Promise(RULES.mayAccept(ballot, state), ballots);
+                boolean isAccepted = RULES.mayAccept(ballot, state);
+                assert !isAccepted
+                                || state.accepted() == null
+                                || !state.accepted().ballot().equals(ballot)
+                                || Arrays.equals(state.accepted().change(), proposal.change())
+                        : "Two values are proposed in one ballot of " + key();
+                // Without the next promise the proposer has to prepare, and so yields to the claim.
+                if (isAccepted
+                        && question.nextBallot().isAfter(ballot)
+                        && !watchList.isClaimed(key())) {
+                    nextPromise = question.nextBallot();
+                }
+                Ballot promised = Ballot.latest(state.promised(), nextPromise);
+                answer = new Promise(isAccepted, new PaxosState(promised, null, state.committed()));
                 answer(buffers.rows);
             }
+        }
+
+        /// Omits what the proposer has no memory for, or cannot decode.
+        private PaxosState forResponse(PaxosState state) {
+            Proposal accepted = state.accepted();
+            int bytesMax = question.responseBytesMax();
+            if (accepted != null && bytesMax < Integer.MAX_VALUE) {
+                boolean isCommitted = !accepted.ballot().isAfter(state.committed());
+                if (accepted.change().length
+                        > (isCommitted ? COMMITTED_VALUE_BYTES_MAX : bytesMax)) {
+                    accepted = accepted.withoutValue();
+                }
+            }
+            return new PaxosState(
+                    state.promised(),
+                    accepted,
+                    state.committed(),
+                    state.register(),
+                    question.isExtended() ? state.withdrawnMicros() : 0);
         }
 
         /// The commit of an accepted proposal is usually on its way, and waiting for it is quicker than a second round. A read
@@ -223,7 +271,8 @@ public final class PaxosAcceptor {
             if (commitWaits == 0 && accepted != null && !accepted.isNothing()) {
                 awaited = accepted.ballot();
             }
-            return commitWaits < COMMIT_WAITS_MAX && awaited.isAfter(state.committed());
+            int waitsMax = question.ballot().isNone() ? COMMIT_WAITS_MAX : PREPARE_WAITS_MAX;
+            return commitWaits < waitsMax && awaited.isAfter(state.committed());
         }
 
         /// Storage would discard the mutation of a coordinator that has missed a `TRUNCATE`, although its client is told
@@ -261,16 +310,7 @@ public final class PaxosAcceptor {
                 applied();
                 return;
             }
-            Proposal proposal = question.proposal();
-            ByteWriter mutation =
-                    proposal == null
-                            ? rows.promise(
-                                    question.table(),
-                                    partition,
-                                    question.keptSeconds(),
-                                    question.ballot())
-                            : rows.accept(
-                                    question.table(), partition, question.keptSeconds(), proposal);
+            ByteWriter mutation = mutation(rows);
             if (storage.mayWrite()) {
                 write(mutation.array(), mutation.length());
                 return;
@@ -287,10 +327,22 @@ public final class PaxosAcceptor {
             });
         }
 
+        private ByteWriter mutation(PaxosStateRow rows) {
+            Proposal proposal = question.proposal();
+            int keptSeconds = question.keptSeconds();
+            if (proposal != null) {
+                return rows.accept(question.table(), partition, keptSeconds, proposal, nextPromise);
+            }
+            return question.isWithdrawal()
+                    ? rows.withdraw(question.table(), partition, keptSeconds, question.ballot())
+                    : rows.promise(question.table(), partition, keptSeconds, question.ballot());
+        }
+
         private void write(byte[] mutation, int length) {
             WriteOutcome outcome;
             boolean isPromise = question.proposal() == null;
-            boolean isCovered = isPromise && limit.covers(question.ballot());
+            boolean isCovered =
+                    question.isWithdrawal() || isPromise && limit.covers(question.ballot());
             PromiseLimit.Stored next =
                     isPromise && !isCovered ? limit.raisedFor(question.ballot()) : null;
             if (isCovered) {
@@ -315,7 +367,10 @@ public final class PaxosAcceptor {
                 limit.synced(covered);
             }
             // A register's reader relies on this node accepting nothing between state and rows.
-            if (!question.isOfRegister() || !question.ballot().isNone()) {
+            boolean keepsLock =
+                    question.isOfRegister()
+                            && (question.ballot().isNone() || question.isExtended());
+            if (!keepsLock) {
                 turn.end();
             }
             byte[] wanted = question.rows();
@@ -332,7 +387,7 @@ public final class PaxosAcceptor {
             }
             WithRows reading = new WithRows();
             ranges.ask(rows, reading);
-            if (question.ballot().isNone() && !reading.hasResponded.get()) {
+            if ((keepsLock || question.ballot().isNone()) && !reading.hasResponded.get()) {
                 timer.after(ROWS_NANOS_MAX, () -> reading.respondOnce(null));
             }
         }
@@ -354,7 +409,7 @@ public final class PaxosAcceptor {
 
             @Override
             public void answered(ByteWriter rows) {
-                respondOnce(rows);
+                respondOnce(rows.length() > question.responseBytesMax() ? null : rows);
             }
 
             @Override

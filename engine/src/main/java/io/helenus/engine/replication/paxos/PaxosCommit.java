@@ -51,11 +51,13 @@ final class PaxosCommit {
     }
 
     private static void add(
-            ByteWriter payload, ReplicatedTable table, byte[] mutation, @Nullable ReplicaSet to) {
-        WritePayload.add(payload, table.id(), mutation, 0, mutation.length);
-        if (to != null) {
-            table.placeChange(
-                    payload.array(), payload.length() - mutation.length, mutation.length, to);
+            ByteWriter payload, ReplicatedTable table, byte[] mutations, @Nullable ReplicaSet to) {
+        for (byte[] mutation : MutationList.split(mutations)) {
+            WritePayload.add(payload, table.id(), mutation, 0, mutation.length);
+            if (to != null) {
+                table.placeChange(
+                        payload.array(), payload.length() - mutation.length, mutation.length, to);
+            }
         }
     }
 }

@@ -17,11 +17,14 @@ import org.jspecify.annotations.Nullable;
 /// | kept       | u32  | seconds for which replicas remember the ballot                                  |
 /// | ballot     | 16   | zeros: read only                                                                |
 /// | partition  | …    | token, length and key, as row keys begin                                        |
-/// | kind       | u8   | 0 prepare, 1 prepare and read, 2 propose                                        |
+/// | kind       | u8   | 0 prepare, 1 prepare and read, 2 propose, 3 withdraw                            |
 /// |            |      | plus `10` for a register request, from feature level 5                          |
 /// |            |      | plus `20` if the incarnation follows, from feature level 6                      |
+/// |            |      | plus `40` if the limit and the next ballot follow, from feature level 7         |
 /// | incarnation | i64 | of the table, as the coordinator knows it; only a proposal needs it             |
 /// | priority   | i64  | only in a register request; see [RegisterRequest#peek]                          |
+/// | limit      | u32  | the response omits rows and an accepted value of more bytes                     |
+/// | next       | 16   | with kind 2, a ballot to promise along with the acceptance; otherwise zeros     |
 /// | rows       | …    | to the end, with kind 1: a read request for the partition                       |
 /// | origin     | 16   | with kind 2: of the change                                                      |
 /// | change     | …    | to the end                                                                      |
@@ -31,10 +34,12 @@ import org.jspecify.annotations.Nullable;
 /// | field      | type | meaning                                                                         |
 /// |------------|------|---------------------------------------------------------------------------------|
 /// | flags      | u8   | 1 granted, 2 there is an accepted change, 4 there are rows, 8 and a register    |
-/// | promised   | 16   | the latest ballot before                                                        |
+/// |            |      | `10` and a withdrawn ballot, only if the request has a limit                    |
+/// | promised   | 16   | the latest ballot before, or the request's next ballot if that is promised      |
 /// | committed  | 16   | the ballot of the latest change that is in the table                            |
 /// | rows       | …    | u32 length and the read response, only with flag 4                              |
 /// | register   | …    | i64 version, u8 1 if held, u32 length and the value; only with flag 8           |
+/// | withdrawn  | i64  | the ballot's time; only with flag `10`                                          |
 /// | accepted   | 16   | ballot of the accepted change; this and the following only if there is one      |
 /// | origin     | 16   |                                                                                 |
 /// | change     | …    | to the end                                                                      |
@@ -45,12 +50,16 @@ public final class PaxosMessage {
     private static final int ACCEPTED = 2;
     private static final int ROWS = 4;
     private static final int REGISTER = 8;
+    private static final int WITHDRAWN = 0x10;
     private static final int REGISTER_HEADER_BYTES = Long.BYTES + 1 + Integer.BYTES;
     private static final int KIND_OF_REGISTER = 0x10;
     private static final int KIND_WITH_INCARNATION = 0x20;
+    private static final int KIND_EXTENDED = 0x40;
+    private static final int EXTENSION_BYTES = Integer.BYTES + Ballot.BYTES;
     private static final byte KIND_PROMISE = 0;
     private static final byte KIND_ROWS = 1;
     private static final byte KIND_ACCEPT = 2;
+    private static final byte KIND_WITHDRAW = 3;
     private static final int ANSWER_BYTES = 1 + 2 * Ballot.BYTES;
 
     private final byte[] bytes;
@@ -63,8 +72,11 @@ public final class PaxosMessage {
         this.bytes = bytes;
         this.partitionLength = partitionLength;
         kindAt = PARTITION_AT + partitionLength;
-        kind = bytes[kindAt] & ~(KIND_OF_REGISTER | KIND_WITH_INCARNATION);
-        bodyAt = priorityAt() + (isOfRegister() ? Long.BYTES : 0);
+        kind = bytes[kindAt] & ~(KIND_OF_REGISTER | KIND_WITH_INCARNATION | KIND_EXTENDED);
+        bodyAt =
+                priorityAt()
+                        + (isOfRegister() ? Long.BYTES : 0)
+                        + (isExtended() ? EXTENSION_BYTES : 0);
     }
 
     /// Asks for a promise, or, without a ballot, only what the replica knows.
@@ -94,6 +106,22 @@ public final class PaxosMessage {
         return out.array();
     }
 
+    /// Tells a replica that a ballot stays unused. Needs feature level 7.
+    static byte[] withdrawal(PaxosKey key, int keptSeconds, Ballot ballot) {
+        return begin(key.table(), keptSeconds, key.partition(), ballot, 0)
+                .writeByte(KIND_WITHDRAW)
+                .array();
+    }
+
+    /// Turns an encoded request into a register request of feature level 7.
+    static byte[] ofRegister(byte[] request, long priority, int responseBytesMax, Ballot next) {
+        ByteWriter out =
+                upToKind(request, KIND_OF_REGISTER | KIND_EXTENDED, Long.BYTES + EXTENSION_BYTES);
+        int rest = out.length();
+        next.write(out.writeLong(priority).writeInt(responseBytesMax));
+        return out.writeBytes(request, rest, request.length - rest).array();
+    }
+
     /// Turns an encoded request into a register request.
     static byte[] ofRegister(byte[] request, long priority) {
         return withField(request, KIND_OF_REGISTER, priority);
@@ -109,13 +137,17 @@ public final class PaxosMessage {
     }
 
     private static byte[] withField(byte[] request, int flag, long value) {
+        ByteWriter out = upToKind(request, flag, Long.BYTES);
+        int rest = out.length();
+        return out.writeLong(value).writeBytes(request, rest, request.length - rest).array();
+    }
+
+    /// Copies a request up to its kind, into a writer of exactly its size plus `more` bytes.
+    private static ByteWriter upToKind(byte[] request, int flags, int more) {
         int kindAt = PARTITION_AT + RowKeys.partitionLength(request, PARTITION_AT);
-        return new ByteWriter(request.length + Long.BYTES)
+        return new ByteWriter(request.length + more)
                 .writeBytes(request, 0, kindAt)
-                .writeByte(request[kindAt] | flag)
-                .writeLong(value)
-                .writeBytes(request, kindAt + 1, request.length - kindAt - 1)
-                .toArray();
+                .writeByte(request[kindAt] | flags);
     }
 
     /// @param more bytes after the kind
@@ -145,7 +177,7 @@ public final class PaxosMessage {
     private boolean hasBodyOfItsKind() {
         int rest = bytes.length - bodyAt;
         return switch (kind) {
-            case KIND_PROMISE -> rest == 0;
+            case KIND_PROMISE, KIND_WITHDRAW -> rest == 0;
             case KIND_ROWS -> rest > 0;
             case KIND_ACCEPT -> rest >= Ballot.BYTES;
             default -> false;
@@ -158,6 +190,25 @@ public final class PaxosMessage {
 
     boolean isOfRegister() {
         return (bytes[kindAt] & KIND_OF_REGISTER) != 0;
+    }
+
+    boolean isWithdrawal() {
+        return kind == KIND_WITHDRAW;
+    }
+
+    /// Whether its sender has feature level 7.
+    boolean isExtended() {
+        return (bytes[kindAt] & KIND_EXTENDED) != 0;
+    }
+
+    int responseBytesMax() {
+        return isExtended()
+                ? ByteWriter.getInt(bytes, bodyAt - EXTENSION_BYTES)
+                : Integer.MAX_VALUE;
+    }
+
+    Ballot nextBallot() {
+        return isExtended() ? Ballot.read(bytes, bodyAt - Ballot.BYTES) : Ballot.NONE;
     }
 
     private boolean hasIncarnation() {
@@ -220,6 +271,7 @@ public final class PaxosMessage {
         flags |= accepted == null ? 0 : ACCEPTED;
         Register register = state.register();
         flags |= register.version() == 0 ? 0 : REGISTER;
+        flags |= state.withdrawnMicros() == 0 ? 0 : WITHDRAWN;
         out.writeByte(flags | (rows == null ? 0 : ROWS));
         state.promised().write(out);
         state.committed().write(out);
@@ -229,6 +281,9 @@ public final class PaxosMessage {
         if (register.version() != 0) {
             out.writeLong(register.version()).writeByte(register.isHeld() ? 1 : 0);
             out.writeInt(register.value().length).writeBytes(register.value());
+        }
+        if (state.withdrawnMicros() != 0) {
+            out.writeLong(state.withdrawnMicros());
         }
         if (accepted != null) {
             accepted.ballot().write(out);
@@ -244,7 +299,8 @@ public final class PaxosMessage {
     /// @throws ReplicaFormatException if it is none
     public static Promise decodeAnswer(byte[] bytes) {
         int at = ANSWER_BYTES;
-        if (bytes.length < at || (bytes[0] & ~(GRANTED | ACCEPTED | ROWS | REGISTER)) != 0) {
+        if (bytes.length < at
+                || (bytes[0] & ~(GRANTED | ACCEPTED | ROWS | REGISTER | WITHDRAWN)) != 0) {
             throw damaged(bytes);
         }
         boolean hasRows = (bytes[0] & ROWS) != 0;
@@ -260,6 +316,14 @@ public final class PaxosMessage {
                     new Register(ByteWriter.getLong(bytes, at), value, bytes[at + Long.BYTES] != 0);
             at += REGISTER_HEADER_BYTES + value.length;
         }
+        long withdrawn = 0;
+        if ((bytes[0] & WITHDRAWN) != 0) {
+            if (bytes.length < at + Long.BYTES) {
+                throw damaged(bytes);
+            }
+            withdrawn = ByteWriter.getLong(bytes, at);
+            at += Long.BYTES;
+        }
         boolean hasAccepted = (bytes[0] & ACCEPTED) != 0;
         if (hasAccepted ? bytes.length < at + 2 * Ballot.BYTES : bytes.length != at) {
             throw damaged(bytes);
@@ -267,7 +331,11 @@ public final class PaxosMessage {
         Proposal accepted = hasAccepted ? accepted(bytes, at) : null;
         PaxosState state =
                 new PaxosState(
-                        answered(bytes, 1), accepted, answered(bytes, 1 + Ballot.BYTES), register);
+                        answered(bytes, 1),
+                        accepted,
+                        answered(bytes, 1 + Ballot.BYTES),
+                        register,
+                        withdrawn);
         return new Promise((bytes[0] & GRANTED) != 0, state, rows);
     }
 

@@ -33,7 +33,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Coordinates one lightweight transaction or `SERIAL` read: performs the prepare, propose and commit steps that its
+/// Coordinates one lightweight transaction or `SERIAL` read below feature level 7: performs the steps that its
 /// [Proposer] asks for, on a [PaxosDriver].
 public final class PaxosRequest {
     private static final long BACK_OFF_NANOS_MIN = 1_000_000;
@@ -175,7 +175,8 @@ public final class PaxosRequest {
 
     private PaxosRound ask(byte[] question, boolean isVote, int count) {
         PaxosRound round =
-                new PaxosRound(parts.calls(), parts.server(), question, required, isVote, steps);
+                new PaxosRound(
+                        parts.calls(), parts.server(), question, required, isVote, steps::wake);
         round.begin(replicas, level, count, Math.max(nanosLeft(), BACK_OFF_NANOS_MIN));
         return round;
     }

@@ -1,13 +1,14 @@
 package io.helenus.engine.replication.paxos;
 
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.util.clock.MonotonicClock;
-import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -27,20 +28,10 @@ public record PaxosRequests(
         Executor threads,
         ChangeOrder changeOrder,
         PaxosStatistics statistics) {
-    /// Commits every decided mutation of a command's partitions to a quorum, so that a quorum read sees it. A
-    /// scan sees what a quorum has, as in Cassandra.
+    /// Commits every decided mutation of a command's partitions to a quorum, so that a quorum read sees it. Below feature level 7.
     ///
-    /// @param mayWait for other nodes; else this throws [BlockNotCachedException]
     /// @return the rows of a single partition, if no further round is needed to read them; otherwise null
-    public @Nullable ReplicaReadMerger finish(
-            ReadCommand command, ConsistencyLevel level, boolean mayWait) {
-        if (!mayWait) {
-            throw BlockNotCachedException.INSTANCE;
-        }
-        // A vector search is not a transaction, and must not propose anything next to a register.
-        if (command.kind() == ReadCommand.Kind.SCAN || command.table().isTransactional()) {
-            return null;
-        }
+    public @Nullable ReplicaReadMerger finish(ReadCommand command, ConsistencyLevel level) {
         if (command.partitions() == 1 && command.isByKey()) {
             return new PaxosRequest(
                             this, command.table(), command.partitionOf(0), level, null, null)
@@ -51,5 +42,34 @@ public record PaxosRequests(
                     .begin();
         }
         return null;
+    }
+
+    /// Tells the replicas that a ballot stays unused, without waiting. If that is lost, a serial read needs a ballot.
+    ///
+    /// @param table null if it has been dropped
+    /// @param priority of the request whose claim ends with it
+    public void withdraw(
+            PaxosKey key,
+            @Nullable ReplicatedTable table,
+            OpenBallot unused,
+            ConsistencyLevel level,
+            long priority) {
+        byte[] message =
+                PaxosMessage.withdrawal(key, PaxosCommit.keptSeconds(table), unused.ballot());
+        ReplicaSet replicas = unused.replicas();
+        PaxosRound round =
+                new PaxosRound(
+                        calls,
+                        server,
+                        PaxosMessage.ofRegister(message, priority),
+                        1,
+                        false,
+                        () -> {});
+        round.begin(
+                replicas,
+                level,
+                replicas == null ? 1 : replicas.writes(),
+                calls.timeouts().conditional().toNanos());
+        round.end();
     }
 }

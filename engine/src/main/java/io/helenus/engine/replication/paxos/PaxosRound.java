@@ -13,7 +13,6 @@ import io.helenus.engine.replication.replica.ReplicaReader;
 import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.request.ReplicaClient;
-import io.helenus.engine.replication.request.ResponseWaiter;
 import io.helenus.engine.replication.request.SpeculativeRetryTimer;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
@@ -39,7 +38,7 @@ final class PaxosRound
     private final byte[] question;
     private final int required;
     private final boolean isVote;
-    private final ResponseWaiter waiting;
+    private final Runnable wake;
     private final ByteBuffer payload;
     private long endNanos; // set before anybody is asked
     private SpeculativeRetryTimer.@Nullable Watch watch; // of the thread that begins it
@@ -65,14 +64,14 @@ final class PaxosRound
             byte[] question,
             int required,
             boolean isVote,
-            ResponseWaiter waiting) {
+            Runnable wake) {
         this.calls = calls;
         this.here = here;
         this.question = question;
         this.required = required;
         this.isVote = isVote;
         payload = ByteBuffer.wrap(question);
-        this.waiting = waiting;
+        this.wake = wake;
     }
 
     /// Asks those that are up. Others first: they need longer.
@@ -187,7 +186,7 @@ final class PaxosRound
             isNews = isNews();
         }
         if (isNews) {
-            waiting.wake();
+            wake.run();
         }
     }
 
@@ -220,7 +219,7 @@ final class PaxosRound
             isNews = isNews();
         }
         if (isNews) {
-            waiting.wake();
+            wake.run();
         }
     }
 

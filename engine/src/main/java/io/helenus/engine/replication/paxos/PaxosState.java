@@ -8,12 +8,17 @@ import org.jspecify.annotations.Nullable;
 /// @param accepted the proposal that it accepted last
 /// @param committed the ballot of the latest change that it has written to the table
 /// @param register the latest value that it has committed
+/// @param withdrawnMicros the time of the latest ballot whose owner has given it up unused, with no earlier one open
 public record PaxosState(
-        Ballot promised, @Nullable Proposal accepted, Ballot committed, Register register) {
+        Ballot promised,
+        @Nullable Proposal accepted,
+        Ballot committed,
+        Register register,
+        long withdrawnMicros) {
     public static final PaxosState BLANK = new PaxosState(Ballot.NONE, null, Ballot.NONE);
 
     public PaxosState(Ballot promised, @Nullable Proposal accepted, Ballot committed) {
-        this(promised, accepted, committed, Register.BLANK);
+        this(promised, accepted, committed, Register.BLANK, 0);
     }
 
     /// The latest ballot that it has heard of: no earlier one is begun here.
@@ -22,15 +27,16 @@ public record PaxosState(
     }
 
     public PaxosState promise(Ballot ballot) {
-        return new PaxosState(ballot, accepted, committed, register);
+        return new PaxosState(ballot, accepted, committed, register, withdrawnMicros);
     }
 
     public PaxosState accept(Proposal proposal) {
-        return new PaxosState(proposal.ballot(), proposal, committed, register);
+        return new PaxosState(proposal.ballot(), proposal, committed, register, withdrawnMicros);
     }
 
     public PaxosState commit(Ballot ballot) {
-        return new PaxosState(promised, accepted, Ballot.latest(committed, ballot), register);
+        return new PaxosState(
+                promised, accepted, Ballot.latest(committed, ballot), register, withdrawnMicros);
     }
 
     /// The latest ballot that is over for this replica, with a change or with none.

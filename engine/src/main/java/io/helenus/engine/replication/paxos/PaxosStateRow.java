@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// | `in_progress_ballot`    | the latest promise                                                          |
 /// | `proposal_ballot`       | in which `proposal` was accepted                                            |
 /// | `proposal`              | the 16-byte ballot in which it was first proposed, and a mutation           |
+/// | `proposal_version`      | always 0; its timestamp is the time of the latest withdrawn ballot          |
 /// | `most_recent_commit`    | the value of the [Register]; without a TTL while it is held                 |
 /// | `most_recent_commit_at` | ballot of the latest change that is in the table                            |
 ///
@@ -42,6 +43,7 @@ public final class PaxosStateRow {
     private static final int REGISTER = id("most_recent_commit");
     private static final int PROPOSAL = id("proposal");
     private static final int PROPOSED = id("proposal_ballot");
+    private static final int WITHDRAWN = id("proposal_version");
     private static final int MICROS = 1_000_000;
     private static final byte[] OWN_PARTITION = ownPartition();
 
@@ -138,7 +140,7 @@ public final class PaxosStateRow {
         return state(array, offset, length, 0).register();
     }
 
-    /// The latest ballot that was promised without being forced, or a later one; none if there was no such.
+    /// Reads the [PromiseLimit]: no promise that was made without an fsync has a later ballot.
     PromiseLimit.Stored limit(TableStore paxos, ReadContext context, ReadMode mode) {
         promisedTimestamp = 0;
         Ballot ballot = read(paxos, context, TABLE.id(), OWN_PARTITION, mode, 0).promised();
@@ -152,6 +154,7 @@ public final class PaxosStateRow {
         Ballot committed = Ballot.NONE;
         Ballot proposed = Ballot.NONE;
         byte[] proposal = null;
+        long withdrawn = 0;
         CellView each = row.cell();
         while (row.nextCell()) {
             if (!each.isLive(nowSeconds)) {
@@ -168,12 +171,15 @@ public final class PaxosStateRow {
                 proposed = Ballot.read(row.array(), from);
             } else if (id == PROPOSAL) {
                 proposal = Arrays.copyOfRange(row.array(), from, from + each.valueLength());
+            } else if (id == WITHDRAWN) {
+                withdrawn = each.timestamp();
             } else if (id == REGISTER) {
                 byte[] bytes = Arrays.copyOfRange(row.array(), from, from + each.valueLength());
                 register = new Register(each.timestamp(), bytes, !each.expires());
             }
         }
-        return new PaxosState(promised, accepted(proposed, proposal), committed, register);
+        return new PaxosState(
+                promised, accepted(proposed, proposal), committed, register, withdrawn);
     }
 
     private static @Nullable Proposal accepted(Ballot ballot, byte @Nullable [] proposal) {
@@ -192,11 +198,22 @@ public final class PaxosStateRow {
         return end(table, partition);
     }
 
+    /// A mutation that notes that a ballot's owner will not use it.
+    ByteWriter withdraw(UUID table, byte[] partition, int keptSeconds, Ballot ballot) {
+        begin(ballot);
+        cell.clear().writeInt(0);
+        addCell(WITHDRAWN, ballot, keptSeconds);
+        return end(table, partition);
+    }
+
     /// A mutation that notes what was accepted.
-    ByteWriter accept(UUID table, byte[] partition, int keptSeconds, Proposal proposal) {
+    ///
+    /// @param next is promised with it; none for no such promise
+    ByteWriter accept(
+            UUID table, byte[] partition, int keptSeconds, Proposal proposal, Ballot next) {
         Ballot ballot = proposal.ballot();
         begin(ballot);
-        add(PROMISED, ballot, keptSeconds);
+        add(PROMISED, Ballot.latest(ballot, next), keptSeconds);
         cell.clear();
         proposal.origin().write(cell);
         cell.writeBytes(proposal.change());

@@ -22,7 +22,7 @@ public final class PaxosStatistics {
 
     private final AtomicLongArray counts = new AtomicLongArray(Event.values().length);
 
-    void add(Event event) {
+    public void add(Event event) {
         counts.incrementAndGet(event.ordinal());
     }
 

@@ -1,8 +1,13 @@
 package io.helenus.engine.replication.paxos;
 
+import java.util.Arrays;
+
 /// A mutation of one partition that is proposed to the acceptors. Immutable.
 public final class Proposal {
     private static final byte[] NOTHING = {};
+
+    /// Stands for a value that an acceptor has left out of its response. No real value is this short.
+    private static final byte[] OMITTED = {0x7d};
 
     private final Ballot ballot;
     private final Ballot origin;
@@ -32,6 +37,14 @@ public final class Proposal {
     /// Not to be changed.
     public byte[] change() {
         return change;
+    }
+
+    Proposal withoutValue() {
+        return new Proposal(ballot, origin, OMITTED);
+    }
+
+    boolean lacksValue() {
+        return Arrays.equals(change, OMITTED);
     }
 
     public boolean isNothing() {

@@ -57,6 +57,7 @@ public final class Proposer {
     private Ballot promisedBefore = Ballot.NONE; // the latest of any replica
     private Ballot committed = Ballot.NONE; // the latest of any replica
     private Ballot ended = Ballot.NONE; // for all replicas
+    private long withdrawnMicros; // the latest of any replica
     private boolean areRowsCurrent;
 
     /// @param required replicas that have to take part: any two such sets have one in common
@@ -87,6 +88,21 @@ public final class Proposer {
     /// At [Step#DECIDE], whether the rows that came with the promises are what a read of a quorum would find now.
     public boolean areRowsCurrent() {
         return areRowsCurrent;
+    }
+
+    /// The latest ballot that a replica of the last quorum had promised to another request.
+    Ballot promisedBefore() {
+        return promisedBefore;
+    }
+
+    /// The ballot of the latest commit in the last quorum.
+    Ballot lastCommitted() {
+        return committed;
+    }
+
+    /// At [Step#DECIDE], whether no proposal up to a ballot can be decided any more.
+    boolean hasEnded(Ballot earlier) {
+        return rules.isQuiet(earlier, ended) || earlier.micros() <= withdrawnMicros;
     }
 
     /// Whether the change of this request may be decided yet, or may have been.
@@ -123,6 +139,7 @@ public final class Proposer {
         for (Promise promise : promises) {
             PaxosState state = promise.state();
             seen = Ballot.latest(seen, state.latest());
+            withdrawnMicros = Math.max(withdrawnMicros, state.withdrawnMicros());
             if (promise.isGranted()) {
                 granted++;
                 promisedBefore = Ballot.latest(promisedBefore, state.promised());
@@ -134,7 +151,12 @@ public final class Proposer {
     }
 
     private static @Nullable Proposal later(@Nullable Proposal a, @Nullable Proposal b) {
-        return a == null || b != null && b.ballot().isAfter(a.ballot()) ? b : a;
+        if (a == null || b == null) {
+            return a == null ? b : a;
+        }
+        return b.ballot().isAfter(a.ballot()) || a.lacksValue() && b.ballot().equals(a.ballot())
+                ? b
+                : a;
     }
 
     /// @param accepted last by any of them
@@ -246,6 +268,8 @@ public final class Proposer {
 
     /// A quorum has the proposal.
     public Step committed() {
+        proposal = null; // a read of many partitions must not retain one for each
+
         if (aim == Aim.MISSING) {
             areRowsCurrent = false;
             ended = Ballot.latest(ended, committed);

@@ -12,13 +12,14 @@ import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.ReadRound;
 import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.read.RowAccess;
-import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.WriteType;
+import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads or updates the register of one partition with one try of Paxos; the caller retries. An operation starts with
@@ -27,7 +28,9 @@ public final class RegisterRequest {
     /// For requests that neither yield to waiting requests nor wait themselves.
     public static final long NO_PRIORITY = 0;
 
-    private static final ConsistencyLevel LEVEL = ConsistencyLevel.SERIAL;
+    /// For the rows and the accepted value in a response, unless a request has a lower limit.
+    public static final int RESPONSE_BYTES_MAX = 8 << 20;
+
     private static final long ROUND_NANOS_MIN = 1_000_000;
 
     public enum Outcome {
@@ -55,7 +58,15 @@ public final class RegisterRequest {
     private final KeyspaceReplicas keyspace;
     private final @Nullable ReplicatedTable table;
 
+    private final ConsistencyLevel level;
+    private ConsistencyLevel commitLevel;
+    private int responseBytesMax = RESPONSE_BYTES_MAX;
+
     private long priority;
+    private boolean isUnlimited;
+    private Ballot nextBallot = Ballot.NONE;
+    private boolean isNextPromised;
+    private int granted;
     private @Nullable ReadCommand wanted;
     private @Nullable Update update;
     private boolean isPeek;
@@ -79,11 +90,15 @@ public final class RegisterRequest {
     private @Nullable CqlException failure;
 
     /// @param table null if it has been dropped
+    /// @param level `SERIAL` or `LOCAL_SERIAL`
     public RegisterRequest(
             RegisterSession session,
             PaxosKey key,
             KeyspaceReplicas keyspace,
-            @Nullable ReplicatedTable table) {
+            @Nullable ReplicatedTable table,
+            ConsistencyLevel level) {
+        this.level = level;
+        commitLevel = quorum();
         this.session = session;
         this.key = key;
         this.keyspace = keyspace;
@@ -118,6 +133,99 @@ public final class RegisterRequest {
             @Nullable OpenBallot ballot,
             Update function) {
         begin(priority, rows, function, false, ballot);
+    }
+
+    /// Asks only this node's acceptor. The outcome is `CONTENDED` if it knows of a later ballot.
+    public void checkLocally(Ballot standing) {
+        replicas = null;
+        required = 1;
+        priority = NO_PRIORITY;
+        startTimeout();
+        PaxosRound round = send(prepareMessage(Ballot.NONE, null), false);
+        when(
+                round::isOver,
+                () -> {
+                    List<Promise> local = round.answers();
+                    outcome =
+                            local.isEmpty() || local.getFirst().state().latest().isAfter(standing)
+                                    ? Outcome.CONTENDED
+                                    : Outcome.READ;
+                });
+    }
+
+    /// For the update function: has the acceptors promise a further ballot along with its value.
+    public void requestNextPromise() {
+        nextBallot = paxos.ballots().after(proposer.ballot());
+    }
+
+    /// Whether a quorum has granted [#requestNextPromise]; [#takeOpenBallot] has that ballot then.
+    public boolean isNextPromised() {
+        return isNextPromised;
+    }
+
+    /// After an update that has changed nothing and found [#promisedBefore] ended: saves the next read a ballot.
+    public void withdraw() {
+        OpenBallot unused = Objects.requireNonNull(takeOpenBallot());
+        assert hasEnded(promisedBefore()) : "A withdrawal would hide an open ballot of " + key;
+        paxos.withdraw(key, table, unused, level, priority);
+    }
+
+    /// From now on, a synced update waits for this level instead of a quorum.
+    public void commitAt(ConsistencyLevel consistency) {
+        commitLevel = consistency;
+    }
+
+    /// Larger rows are read separately, and larger proposals by one request of the session at a time.
+    public void limitResponses(int bytes) {
+        responseBytesMax = bytes;
+    }
+
+    /// Reports whether the [#syncedCommit] has reached a quorum, whatever level it has waited for.
+    public void whenCommitIsSettled(Consumer<Boolean> isOnQuorum) {
+        if (syncedCommit == null || replicas == null) {
+            isOnQuorum.accept(!isCommitMissing);
+        } else {
+            syncedCommit.whenSettled(level, required, isOnQuorum);
+        }
+    }
+
+    public Ballot ballot() {
+        return proposer.ballot();
+    }
+
+    /// Whether the update function has got its value from an [OpenBallot], without a prepare.
+    public boolean isResumed() {
+        return isResumed;
+    }
+
+    /// The latest ballot that the quorum had promised before this operation.
+    public Ballot promisedBefore() {
+        return proposer.promisedBefore();
+    }
+
+    /// Whether the quorum has shown that no further proposal up to a ballot can be decided.
+    public boolean hasEnded(Ballot earlier) {
+        return proposer.hasEnded(earlier);
+    }
+
+    /// It is later than the register's version after an LWT below feature level 7.
+    public Ballot lastCommitted() {
+        return proposer.lastCommitted();
+    }
+
+    /// Of the last operation; null if this node is alone.
+    public @Nullable ReplicaSet replicas() {
+        return replicas;
+    }
+
+    /// The size of a quorum in the last operation.
+    public int required() {
+        return required;
+    }
+
+    /// How many replicas granted the last round.
+    public int granted() {
+        return granted;
     }
 
     /// From now on, an update ends when a quorum of this data centre has its [#syncedCommit].
@@ -169,10 +277,11 @@ public final class RegisterRequest {
     /// @return the size of a quorum
     /// @throws CqlException if the partition's replicas cannot be reached
     public int requireQuorum() {
-        keyspace.requireRead(LEVEL);
+        keyspace.requireRead(level);
         ReplicaSet current = keyspace.areHereOnly() ? null : keyspace.of(key.token());
         replicas = current;
-        return current == null ? 1 : keyspace.requireAliveForWrite(current, LEVEL);
+        required = current == null ? 1 : keyspace.requireAliveForWrite(current, level);
+        return required;
     }
 
     /// Each operation chooses its replicas anew and takes no longer than an LWT, which a topology change waits for.
@@ -185,6 +294,9 @@ public final class RegisterRequest {
             @Nullable OpenBallot ballot) {
         open = null;
         syncedCommit = null;
+        isUnlimited = false;
+        nextBallot = Ballot.NONE;
+        isNextPromised = false;
         isResumed = false;
         priority = ownPriority;
         wanted = read;
@@ -193,11 +305,9 @@ public final class RegisterRequest {
         rows = null;
         failure = null;
         isCommitMissing = false;
-        endNanos =
-                paxos.nanoTime().getAsLong()
-                        + Math.min(session.nanosLeft(), calls.timeouts().conditional().toNanos());
+        startTimeout();
         try {
-            required = requireQuorum();
+            int _ = requireQuorum();
         } catch (CqlException e) {
             fail(e);
             return;
@@ -213,6 +323,21 @@ public final class RegisterRequest {
         }
     }
 
+    private void startTimeout() {
+        endNanos =
+                paxos.nanoTime().getAsLong()
+                        + Math.min(session.nanosLeft(), calls.timeouts().conditional().toNanos());
+    }
+
+    private ConsistencyLevel quorum() {
+        return level.isLocal() ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM;
+    }
+
+    /// Whether it is receiving responses of any size, or waits to.
+    boolean isUnlimited() {
+        return isUnlimited && next != null;
+    }
+
     boolean isReady() {
         return next != null && awaited.getAsBoolean();
     }
@@ -220,9 +345,11 @@ public final class RegisterRequest {
     /// Runs the steps that are ready.
     ///
     /// @return whether the operation has ended
-    boolean advance() {
+    /// @throws BlockNotCachedException if the update function has thrown it; the next call repeats the function
+    public boolean advance() {
         for (Runnable step = next; step != null && awaited.getAsBoolean(); step = next) {
             next = null;
+            awaited = () -> true; // releases the responses
             step.run();
         }
         return next == null;
@@ -257,33 +384,44 @@ public final class RegisterRequest {
         }
     }
 
+    private void count(PaxosStatistics.Event event) {
+        if (table != null && !table.isTransactional() && !isPeek) {
+            paxos.statistics().add(event);
+        }
+    }
+
+    private byte[] prepareMessage(Ballot ballot, byte @Nullable [] read) {
+        return PaxosMessage.encode(
+                key.table(), PaxosCommit.keptSeconds(table), key.partition(), ballot, read);
+    }
+
     private PaxosRound send(byte[] message, boolean isProposal) {
+        int bytesMax = isUnlimited ? Integer.MAX_VALUE : responseBytesMax;
+        byte[] request =
+                session.isUnified()
+                        ? PaxosMessage.ofRegister(message, priority, bytesMax, nextBallot)
+                        : PaxosMessage.ofRegister(message, priority);
         PaxosRound round =
                 new PaxosRound(
                         calls,
                         paxos.server(),
-                        PaxosMessage.withIncarnation(
-                                PaxosMessage.ofRegister(message, priority), table),
+                        PaxosMessage.withIncarnation(request, table),
                         required,
                         isProposal,
-                        session.waiter());
-        round.begin(replicas, LEVEL, required, Math.max(nanosLeft(), ROUND_NANOS_MIN));
+                        session.waiter()::wake);
+        round.begin(replicas, level, required, Math.max(nanosLeft(), ROUND_NANOS_MIN));
         return round;
     }
 
     private void prepare() {
         ReplicaReadMerger merger =
-                wanted == null || replicas == null
+                wanted == null || replicas == null || isUnlimited
                         ? null
-                        : new ReplicaReadMerger(calls, wanted, LEVEL, session.waiter());
+                        : new ReplicaReadMerger(calls, wanted, level, session.waiter());
         ReadRound reader = merger == null ? null : merger.unasked();
         byte[] message =
-                PaxosMessage.encode(
-                        key.table(),
-                        PaxosCommit.keptSeconds(table),
-                        key.partition(),
-                        proposer.ballot(),
-                        reader == null ? null : reader.question());
+                prepareMessage(proposer.ballot(), reader == null ? null : reader.question());
+        count(PaxosStatistics.Event.PREPARE);
         PaxosRound round = send(message, false);
         when(round::isOver, () -> promised(round, merger, reader));
     }
@@ -296,18 +434,31 @@ public final class RegisterRequest {
         }
         List<Promise> promises = round.answers();
         Step step = proposer.promised(promises);
-        int granted = 0;
+        granted = 0;
         for (Promise promise : promises) {
             granted += promise.isGranted() ? 1 : 0;
         }
-        boolean isCurrent = chooseRegister(promises);
-        if (!isPeek && (step == Step.DECIDE ? !isCurrent : wouldSpreadUndecodable(step))) {
-            fail(undecodable());
-            return;
-        }
+        RegisterChoice choice = RegisterChoice.of(session, promises, isPeek);
+        register = choice.register();
         if (isPeek) {
             hasUnfinished = step == Step.BACK_OFF;
             outcome = granted >= required ? Outcome.READ : Outcome.CONTENDED;
+            return;
+        }
+        boolean finishesEarlier = step == Step.PROPOSE || step == Step.COMMIT;
+        if (finishesEarlier && proposer.proposal().lacksValue()) {
+            isUnlimited = true;
+            when(
+                    () -> session.tryUnlimited(this),
+                    () -> take(update == null ? Step.PREPARE : proposer.begin()));
+            return;
+        }
+        if (finishesEarlier
+                ? RegisterChoice.isUndecodable(session, proposer.proposal())
+                : step == Step.DECIDE && !choice.isCurrent()) {
+            fail(
+                    calls.failures()
+                            .ofWrite(RegisterChoice.corruption(key, table), level, WriteType.CAS));
             return;
         }
         if (merger != null
@@ -321,71 +472,32 @@ public final class RegisterRequest {
         take(step);
     }
 
-    /// Takes the latest copy that can be decoded.
-    ///
-    /// @return false if an undecodable copy may be later
-    private boolean chooseRegister(List<Promise> promises) {
-        register = Register.BLANK;
-        long undecodable = 0;
-        for (Promise promise : promises) {
-            Register copy = promise.state().register();
-            if ((!isPeek && !promise.isGranted()) || copy.version() <= register.version()) {
-                continue;
-            }
-            if (session.isDecodable(copy.value())) {
-                register = copy;
-            } else {
-                // Paxos wrote no value there after the replica's last commit.
-                Ballot committed = promise.state().committed();
-                long latest =
-                        committed.isNone()
-                                ? copy.version()
-                                : Math.min(copy.version(), committed.micros());
-                undecodable = Math.max(undecodable, latest);
-            }
-        }
-        return register.version() >= undecodable;
-    }
-
-    /// Finishing an undecodable proposal would replace the intact copies.
-    private boolean wouldSpreadUndecodable(Step step) {
-        if (step != Step.PROPOSE && step != Step.COMMIT) {
-            return false;
-        }
-        try {
-            RegisterChange earlier = RegisterChange.of(proposer.proposal());
-            return earlier != null && !session.isDecodable(earlier.value());
-        } catch (IndexOutOfBoundsException _) {
-            return true;
-        }
-    }
-
-    private CqlException undecodable() {
-        String message =
-                "the transaction state in system.paxos of %s%s is corrupt, and no replica of the quorum has an intact copy; see the replicas' logs"
-                        .formatted(key, table == null ? "" : " (" + table.store() + ")");
-        return calls.failures().ofWrite(new ReplicaFormatException(message), LEVEL, WriteType.CAS);
-    }
-
     private boolean hasFailed(PaxosRound round) {
         Map<ReplicaNode, RuntimeException> errors = round.blockingFailures();
         RuntimeException local = round.localFailure();
         if (!errors.isEmpty()) {
             fail(
                     calls.failures()
-                            .writeFailure(LEVEL, WriteType.CAS, round.granted(), required, errors));
+                            .writeFailure(level, WriteType.CAS, round.granted(), required, errors));
         } else if (replicas == null && local != null) {
-            fail(calls.failures().refused(local, LEVEL, WriteType.CAS));
+            fail(calls.failures().refused(local, level, WriteType.CAS));
         }
         return failure != null;
     }
 
     private void decide() {
-        change = update == null ? null : update.apply(register);
+        try {
+            change = update == null ? null : update.apply(register);
+        } catch (BlockNotCachedException e) {
+            next = this::decide;
+            throw e;
+        }
         if (change != null) {
+            assert proposer.ballot().micros() > register.version()
+                    : "A ballot is not later than the register of " + key;
             take(proposer.change(change.encode()));
-        } else if (isResumed) { // only an accepted proposal would show that the value is still
-            // current
+        } else if (isResumed) {
+            // Only an accepted proposal would show that the value is still current.
             isResumed = false;
             rows = null;
             take(proposer.begin());
@@ -405,20 +517,32 @@ public final class RegisterRequest {
                         PaxosCommit.keptSeconds(table),
                         key.partition(),
                         proposer.proposal());
+        count(PaxosStatistics.Event.PROPOSE);
         PaxosRound round = send(message, true);
         when(
                 round::isOver,
                 () -> {
                     round.end();
+                    granted = round.granted();
                     if (!hasFailed(round)) {
-                        take(proposer.voted(round.answers(), round.asked()));
+                        List<Promise> votes = round.answers();
+                        isNextPromised =
+                                !nextBallot.isNone()
+                                        && votes.stream().filter(this::promisesNext).count()
+                                                >= required;
+                        take(proposer.voted(votes, round.asked()));
                     }
                 });
     }
 
+    private boolean promisesNext(Promise vote) {
+        return vote.isGranted() && vote.state().promised().equals(nextBallot);
+    }
+
     /// Commits the proposal of an earlier request to a quorum.
     private void finishEarlier() {
-        CommitRound commit = sendCommit();
+        count(PaxosStatistics.Event.UNFINISHED_COMMIT);
+        CommitRound commit = sendCommit(quorum());
         when(
                 commit::isOver,
                 () -> {
@@ -437,7 +561,7 @@ public final class RegisterRequest {
     private void commit() {
         outcome = Outcome.WRITTEN;
         RegisterChange decided = Objects.requireNonNull(change);
-        Ballot successor = proposer.ballot().successor();
+        Ballot successor = isNextPromised ? nextBallot : proposer.ballot().successor();
         if (successor != null) {
             open =
                     new OpenBallot(
@@ -447,7 +571,7 @@ public final class RegisterRequest {
                             replicas,
                             null);
         }
-        CommitRound round = sendCommit();
+        CommitRound round = sendCommit(decided.isSynced() ? commitLevel : quorum());
         if (decided.isSynced()) {
             syncedCommit = round;
             when(
@@ -457,13 +581,13 @@ public final class RegisterRequest {
     }
 
     /// Sends the decided proposal to all replicas.
-    private CommitRound sendCommit() {
+    private CommitRound sendCommit(ConsistencyLevel consistency) {
         CommitRound round = new CommitRound(session);
         round.begin(
                 PaxosCommit.payload(key, table, proposer.proposal(), replicas),
                 keyspace,
                 replicas,
-                ConsistencyLevel.QUORUM,
+                consistency,
                 table == null ? 0 : table.graceSeconds(),
                 Math.max(0, -nanosLeft()));
         return round;

@@ -5,19 +5,26 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/// Runs [RegisterRequest]s concurrently on the thread that creates it, which blocks, until a deadline.
+/// Runs [RegisterRequest]s concurrently until a deadline: on the thread that creates it, which blocks, or on an event
+/// loop, where a wait throws [io.helenus.sstable.model.BlockNotCachedException].
 public final class RegisterSession {
     private final PaxosRequests paxos;
-    private final long deadlineNanos;
+
     private final Predicate<byte[]> isDecodable;
-    private final ResponseWaiter waiter;
+    private final RegisterSessions.Waiter waiter;
+    private final boolean isUnified;
+    private long deadlineNanos;
+    private @Nullable RegisterRequest unlimited;
 
     RegisterSession(
             PaxosRequests paxos,
             Predicate<byte[]> isDecodable,
-            ResponseWaiter waiter,
+            RegisterSessions.Waiter waiter,
+            boolean isUnified,
             long timeoutNanos) {
+        this.isUnified = isUnified;
         this.isDecodable = isDecodable;
         this.waiter = waiter;
         this.paxos = paxos;
@@ -34,6 +41,28 @@ public final class RegisterSession {
 
     public ResponseWaiter waiter() {
         return waiter;
+    }
+
+    /// Whether the cluster had feature level 7 when the session began, from which LWTs use registers too.
+    public boolean isUnified() {
+        return isUnified;
+    }
+
+    /// Lets the calling thread continue a session that began on an event loop.
+    public void moveToThisThread() {
+        waiter.moveToThisThread();
+    }
+
+    public void extend(long nanos) {
+        deadlineNanos += nanos;
+    }
+
+    /// Lets one request at a time receive responses of any size.
+    boolean tryUnlimited(RegisterRequest request) {
+        if (unlimited == null || !unlimited.isUnlimited()) {
+            unlimited = request;
+        }
+        return unlimited.equals(request);
     }
 
     public long nanosLeft() {

@@ -4,27 +4,41 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.replication.request.ResponseWaiter;
+import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Opens a node's [RegisterSession]s, and ends their waits when the node closes. Any thread.
 public final class RegisterSessions {
     private final PaxosRequests paxos;
     private final Predicate<byte[]> isDecodable;
     private final Set<Waiter> parked = ConcurrentHashMap.newKeySet(); // iterated only to close
+    private final BooleanSupplier isUnified;
     private volatile boolean isClosed;
 
     /// @param isDecodable whether the registers' user can read a value
-    public RegisterSessions(PaxosRequests paxos, Predicate<byte[]> isDecodable) {
+    /// @param isUnified see [RegisterSession#isUnified]
+    public RegisterSessions(
+            PaxosRequests paxos, Predicate<byte[]> isDecodable, BooleanSupplier isUnified) {
+        this.isUnified = isUnified;
         this.paxos = paxos;
         this.isDecodable = isDecodable;
     }
 
     /// For the calling thread.
     public RegisterSession open(long timeoutNanos) {
-        return new RegisterSession(paxos, isDecodable, new Waiter(), timeoutNanos);
+        RegisterSession session = openOnLoop(timeoutNanos, () -> {});
+        session.moveToThisThread();
+        return session;
+    }
+
+    /// @param wake called on any thread when a request may be able to [advance][RegisterRequest#advance]
+    public RegisterSession openOnLoop(long timeoutNanos, Runnable wake) {
+        return new RegisterSession(
+                paxos, isDecodable, new Waiter(wake), isUnified.getAsBoolean(), timeoutNanos);
     }
 
     /// From now on, a session throws a [CqlException] instead of waiting.
@@ -33,17 +47,31 @@ public final class RegisterSessions {
         parked.forEach(Waiter::wake);
     }
 
-    private final class Waiter implements ResponseWaiter {
-        private final BlockingWaiter thread = new BlockingWaiter();
+    final class Waiter implements ResponseWaiter {
+        private final Runnable wakeLoop;
+        private volatile @Nullable BlockingWaiter thread;
+
+        private Waiter(Runnable wakeLoop) {
+            this.wakeLoop = wakeLoop;
+        }
+
+        void moveToThisThread() {
+            thread = new BlockingWaiter();
+        }
 
         @Override
         public void wake() {
-            thread.wake();
+            BlockingWaiter blocking = thread;
+            if (blocking == null) {
+                wakeLoop.run();
+            } else {
+                blocking.wake();
+            }
         }
 
         @Override
         public boolean mayTakeTime() {
-            return true;
+            return thread != null;
         }
 
         @Override
@@ -51,9 +79,13 @@ public final class RegisterSessions {
             if (done.getAsBoolean()) {
                 return;
             }
+            BlockingWaiter blocking = thread;
+            if (blocking == null) {
+                throw BlockNotCachedException.INSTANCE;
+            }
             parked.add(this);
             try {
-                thread.await(() -> isClosed || done.getAsBoolean());
+                blocking.await(() -> isClosed || done.getAsBoolean());
             } finally {
                 parked.remove(this);
             }

@@ -62,14 +62,31 @@ public final class RegisterWatchList {
         return entry.claim != RegisterRequest.NO_PRIORITY && now - entry.claimedNanos < CLAIM_NANOS;
     }
 
+    /// Whether a request waits for the register.
+    synchronized boolean isClaimed(PaxosKey key) {
+        Entry entry = entries.get(key);
+        return entry != null && isClaimed(entry, nanoTime.getAsLong());
+    }
+
+    /// Whether the register is watched or claimed.
+    public synchronized boolean contains(PaxosKey key) {
+        return entries.containsKey(key);
+    }
+
+    /// Ends the claim of a request that has had its turn.
+    synchronized void endClaim(PaxosKey key, long priority) {
+        Entry entry = entries.get(key);
+        if (entry != null && entry.claim == priority) {
+            entry.claim = RegisterRequest.NO_PRIORITY;
+        }
+    }
+
     /// Watches a register from now on, and ends the claim of the request that has proposed a value.
     synchronized void proposed(PaxosKey key, long priority) {
         Entry entry = entries.computeIfAbsent(key, _ -> new Entry());
         entry.isWatched = true;
         entry.proposedNanos = nanoTime.getAsLong();
-        if (entry.claim == priority) {
-            entry.claim = RegisterRequest.NO_PRIORITY;
-        }
+        endClaim(key, priority);
     }
 
     /// The watched registers that have been idle for at least so long. Also drops expired claims.

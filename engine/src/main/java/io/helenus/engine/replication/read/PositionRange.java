@@ -65,6 +65,24 @@ public final class PositionRange {
         return union;
     }
 
+    /// The position of the row that it selects, if it has the form of [#row], or lies between the two bounds of one
+    /// clustering prefix; otherwise null. The caller has to know whether that prefix is a whole clustering.
+    public byte @Nullable [] asRow() {
+        int last = start.length - 1;
+        if (end.length != start.length || Arrays.mismatch(start, end) != last) {
+            return null;
+        }
+        if (end[last] == start[last] + 1) {
+            return start;
+        }
+        if (start[last] != RowKeys.BOUND_BEFORE || end[last] != RowKeys.BOUND_AFTER) {
+            return null;
+        }
+        byte[] position = start.clone();
+        position[last] = RowKeys.ROW_END;
+        return position;
+    }
+
     /// Not to be changed.
     public byte[] start() {
         return start;

@@ -40,6 +40,7 @@ public final class ReadCommand {
     private @Nullable BitSet unneeded;
     private Kind kind = Kind.ROW;
     private boolean reversed;
+    private int expiredSecondsKept;
     private @Nullable List<byte[]> partitionKeys; // null if `key` is the prefix of the only one
     private int prefixOf; // the partition whose prefix is in `key`
     private List<PositionRange> positions = List.of();
@@ -60,6 +61,7 @@ public final class ReadCommand {
         columns = wantedColumns;
         unneeded = null;
         reversed = false;
+        expiredSecondsKept = 0;
         partitionKeys = null;
         prefixOf = 0;
         positions = List.of();
@@ -74,6 +76,15 @@ public final class ReadCommand {
     /// Says how many rows will do, most likely: another node sends no more at a time.
     public void expectRows(int count) {
         rowsMax = Math.clamp(count, 1, ROWS_MAX);
+    }
+
+    /// Has replicas send the cells that have expired within so many seconds, instead of tombstones. Needs feature level 7.
+    public void keepExpired(int seconds) {
+        expiredSecondsKept = seconds;
+    }
+
+    int expiredSecondsKept() {
+        return expiredSecondsKept;
     }
 
     /// Lets replicas omit the content of columns that the reader does not use.
@@ -257,6 +268,7 @@ public final class ReadCommand {
         copy.start(kind, table(), columns);
         copy.unneeded = unneeded;
         copy.reversed = reversed;
+        copy.expiredSecondsKept = expiredSecondsKept;
         copy.partitionKeys = partitionKeys;
         copy.prefixOf = prefixOf;
         copy.positions = positions;

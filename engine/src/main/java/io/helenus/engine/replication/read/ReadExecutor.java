@@ -56,6 +56,15 @@ public final class ReadExecutor implements AutoCloseable {
         return openOnReplicas(command, level);
     }
 
+    /// Reads this node's own copy, and may wait for the disk.
+    public RowAccess openLocally(ReadCommand command) {
+        return local.open(command, true);
+    }
+
+    public boolean isProfiling() {
+        return profile != null;
+    }
+
     /// As [#open], but as a replicated read, which replaces each replica that fails. Waits for other nodes.
     public RowAccess openOnReplicas(ReadCommand command, ConsistencyLevel level) {
         return new ReplicaReadMerger(calls, command, level, new BlockingWaiter())

@@ -89,7 +89,7 @@ public final class ReplicaReadMerger implements RowAccess {
     }
 
     /// Charges the responses to the calling thread's request, which may wait for memory. Call [#close] afterwards.
-    ReplicaReadMerger charged() {
+    public ReplicaReadMerger charged() {
         reads.startCharging();
         return this;
     }
@@ -164,6 +164,11 @@ public final class ReplicaReadMerger implements RowAccess {
             all.add(i);
         }
         early = new Requests(List.of(answered), List.of(all));
+    }
+
+    /// The size of the responses that have been read, which it may still refer to.
+    public long receivedBytes() {
+        return reads.receivedBytes();
     }
 
     /// Whether all that has been read came from one round, whose responses were compared and found equal.

@@ -39,6 +39,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
     private boolean isCharged;
     private long chargedBytes;
     private int rounds;
+    private long receivedBytes;
     private boolean haveAgreed;
     private int rowsMax;
     private int bytesMax = RESPONSE_BYTES_MIN;
@@ -55,7 +56,8 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         this.command = command;
         this.level = level;
         keyspace = command.table().replicas();
-        grace = new GracePeriod(calls.nowSeconds(), command.table().graceSeconds());
+        int kept = command.expiredSecondsKept();
+        grace = new GracePeriod(calls.nowSeconds() - kept, command.table().graceSeconds() - kept);
         long timeoutNanos = calls.timeouts().read().toNanos();
         long configured = command.table().retryNanos(timeoutNanos);
         // The latencies of point reads say nothing about a scan.
@@ -147,6 +149,10 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
                 && keyspace.spansDatacenters();
     }
 
+    long receivedBytes() {
+        return receivedBytes;
+    }
+
     /// See [ReplicaReadMerger#isUnanimous].
     boolean isUnanimous() {
         return rounds == 1 && haveAgreed;
@@ -159,6 +165,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         }
         ReadRound.Result result = round.result();
         rounds++;
+        receivedBytes += round.responseBytes();
         haveAgreed = result.answers().size() == 1;
         if (isCharged) {
             charge(2 * round.responseBytes()); // with the copy of the current row

@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.transaction;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.paxos.Ballot;
 import io.helenus.engine.replication.paxos.OpenBallot;
 import io.helenus.engine.replication.paxos.Register;
 import io.helenus.engine.replication.paxos.RegisterChange;
@@ -11,22 +12,20 @@ import io.helenus.engine.replication.transaction.Holder.CommitRecord;
 import io.helenus.engine.replication.transaction.Holder.Lease;
 import io.helenus.engine.replication.transaction.Holder.Lock;
 import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
-import io.helenus.engine.replication.write.MutationBatch;
+import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One attempt of a transaction, up to its commit point: locks all partitions but the home, and decides on the home. One
+/// One attempt to decide a plan, up to its commit point: locks all partitions but the home, and decides on the home. One
 /// thread.
 final class Attempt {
     /// How an attempt ends, unless it throws.
     sealed interface End {}
 
     /// @param record null if there are no locks, or nothing is written
-    /// @param writes one for each partition
-    record Committed(
-            TransactionResult result, @Nullable CommitRecord record, List<Holder.Write> writes)
-            implements End {}
+    /// @param writes one for each partition; empty if the outcome needed no proposal
+    record Committed(@Nullable CommitRecord record, List<Holder.Write> writes) implements End {}
 
     /// An earlier request with the same token has committed.
     record Repeated(Receipt receipt) implements End {}
@@ -37,7 +36,9 @@ final class Attempt {
     /// A commit that has been proposed and may be decided.
     ///
     /// @param base the home's register that it replaces
-    private record Pending(Register base, RegisterChange change, Committed outcome) {}
+    /// @param ballot in which it was first proposed
+    private record Pending(
+            Register base, Ballot ballot, RegisterChange change, Committed outcome) {}
 
     private final TransactionServices services;
     private final RegisterSession session;
@@ -49,18 +50,21 @@ final class Attempt {
     private final List<Member> others;
     private final AttemptChanges changes;
     private final Decisions decisions;
+    private final PromiseChain chain;
+    private boolean isBegun;
+    private boolean hasNextPromise;
+    private @Nullable RuntimeException failureOnLoop;
     private @Nullable Pending pending;
     private @Nullable End end;
 
     Attempt(
             TransactionServices services,
-            RegisterSession session,
             TransactionPlan plan,
             ConflictWait conflicts,
             AttemptId id,
             int leaseMillis) {
         this.services = services;
-        this.session = session;
+        session = plan.session();
         this.plan = plan;
         this.conflicts = conflicts;
         this.id = id;
@@ -69,8 +73,14 @@ final class Attempt {
         home = members.getLast();
         others = members.subList(0, members.size() - 1);
         members.forEach(member -> member.mayBeLocked = false);
-        changes = new AttemptChanges(services, session, newLock(home));
+        changes = new AttemptChanges(services, plan, newLock(home));
         decisions = new Decisions(services.hasShortcuts());
+        chain = new PromiseChain(services, plan);
+        if (plan.respondsEarly()) {
+            home.request.awaitOnlyLocalCommits();
+        } else if (plan.isPlain()) {
+            home.request.commitAt(plan.writeLevel());
+        }
     }
 
     Decisions decisions() {
@@ -110,27 +120,78 @@ final class Attempt {
                 .toList();
     }
 
-    End run() {
-        if (plan.respondsEarly()) {
-            home.request.awaitOnlyLocalCommits();
+    /// Whether the next attempt on the home need not wait for this one's commit.
+    boolean hasNextPromise() {
+        return hasNextPromise;
+    }
+
+    /// Takes the steps of a single partition's first try that are ready, on an event loop.
+    ///
+    /// @return whether [#run] has to follow now
+    /// @throws BlockNotCachedException if it has to follow on a thread that may block
+    boolean advance() {
+        try {
+            if (!isBegun) {
+                isBegun = true;
+                home.request.update(conflicts.priority(), home.command, null, this::decide);
+            }
+            if (!home.request.advance()) {
+                return false;
+            }
+        } catch (BlockNotCachedException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            failureOnLoop = e;
+            return true;
         }
-        OpenBallot prepared = lockOthers();
+        if (home.request.outcome() != Outcome.WRITTEN && !(end instanceof Committed)) {
+            throw BlockNotCachedException.INSTANCE;
+        }
+        return true;
+    }
+
+    End run() {
+        if (failureOnLoop != null) {
+            throw failureOnLoop;
+        }
+        OpenBallot prepared = null;
+        if (isBegun) {
+            awaitHome();
+        } else {
+            OpenBallot standing = chain.take();
+            prepared = others.isEmpty() ? standing : lockOthers();
+        }
         while (end == null) {
             conflicts.requireTime();
             home.request.update(conflicts.priority(), home.command, prepared, this::decide);
             prepared = null;
-            session.await(List.of(home.request));
-            if (end == null) {
-                requireNoFailure(home);
-            }
-            if (home.request.outcome() == Outcome.WRITTEN && pending != null) {
-                end = pending.outcome();
-                decisions.add(home.address, home.request);
-            } else if (end == null) {
-                conflicts.await(home, id, pending != null);
-            }
+            awaitHome();
         }
         return end;
+    }
+
+    private void awaitHome() {
+        session.await(List.of(home.request));
+        if (end == null) {
+            requireNoFailure(home);
+        }
+        if (home.request.outcome() == Outcome.WRITTEN && pending != null) {
+            end = pending.outcome();
+            hasNextPromise = chain.decided(pending.outcome().writes().getLast().mutation());
+            decisions.add(home.address, home.request);
+        } else if (end == null) {
+            conflicts.await(home, id, pending != null);
+        } else if (end instanceof Committed && isQuiet()) {
+            home.request.withdraw();
+        }
+    }
+
+    /// Whether the home's last prepare has shown that no earlier proposal can still be decided.
+    private boolean isQuiet() {
+        return session.isUnified()
+                && others.isEmpty()
+                && !home.request.isResumed()
+                && home.request.hasEnded(home.request.promisedBefore());
     }
 
     /// Tries all partitions at once. To wait for one, it gives up those after it, which excludes deadlock. It then goes on
@@ -232,20 +293,24 @@ final class Attempt {
         if (end != null) { // found in the value that came with the early promise
             return null;
         }
-        PartitionState state = PartitionState.of(register);
+        PartitionState state = home.state();
         Pending earlier = pending;
         if (earlier != null) {
-            if (register.version() == earlier.base().version()) {
+            // An LWT below feature level 7 commits without changing the register.
+            if (register.version() == earlier.base().version()
+                    && !home.request.lastCommitted().isAfter(earlier.ballot())) {
                 return earlier.change();
             }
-            if (state.hasCommitted(id)) {
+            if (state.hasCommitted(id)
+                    || state.history().hasCommitted(services.run(), id.nonce())) {
                 end = earlier.outcome();
                 return null;
             }
-            if (!state.remembersAllSince(PartitionState.of(earlier.base()))) {
+            if (!wouldShow(state, earlier)) {
                 throw services.timeout(0);
             }
             pending = null; // another value has replaced the base, so the proposal is void
+            plan.statements().forEach(SerialStatement::discardEvaluation);
         }
         if (state.fence() >= id.number()) {
             end = new Fenced(state.fence());
@@ -256,28 +321,40 @@ final class Attempt {
         }
         plan.requireCurrentTables();
         home.rows = home.request.rows();
-        Pending proposed = evaluate(register, state);
-        pending = proposed;
-        return proposed.change();
+        pending = evaluate(register, state);
+        return pending == null ? null : pending.change();
     }
 
-    private Pending evaluate(Register base, PartitionState state) {
-        Transaction.Evaluation evaluation;
-        long timestamp;
-        try (TransactionSnapshot snapshot =
-                new TransactionSnapshot(services, session, plan.members())) {
-            evaluation = plan.transaction().evaluate(snapshot);
-            timestamp = snapshot.highestTimestamp();
-            MutationBatch batch = evaluation.writes();
-            if (batch != null) {
-                changes.record(batch, snapshot, plan.transaction()::warn);
+    /// Whether a later state of the home would show that a proposal was decided.
+    private boolean wouldShow(PartitionState state, Pending earlier) {
+        boolean hasOneScope = !plan.isPlain() || !home.table.replicas().spansDatacenters();
+        return hasOneScope && state.remembersAllSince(PartitionState.of(earlier.base()))
+                || session.isUnified()
+                        && state.history()
+                                .inScope(plan.scope(), Long.MAX_VALUE)
+                                .remembers(id.number());
+    }
+
+    /// @return null if the attempt has ended without a proposal
+    private @Nullable Pending evaluate(Register base, PartitionState state) {
+        GroupEvaluation evaluation;
+        try (PartitionRows rows = new PartitionRows(services, plan)) {
+            boolean isChained = chain.begin(rows);
+            evaluation =
+                    new GroupEvaluation(services, plan, rows, changes, isChained || plan.isGroup());
+            evaluation.run();
+
+            if (!evaluation.hasEffects() && isQuiet() && rows.areOfOneRound()) {
+                end = new Committed(null, List.of());
+                return null;
             }
         }
         long now = services.wallMicros();
-        List<Holder.Write> writes = plan.writes(evaluation, now);
+        long timestamp = evaluation.timestamp();
+        List<Holder.Write> writes = evaluation.finish(id, now);
         Holder.Write own = writes.getLast();
         CommitRecord record =
-                others.isEmpty() || writes.stream().allMatch(Holder.Write::isEmpty)
+                others.isEmpty() || !evaluation.hasEffects()
                         ? null
                         : new CommitRecord(
                                 lease(home),
@@ -285,12 +362,13 @@ final class Attempt {
                                 now,
                                 writes.subList(0, others.size()),
                                 plan.homes());
-        PartitionState next = state.committed(id, timestamp, own.receipt()).heldBy(record);
-        RegisterChange change = next.toChange(own.mutation());
-        plan.requireSize(change.value().length + change.mutation().length);
-        return new Pending(
-                base,
-                change,
-                new Committed(new TransactionResult(evaluation.result(), false), record, writes));
+        PartitionState next = state.committed(id, timestamp, own);
+        RegisterChange change =
+                (plan.isPlain() ? next.asPlain() : next)
+                        .heldBy(record)
+                        .toChange(chain.propose(own.mutation(), evaluation.fitsBuffers()));
+        plan.requireSize(change.value().length + own.mutation().length);
+        conflicts.allowResolution();
+        return new Pending(base, home.request.ballot(), change, new Committed(record, writes));
     }
 }

@@ -8,30 +8,34 @@ import io.helenus.engine.replication.changefeed.horizon.ChangeHold;
 import io.helenus.engine.replication.changefeed.horizon.ChangeHolds;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.changefeed.horizon.StampedWrites;
+import io.helenus.engine.replication.paxos.LwtHolds;
 import io.helenus.engine.replication.paxos.Register;
 import io.helenus.engine.replication.paxos.RegisterSession;
 import io.helenus.engine.replication.transaction.Holder.Lock;
 import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.storage.changefeed.ChangeMark;
 import io.helenus.sstable.model.ByteWriter;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Puts the writes of an attempt into their tables' change feeds. All get one time, which is held until they are applied,
-/// by whichever node. The hold's subject is an encoded [PartitionState] with the attempt's lock. One thread.
+/// Puts the writes of an attempt into their tables' change feeds. Each statement gets one time, which is held until any node has
+/// applied it. The hold's subject is an encoded [PartitionState] with the attempt's lock, or for LWTs that of [LwtHolds]. One thread.
 final class AttemptChanges {
     private final TransactionServices services;
     private final RegisterSession session;
+    private final TransactionPlan plan;
     private final Lock lock;
     private final ChangeHolds holds = new ChangeHolds();
 
     /// @param lock names the attempt and its home
-    AttemptChanges(TransactionServices services, RegisterSession session, Lock lock) {
+    AttemptChanges(TransactionServices services, TransactionPlan plan, Lock lock) {
+        this.plan = plan;
         this.services = services;
-        this.session = session;
+        session = plan.session();
         this.lock = lock;
     }
 
@@ -44,43 +48,50 @@ final class AttemptChanges {
         };
     }
 
-    /// Marks and stamps the mutations in place. To be called while the home's promise and all locks are held, so that the
-    /// time is later than that of every earlier write to the partitions.
-    void record(MutationBatch writes, Snapshot snapshot, Consumer<String> warnings) {
+    /// Marks the mutations of a statement in place.
+    ///
+    /// @param index of the statement among those of the attempt that write
+    void mark(MutationBatch writes, Snapshot snapshot, int index, Consumer<String> warnings) {
         for (int i = 0; i < writes.count(); i++) {
             if (ChangeOrder.predatesFeed(writes.table(i))) {
                 throw services.timeout(0); // not applied; the retry is bound to the new schema
             }
         }
         if (!StampedWrites.needsStamp(writes)) { // an ordinary statement has marked its own
-            UUID id = new UUID(lock.attempt().number(), lock.attempt().nonce());
-            ChangeCapture.mark(writes, snapshot::open, services.calls().nowSeconds(), id, warnings);
+            UUID id = new UUID(lock.attempt().number(), lock.attempt().nonce() + index);
+            ChangeCapture.mark(writes, snapshot::open, snapshot.nowSeconds(), id, warnings);
         }
-        List<ChangeOrder.Partition> partitions = new ArrayList<>();
-        for (int i = 0; i < writes.count(); i++) {
-            ByteWriter mutation = writes.mutation(i);
-            if (StampedWrites.needsStamp(writes.table(i), mutation)) {
-                long token = ChangeMark.token(mutation.array(), 0, mutation.length());
-                partitions.add(new ChangeOrder.Partition(writes.table(i), token));
+    }
+
+    /// Stamps the mutations of each statement in place. To be called while the home's promise and all locks are held, so that the
+    /// times are later than that of every earlier write to the partitions.
+    void stamp(List<MutationBatch> statements) {
+        Set<ChangeOrder.Partition> partitions = new LinkedHashSet<>();
+        for (MutationBatch writes : statements) {
+            for (int i = 0; i < writes.count(); i++) {
+                ByteWriter mutation = writes.mutation(i);
+                if (StampedWrites.needsStamp(writes.table(i), mutation)) {
+                    long token = ChangeMark.token(mutation.array(), 0, mutation.length());
+                    partitions.add(new ChangeOrder.Partition(writes.table(i), token));
+                }
             }
         }
         if (!partitions.isEmpty()) {
-            hold(partitions).stamp(writes);
+            statements.forEach(hold(List.copyOf(partitions))::stamp);
         }
     }
 
     private ChangeHold hold(List<ChangeOrder.Partition> partitions) {
+        ConsistencyLevel level = plan.first().level;
+        ChangeHold.Kind kind = plan.isPlain() ? ChangeHold.Kind.LWT : ChangeHold.Kind.TRANSACTION;
+        byte[] subject =
+                plan.isPlain()
+                        ? LwtHolds.subject(lock.home().key(), level)
+                        : PartitionStateCodec.encode(
+                                PartitionState.of(Register.BLANK).heldBy(lock));
+        ChangeOrder order = services.paxos().changeOrder();
         CompletableFuture<ChangeHold> hold =
-                holds.add(
-                        services.paxos()
-                                .changeOrder()
-                                .hold(
-                                        partitions,
-                                        ConsistencyLevel.SERIAL,
-                                        ChangeHold.Kind.TRANSACTION,
-                                        PartitionStateCodec.encode(
-                                                PartitionState.of(Register.BLANK).heldBy(lock)),
-                                        services.calls().timeouts().conditional().toNanos()));
+                holds.add(order.hold(partitions, level, kind, subject, services.lwtTimeoutNanos()));
         Callbacks.whenComplete(hold, (_, _) -> session.waiter().wake());
         if (!session.await(hold::isDone, Long.MAX_VALUE)) {
             throw services.timeout(0);

@@ -2,7 +2,9 @@ package io.helenus.engine.replication.transaction;
 
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.paxos.RegisterChange;
 import io.helenus.engine.replication.paxos.RegisterRequest;
 import io.helenus.engine.replication.paxos.RegisterRequest.Outcome;
@@ -177,7 +179,7 @@ record Completion(TransactionServices services, RegisterSession session, Decisio
         if (!state.isHeldBy(copy.attempt()) || state.holder() instanceof CommitRecord) {
             return null;
         }
-        return state.committed(copy.attempt(), copy.timestamp(), write.receipt())
+        return state.committed(copy.attempt(), copy.timestamp(), write)
                 .heldBy(copy.writes().isEmpty() ? null : copy)
                 .toChange(write.mutation());
     }
@@ -202,10 +204,7 @@ record Completion(TransactionServices services, RegisterSession session, Decisio
                             request(write.address(), table),
                             state ->
                                     state.isHeldBy(attempt)
-                                            ? state.committed(
-                                                            attempt,
-                                                            record.timestamp(),
-                                                            write.receipt())
+                                            ? state.committed(attempt, record.timestamp(), write)
                                                     .toChange(mutation)
                                             : null,
                             Event.APPLIED));
@@ -253,6 +252,19 @@ record Completion(TransactionServices services, RegisterSession session, Decisio
         var _ = update(address, PartitionState::toChange);
     }
 
+    /// Commits a register's current value again, so that an earlier proposal is on a quorum or void.
+    void settle(ReplicatedTable table, byte[] partition, ConsistencyLevel level) {
+        PaxosKey key = new PaxosKey(table.id(), partition);
+        RegisterRequest request = new RegisterRequest(session, key, table.replicas(), table, level);
+        run(
+                List.of(
+                        new Step(
+                                new PartitionAddress(table.keyspace(), key),
+                                request,
+                                PartitionState::toChange,
+                                null)));
+    }
+
     /// Finishes any proposal in progress.
     ///
     /// @return null if the keyspace has been dropped
@@ -281,7 +293,8 @@ record Completion(TransactionServices services, RegisterSession session, Decisio
                         : services.environment().replicas().find(address.keyspace());
         return replicas == null
                 ? null
-                : new RegisterRequest(session, address.key(), replicas, table);
+                : new RegisterRequest(
+                        session, address.key(), replicas, table, ConsistencyLevel.SERIAL);
     }
 
     /// Takes the steps concurrently. A step that fails does not stop the others.

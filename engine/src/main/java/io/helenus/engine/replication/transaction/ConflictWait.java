@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.transaction;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.paxos.PaxosStatistics;
 import io.helenus.engine.replication.paxos.RegisterRequest;
 import io.helenus.engine.replication.paxos.RegisterSession;
 import io.helenus.engine.replication.paxos.RegisterWatchList;
@@ -22,14 +23,17 @@ final class ConflictWait {
 
     private final TransactionServices services;
     private final RegisterSession session;
+    private final TransactionPlan plan;
     private final long priority;
     private int conflicts;
     private boolean isResuming;
+    private boolean isExtended;
 
     /// @param priority see [RegisterRequest#peek]
-    ConflictWait(TransactionServices services, RegisterSession session, long priority) {
+    ConflictWait(TransactionServices services, TransactionPlan plan, long priority) {
+        this.plan = plan;
         this.services = services;
-        this.session = session;
+        session = plan.session();
         this.priority = priority;
     }
 
@@ -38,6 +42,14 @@ final class ConflictWait {
         boolean bypasses = isResuming;
         isResuming = false;
         return bypasses ? RegisterWatchList.bypassing(priority) : priority;
+    }
+
+    /// Extends the session once, so that the outcome of a proposal is resolved even after the statements' deadlines.
+    void allowResolution() {
+        if (!isExtended && (plan.isGroup() || plan.first().mayOutlastDeadline)) {
+            isExtended = true;
+            session.extend(services.lwtTimeoutNanos());
+        }
     }
 
     /// @throws CqlException if the transaction's deadline has passed
@@ -51,7 +63,11 @@ final class ConflictWait {
     ///     the partition, it resumes ahead of older transactions, because these may be waiting for that proposal
     void await(Member member, AttemptId attempt, boolean hasProposed) {
         conflicts++;
-        services.statistics().add(Event.CONFLICT);
+        if (plan.isPlain()) {
+            services.paxos().statistics().add(PaxosStatistics.Event.CONTENTION);
+        } else {
+            services.statistics().add(Event.CONFLICT);
+        }
         RegisterRequest request = member.request;
         long version = request.register().version();
         long changedNanos = services.nanoTime();
@@ -59,6 +75,8 @@ final class ConflictWait {
         long heldNanos = changedNanos;
         while (true) {
             requireTime();
+            services.hot().contended(member.key());
+            services.hot().contended(plan.home().key());
             request.peek(priority);
             session.await(List.of(request));
             CqlException failure = request.failure();

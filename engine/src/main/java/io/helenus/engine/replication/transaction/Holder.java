@@ -76,10 +76,15 @@ public sealed interface Holder {
     ///
     /// @param mutation empty if it only reads the partition
     /// @param receipt null unless the partition stands for a request token
+    /// @param history replaces the partition's; null to keep that
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Write(PartitionAddress address, byte[] mutation, @Nullable Receipt receipt) {
+    record Write(
+            PartitionAddress address,
+            byte[] mutation,
+            @Nullable Receipt receipt,
+            @Nullable PartitionHistory history) {
         boolean isEmpty() {
-            return mutation.length == 0 && receipt == null;
+            return mutation.length == 0 && receipt == null && history == null;
         }
     }
 }

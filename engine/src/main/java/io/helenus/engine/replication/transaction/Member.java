@@ -1,7 +1,9 @@
 package io.helenus.engine.replication.transaction;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.paxos.PaxosKey;
+import io.helenus.engine.replication.paxos.Register;
 import io.helenus.engine.replication.paxos.RegisterRequest;
 import io.helenus.engine.replication.paxos.RegisterSession;
 import io.helenus.engine.replication.read.ReadCommand;
@@ -17,7 +19,10 @@ final class Member {
     final PartitionAddress address;
     final @Nullable ReadCommand command;
     final RegisterRequest request;
-    final boolean hasMixedReads;
+    final ReplicatedTable table;
+
+    /// What the statements name here. With several, the command reads the union of their rows.
+    final List<Participant> participants;
 
     /// The rows of the command as of the last operation; null if they have not been read.
     @Nullable RowAccess rows;
@@ -25,12 +30,23 @@ final class Member {
     /// Whether this attempt has proposed a lock that it has not released.
     boolean mayBeLocked;
 
-    Member(Participant participant, RegisterSession session) {
-        ReplicatedTable table = participant.table();
-        address = new PartitionAddress(table.keyspace(), keyOf(participant));
-        command = participant.rows();
-        hasMixedReads = table.hasMixedReads();
-        request = new RegisterRequest(session, address.key(), table.replicas(), table);
+    private Register decoded = Register.BLANK;
+    private PartitionState state = PartitionState.of(Register.BLANK);
+
+    Member(
+            List<Participant> participants,
+            boolean isOfGroup,
+            RegisterSession session,
+            ConsistencyLevel level) {
+        this.participants = participants;
+        Participant first = participants.getFirst();
+        table = first.table();
+        address = new PartitionAddress(table.keyspace(), keyOf(first));
+        command = (isOfGroup ? Participant.union(participants) : first).rows();
+        if (command != null) {
+            PartitionRows.keepExpired(command, session);
+        }
+        request = new RegisterRequest(session, address.key(), table.replicas(), table, level);
     }
 
     static PaxosKey keyOf(Participant participant) {
@@ -47,6 +63,10 @@ final class Member {
 
     /// As the last operation found it.
     PartitionState state() {
-        return PartitionState.of(request.register());
+        if (!decoded.equals(request.register())) {
+            decoded = request.register();
+            state = PartitionState.of(decoded);
+        }
+        return state;
     }
 }

@@ -1,12 +1,13 @@
 package io.helenus.engine.replication.transaction;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.paxos.Ballot;
 import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.paxos.RegisterRequest.Outcome;
 import io.helenus.engine.replication.paxos.RegisterSession;
-import io.helenus.engine.replication.read.ReplicaReadMerger;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Executes a read-only transaction without locks or writes: it reads the registers and rows, evaluates, and reads the
@@ -15,55 +16,92 @@ import org.jspecify.annotations.Nullable;
 final class OptimisticRead {
     private static final int TRIES_MAX = 3;
 
+    /// Such a read has a third of the time.
+    private static final int PLAIN_TRIES_MAX = 2;
+
     /// About the time that a writer needs to finish.
     private static final long BACK_OFF_NANOS = 2_000_000;
 
     private final TransactionServices services;
     private final RegisterSession session;
-    private final SortedMap<PaxosKey, Member> byKey;
+    private final TransactionPlan plan;
     private final List<Member> members;
 
-    OptimisticRead(
-            TransactionServices services,
-            RegisterSession session,
-            SortedMap<PaxosKey, Member> members) {
+    /// For each partition, the latest promise when it was first read. A write whose client had an error by then has no later ballot.
+    private final Map<PaxosKey, Ballot> promised = new TreeMap<>();
+
+    private boolean needsBallot;
+
+    OptimisticRead(TransactionServices services, TransactionPlan plan) {
         this.services = services;
-        this.session = session;
-        byKey = members;
-        this.members = List.copyOf(members.values());
+        this.plan = plan;
+        session = plan.session();
+        members = List.copyOf(plan.members().values());
     }
 
-    /// @return null if writers were in the way
-    byte @Nullable [] run(Transaction transaction) {
-        for (int tries = 0; tries < TRIES_MAX; tries++) {
+    /// @return null if writers were in the way, or the result holds only if the registers change
+    byte @Nullable [] run() {
+        SerialStatement statement = plan.first();
+        int triesMax = triesMax();
+        for (int tries = 0; tries < triesMax && !needsBallot; tries++) {
             if (tries > 0) {
                 session.backOff(BACK_OFF_NANOS);
             }
             List<Long> before = readCommitCounts(true);
-            if (before == null) {
+            if (before == null || !areEarlierWritesSettled()) {
                 continue;
             }
+            Map<PaxosKey, PartitionHistory> histories = new TreeMap<>();
+            members.forEach(member -> histories.put(member.key(), member.state().history()));
+            long beganNanos = services.nanoTime();
             byte[] result;
-            try (TransactionSnapshot snapshot = new TransactionSnapshot(services, session, byKey)) {
-                result = transaction.evaluate(snapshot).result();
-                if (isAtomic(snapshot)) {
+            try (PartitionRows rows = new PartitionRows(services, plan)) {
+                TransactionSnapshot snapshot =
+                        new TransactionSnapshot(
+                                plan, statement, rows, histories, services.wallMicros(), 0);
+                result = statement.transaction.evaluate(snapshot).result();
+                needsBallot = snapshot.hasFoundExpired();
+                // The package explains why equal responses for one partition need no second round.
+                if (!needsBallot && services.hasShortcuts() && rows.areOfOneRound()) {
                     return result;
                 }
             }
-            if (before.equals(readCommitCounts(false))) {
+            if (statement
+                    .mayOutlastDeadline) { // each round of a long read has a timeout of its own
+                long nanos = services.nanoTime() - beganNanos;
+                session.extend(nanos);
+                statement.deadlineNanos += nanos;
+            }
+            if (!needsBallot && before.equals(readCommitCounts(false))) {
                 return result;
             }
         }
         return null;
     }
 
-    /// The package explains why equal responses for one partition need no second round.
-    private boolean isAtomic(TransactionSnapshot snapshot) {
-        return members.size() == 1
-                && services.hasShortcuts()
-                && !snapshot.hasReadSeparately()
-                && members.getFirst().rows instanceof ReplicaReadMerger rows
-                && rows.isUnanimous();
+    private int triesMax() {
+        if (members.isEmpty() || services.hot().isHot(plan.first().home())) {
+            return 1;
+        }
+        return plan.isPlain() ? PLAIN_TRIES_MAX : TRIES_MAX;
+    }
+
+    /// A read at a serial level returns only when no write with an unknown outcome can be decided any more.
+    private boolean areEarlierWritesSettled() {
+        if (!plan.first().transaction.consistency().isSerial()) {
+            return true;
+        }
+        boolean areSettled = true;
+        for (Member member : members) {
+            Ballot earlier = promised.putIfAbsent(member.key(), member.request.promisedBefore());
+            Ballot open = earlier == null ? member.request.promisedBefore() : earlier;
+            if (!member.request.hasEnded(open)
+                    && !services.standing().isUnused(member.key(), open)) {
+                areSettled = false;
+                needsBallot |= earlier != null;
+            }
+        }
+        return areSettled;
     }
 
     /// @return null if a partition is locked or being written

@@ -1,18 +1,14 @@
 package io.helenus.engine.replication.transaction;
 
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.read.ReadCommand;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
-/// An ordinary read by partition key as a read-only transaction.
-///
-/// @param command must not be changed or reused
-/// @param reader builds the response, anew each time it is called
-public record PartitionRead(ReadCommand command, Consumer<Snapshot> reader) implements Transaction {
-    /// Scans and vector searches are not isolated, and with `mixed_reads` only serial reads are.
+/// A serial read of no rows, which only settles the earlier writes of a partition. Also tells which reads are transactions.
+public record PartitionRead(Participant partition, ConsistencyLevel level) implements Transaction {
+    /// For a transactional table. Scans and vector searches are not isolated, and with `mixed_reads` only serial reads are.
     public static boolean isNeededFor(ReadCommand command, ConsistencyLevel level) {
         ReplicatedTable table = command.table();
         return table.isTransactional()
@@ -20,16 +16,18 @@ public record PartitionRead(ReadCommand command, Consumer<Snapshot> reader) impl
                 && command.isByKey();
     }
 
+    /// For any other table, from feature level 7. Recovery could not find locks that only one data centre has.
+    public static boolean isPossibleFor(ReadCommand command, ConsistencyLevel level) {
+        KeyspaceReplicas replicas = command.table().replicas();
+        return level.isSerial()
+                && command.isByKey()
+                && !replicas.areHereOnly()
+                && (command.partitions() == 1 || !level.isLocal() || !replicas.spansDatacenters());
+    }
+
     @Override
     public List<Participant> participants() {
-        int count = command.partitions();
-        List<Participant> participants = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            participants.add(
-                    new Participant(
-                            command.table(), command.partitionOf(i), count == 1 ? command : null));
-        }
-        return participants;
+        return List.of(partition);
     }
 
     @Override
@@ -38,8 +36,17 @@ public record PartitionRead(ReadCommand command, Consumer<Snapshot> reader) impl
     }
 
     @Override
+    public ConsistencyLevel consistency() {
+        return level;
+    }
+
+    @Override
+    public ConsistencyLevel serialConsistency() {
+        return level;
+    }
+
+    @Override
     public Evaluation evaluate(Snapshot snapshot) {
-        reader.accept(snapshot);
         return new Evaluation(new byte[0], null);
     }
 }

@@ -4,6 +4,7 @@ import io.helenus.engine.replication.paxos.Register;
 import io.helenus.engine.replication.paxos.RegisterChange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The value of a partition's Paxos register, with its transitions. Immutable.
@@ -12,17 +13,21 @@ import org.jspecify.annotations.Nullable;
 /// @param fence no attempt with a number up to this may commit with this partition as its home
 /// @param commits how many transactions have committed here
 /// @param recent the nonces of the last of them, the latest first
+/// @param isPlain whether the last commit was of a table without a `transactional_mode`, and so concerns no transaction
 public record PartitionState(
         long timestamp,
         long fence,
         long commits,
         List<Long> recent,
         @Nullable Holder holder,
-        @Nullable Receipt receipt) {
+        @Nullable Receipt receipt,
+        PartitionHistory history,
+        boolean isPlain) {
     static final int RECENT_MAX = 8;
     static final byte[] NO_MUTATION = {};
 
-    private static final PartitionState BLANK = new PartitionState(0, 0, 0, List.of(), null, null);
+    private static final PartitionState BLANK =
+            new PartitionState(0, 0, 0, List.of(), null, null, PartitionHistory.NONE, false);
 
     public static PartitionState of(Register register) {
         return register.version() == 0 ? BLANK : PartitionStateCodec.decode(register.value());
@@ -54,18 +59,23 @@ public record PartitionState(
 
     /// @param next null to release the partition
     PartitionState heldBy(@Nullable Holder next) {
-        return new PartitionState(timestamp, fence, commits, recent, next, receipt);
+        return new PartitionState(
+                timestamp, fence, commits, recent, next, receipt, history, isPlain && next == null);
     }
 
     PartitionState fencing(AttemptId attempt) {
         long raised = Math.max(fence, attempt.number());
-        return new PartitionState(timestamp, raised, commits, recent, holder, receipt);
+        return new PartitionState(
+                timestamp, raised, commits, recent, holder, receipt, history, isPlain);
     }
 
     /// The state after a transaction's write, without a holder.
-    ///
-    /// @param written null to keep the receipt
-    PartitionState committed(AttemptId attempt, long writeTimestamp, @Nullable Receipt written) {
+    PartitionState committed(AttemptId attempt, long writeTimestamp, Holder.Write write) {
+        assert holder == null || isHeldBy(attempt)
+                : "A commit replaces the holder of " + write.address();
+        PartitionHistory next = Objects.requireNonNullElse(write.history(), history);
+        assert next.expiredSeconds() >= history.expiredSeconds()
+                : "Expiry goes back in " + write.address();
         List<Long> latest = new ArrayList<>(RECENT_MAX);
         latest.add(attempt.nonce());
         latest.addAll(recent.subList(0, Math.min(recent.size(), RECENT_MAX - 1)));
@@ -75,18 +85,25 @@ public record PartitionState(
                 commits + 1,
                 latest,
                 null,
-                written == null ? receipt : written);
+                write.receipt() == null ? receipt : write.receipt(),
+                next,
+                false);
+    }
+
+    PartitionState asPlain() {
+        return new PartitionState(
+                timestamp, fence, commits, recent, holder, receipt, history, true);
     }
 
     RegisterChange toChange() {
         return new RegisterChange(
-                PartitionStateCodec.encode(this), holder != null, false, NO_MUTATION);
+                PartitionStateCodec.encode(this), holder != null, false, isPlain, NO_MUTATION);
     }
 
     /// Scans and the commit log archive see only what is committed, so a mutation or a commit record is synced.
     RegisterChange toChange(byte[] mutation) {
         boolean isSynced = mutation.length > 0 || holder instanceof Holder.CommitRecord;
         return new RegisterChange(
-                PartitionStateCodec.encode(this), holder != null, isSynced, mutation);
+                PartitionStateCodec.encode(this), holder != null, isSynced, isPlain, mutation);
     }
 }

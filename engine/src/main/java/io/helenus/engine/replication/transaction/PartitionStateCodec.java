@@ -1,7 +1,5 @@
 package io.helenus.engine.replication.transaction;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.transaction.Holder.CommitRecord;
@@ -22,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionStateCodec {
     private static final int VERSION = 1;
     private static final int VERSION_WITH_HOMES = 2;
+    private static final int VERSION_WITH_HISTORY = 3;
     private static final int NO_RECEIPT = 0;
     private static final int RECEIPT = 1;
     private static final int SAME_RECEIPT = 2;
@@ -33,8 +32,19 @@ public final class PartitionStateCodec {
 
     static byte[] encode(PartitionState state) {
         List<TableHome> homes = state.holder() == null ? List.of() : state.holder().homes();
-        ByteWriter out =
-                new ByteWriter(256).writeByte(homes.isEmpty() ? VERSION : VERSION_WITH_HOMES);
+        // The oldest version that has all fields, which nodes below feature level 7 can read.
+        boolean hasHistory =
+                !state.history().equals(PartitionHistory.NONE)
+                        || state.holder() instanceof CommitRecord held
+                                && held.writes().stream()
+                                        .anyMatch(write -> write.history() != null);
+        ByteWriter out = new ByteWriter(256);
+        if (hasHistory) {
+            state.history()
+                    .write(out.writeByte(VERSION_WITH_HISTORY).writeByte(state.isPlain() ? 1 : 0));
+        } else {
+            out.writeByte(homes.isEmpty() ? VERSION : VERSION_WITH_HOMES);
+        }
         out.writeLong(state.timestamp()).writeLong(state.fence()).writeLong(state.commits());
         out.writeByte(state.recent().size());
         state.recent().forEach(out::writeLong);
@@ -48,10 +58,10 @@ public final class PartitionStateCodec {
             case CommitRecord record -> {
                 write(out.writeByte(RECORD), record.lease());
                 out.writeLong(record.timestamp()).writeLong(record.committedMicros());
-                write(out, record.writes());
+                write(out, record.writes(), hasHistory);
             }
         }
-        if (!homes.isEmpty()) {
+        if (hasHistory || !homes.isEmpty()) {
             out.writeInt(homes.size());
             for (TableHome home : homes) {
                 write(out, home.address());
@@ -62,45 +72,51 @@ public final class PartitionStateCodec {
     }
 
     /// The receipts of a record are all the same, and only a record with table homes has several.
-    private static void write(ByteWriter out, List<Write> writes) {
+    private static void write(ByteWriter out, List<Write> writes, boolean hasHistory) {
         out.writeInt(writes.size());
         boolean hasReceipt = false;
         for (Write write : writes) {
             write(out, write.address());
-            write(out, write.mutation());
+            Binary.writeBytes(out, write.mutation());
             if (hasReceipt && write.receipt() != null) {
                 out.writeByte(SAME_RECEIPT);
             } else {
                 write(out, write.receipt());
             }
             hasReceipt |= write.receipt() != null;
+            if (write.history() != null) {
+                write.history().write(out.writeByte(1));
+            } else if (hasHistory) {
+                out.writeByte(0);
+            }
         }
     }
 
     private static void write(ByteWriter out, Lease lease) {
         out.writeLong(lease.attempt().number()).writeLong(lease.attempt().nonce());
-        write(out, lease.keyspace().getBytes(UTF_8));
+        Binary.writeText(out, lease.keyspace());
         out.writeLong(lease.epoch()).writeInt(lease.millis());
     }
 
     private static void write(ByteWriter out, PartitionAddress address) {
-        write(out, address.keyspace().getBytes(UTF_8));
+        Binary.writeText(out, address.keyspace());
         UUID table = address.key().table();
         Binary.writeUuid(out, table);
-        write(out, address.key().partition());
+        Binary.writeBytes(out, address.key().partition());
     }
 
     private static void write(ByteWriter out, @Nullable Receipt receipt) {
         out.writeByte(receipt == null ? NO_RECEIPT : RECEIPT);
         if (receipt != null) {
-            write(out, receipt.fingerprint());
-            write(out, receipt.result());
+            Binary.writeBytes(out, receipt.fingerprint());
+            Binary.writeBytes(out, receipt.result());
             out.writeLong(receipt.expiryMicros());
         }
     }
 
-    private static void write(ByteWriter out, byte[] bytes) {
-        out.writeInt(bytes.length).writeBytes(bytes);
+    /// See [PartitionState#isPlain].
+    public static boolean isPlain(byte[] bytes) {
+        return bytes.length > 1 && bytes[0] == VERSION_WITH_HISTORY && bytes[1] == 1;
     }
 
     static boolean isDecodable(byte[] bytes) {
@@ -117,11 +133,16 @@ public final class PartitionStateCodec {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         try {
             int version = Byte.toUnsignedInt(in.get());
-            if (version != VERSION && version != VERSION_WITH_HOMES) {
+            if (version < VERSION || version > VERSION_WITH_HISTORY) {
                 throw new ReplicaFormatException(
                         "Transaction state has format version %s, but this release reads only up to %s"
-                                .formatted(version, VERSION_WITH_HOMES));
+                                .formatted(version, VERSION_WITH_HISTORY));
             }
+            boolean isPlain = version == VERSION_WITH_HISTORY && in.get() == 1;
+            PartitionHistory history =
+                    version == VERSION_WITH_HISTORY
+                            ? PartitionHistory.read(in)
+                            : PartitionHistory.NONE;
             long timestamp = in.getLong();
             long fence = in.getLong();
             long commits = in.getLong();
@@ -131,7 +152,14 @@ public final class PartitionStateCodec {
             }
             Receipt receipt = receipt(in, null);
             return new PartitionState(
-                    timestamp, fence, commits, recent, holder(in, version), receipt);
+                    timestamp,
+                    fence,
+                    commits,
+                    recent,
+                    holder(in, version),
+                    receipt,
+                    history,
+                    isPlain);
         } catch (BufferUnderflowException _) {
             throw malformed(in);
         }
@@ -143,16 +171,27 @@ public final class PartitionStateCodec {
             case LOCK -> new Lock(lease(in), address(in), homes(in, version));
             case RECORD ->
                     new CommitRecord(
-                            lease(in), in.getLong(), in.getLong(), writes(in), homes(in, version));
+                            lease(in),
+                            in.getLong(),
+                            in.getLong(),
+                            writes(in, version),
+                            homes(in, version));
             default -> throw malformed(in);
         };
     }
 
-    private static List<Write> writes(ByteBuffer in) {
+    private static List<Write> writes(ByteBuffer in, int version) {
         List<Write> writes = new ArrayList<>();
         Receipt earlier = null;
         for (int count = in.getInt(); count > 0; count--) {
-            Write write = new Write(address(in), bytes(in), receipt(in, earlier));
+            Write write =
+                    new Write(
+                            address(in),
+                            Binary.readBytes(in),
+                            receipt(in, earlier),
+                            version == VERSION_WITH_HISTORY && in.get() != 0
+                                    ? PartitionHistory.read(in)
+                                    : null);
             earlier = earlier == null ? write.receipt() : earlier;
             writes.add(write);
         }
@@ -172,13 +211,13 @@ public final class PartitionStateCodec {
 
     private static Lease lease(ByteBuffer in) {
         AttemptId attempt = new AttemptId(in.getLong(), in.getLong());
-        return new Lease(attempt, new String(bytes(in), UTF_8), in.getLong(), in.getInt());
+        return new Lease(attempt, Binary.readText(in), in.getLong(), in.getInt());
     }
 
     private static PartitionAddress address(ByteBuffer in) {
-        String keyspace = new String(bytes(in), UTF_8);
+        String keyspace = Binary.readText(in);
         UUID table = Binary.readUuid(in);
-        byte[] partition = bytes(in);
+        byte[] partition = Binary.readBytes(in);
         if (partition.length < RowKeys.PARTITION_KEY_OFFSET) {
             throw malformed(in);
         }
@@ -192,19 +231,9 @@ public final class PartitionStateCodec {
         }
         return switch (kind) {
             case NO_RECEIPT -> null;
-            case RECEIPT -> new Receipt(bytes(in), bytes(in), in.getLong());
+            case RECEIPT -> new Receipt(Binary.readBytes(in), Binary.readBytes(in), in.getLong());
             default -> throw malformed(in);
         };
-    }
-
-    private static byte[] bytes(ByteBuffer in) {
-        int length = in.getInt();
-        if (length < 0 || length > in.remaining()) {
-            throw malformed(in);
-        }
-        byte[] bytes = new byte[length];
-        in.get(bytes);
-        return bytes;
     }
 
     private static ReplicaFormatException malformed(ByteBuffer in) {

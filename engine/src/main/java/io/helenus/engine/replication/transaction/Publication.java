@@ -21,24 +21,53 @@ record Publication(TransactionServices services, RegisterSession session) {
         return write(writes, _ -> true, ConsistencyLevel.QUORUM, true) == null;
     }
 
-    /// Meets a client's consistency level in the tables with `mixed_reads`.
+    /// Meets a client's consistency level in the tables whose reads need not be transactions.
     ///
     /// @param areOnQuorums whether the commits have reached quorums, which meets most levels in one data centre
-    /// @throws CqlException of write type `SIMPLE`, which tells the client that the transaction has committed
-    void toMixedTables(List<Holder.Write> writes, ConsistencyLevel level, boolean areOnQuorums) {
+    /// @return see [#afterCommit]; null if it is met
+    @Nullable CqlException atClientLevel(
+            List<Holder.Write> writes, ConsistencyLevel level, boolean areOnQuorums) {
         Predicate<ReplicatedTable> isWanted =
                 table ->
-                        table.hasMixedReads()
+                        (table.hasMixedReads() || !table.isTransactional())
                                 && !(areOnQuorums && isMetByQuorum(table.replicas(), level));
-        switch (write(writes, isWanted, level, false)) {
-            case null -> {}
-            case CqlException.Request e -> throw e.ofWriteType(WriteType.SIMPLE.name());
+        CqlException failure = write(writes, isWanted, level, false);
+        return failure == null ? null : afterCommit(services, failure, level);
+    }
+
+    /// The error for writes that are decided but have not met a level. Its write type `SIMPLE` tells the client so.
+    static CqlException afterCommit(
+            TransactionServices services, CqlException failure, ConsistencyLevel level) {
+        return switch (failure) {
+            case CqlException.Request e -> e.ofWriteType(WriteType.SIMPLE.name());
             case CqlException.Unavailable e ->
-                    throw services.calls()
+                    services.calls()
                             .failures()
                             .writeTimeout(level, WriteType.SIMPLE, e.alive(), e.required());
-            case CqlException e -> throw services.unknown(e);
+            default -> services.unknown(failure);
+        };
+    }
+
+    /// The error for a statement whose writes are only known to be on a quorum of its Paxos level; null if that meets its level.
+    static @Nullable CqlException unconfirmedLevel(
+            TransactionServices services, SerialStatement statement) {
+        ConsistencyLevel level = statement.writeLevel;
+        if (level == null
+                || level == ConsistencyLevel.ANY
+                || level == ConsistencyLevel.ONE
+                || (statement.level.isLocal()
+                        ? level.isLocal()
+                        : level == ConsistencyLevel.QUORUM)) {
+            return null;
         }
+        for (ReplicatedTable table : statement.tables.values()) {
+            if (!isMetByQuorum(table.replicas(), level)) {
+                return services.calls()
+                        .failures()
+                        .writeTimeout(level, WriteType.SIMPLE, 0, table.replicas().required(level));
+            }
+        }
+        return null;
     }
 
     private @Nullable CqlException write(

@@ -100,6 +100,11 @@ final class RecoverySweep {
         return isUseNoted || hadTransactionalTable;
     }
 
+    /// Whether the watch list may lack registers from before the restart.
+    boolean mayMissRegisters() {
+        return scannedPlacement < 0;
+    }
+
     void start() {
         TableStore paxos = services.storage().table(PaxosStateRow.table());
         if (paxos == null) {
@@ -178,7 +183,9 @@ final class RecoverySweep {
     private void sweep(TableStore paxos) {
         boolean logsRecords = services.nanoTime() - loggedNanos > LOG_AGAIN_NANOS;
         loggedNanos = logsRecords ? services.nanoTime() : loggedNanos;
-        noteUse();
+        if (!isUseNoted && !watchList.idle(0).isEmpty()) { // LWTs leave only claims
+            noteUse();
+        }
         try (LocalRegisters registers = open(paxos)) {
             for (Idle register : watchList.idle(IDLE_NANOS)) {
                 try {

@@ -8,6 +8,13 @@ public interface Snapshot {
     /// Opens a read of participants. Its cursors may block. It must be closed before the next call of either method.
     RowAccess open(ReadCommand command);
 
+    /// The time that decides expiry, in seconds since 1970. It is taken when the evaluation begins, and is not before the expiry
+    /// of a cell that an earlier statement has found expired.
+    long nowSeconds();
+
+    /// False on an event loop, where an evaluation that needs more throws [io.helenus.sstable.model.BlockNotCachedException].
+    boolean mayWait();
+
     /// The write timestamp for all mutations. It is later than the coordinator's clock, than every earlier transaction
     /// on the participants, and than the cells and tombstones in their [Participant#rows].
     ///

@@ -5,7 +5,7 @@ import io.helenus.engine.replication.write.MutationBatch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A statement as [Transactions] executes it. All methods are called on the thread of that call.
+/// A statement as [Transactions] executes it. One thread at a time, and only until that call returns.
 public interface Transaction {
     /// The result of one evaluation.
     ///
@@ -20,9 +20,34 @@ public interface Transaction {
     /// Whether no evaluation writes. Such a transaction takes no locks unless it meets a writer.
     boolean isReadOnly();
 
-    /// The level at which it writes to tables with `mixed_reads`.
+    /// The client's level, which writes have to meet unless the `transactional_mode` is `full`.
     default ConsistencyLevel consistency() {
         return ConsistencyLevel.QUORUM;
+    }
+
+    /// The level of Paxos for a table without a `transactional_mode`.
+    default ConsistencyLevel serialConsistency() {
+        return ConsistencyLevel.SERIAL;
+    }
+
+    /// Statements of one schema epoch can be decided together. Negative for one that has to run on its own thread.
+    default long groupEpoch() {
+        return -1;
+    }
+
+    /// Whether it needs only the timestamps of stored rows.
+    default boolean isBlind() {
+        return false;
+    }
+
+    /// The statement for a [StatementDecoder] on another node; null if it has to run here.
+    default byte @Nullable [] encode() {
+        return null;
+    }
+
+    /// The result of every evaluation that writes; null if that depends on the rows.
+    default byte @Nullable [] resultIfApplied() {
+        return null;
     }
 
     default @Nullable RequestToken token() {

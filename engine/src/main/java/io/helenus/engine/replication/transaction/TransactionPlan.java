@@ -2,19 +2,19 @@ package io.helenus.engine.replication.transaction;
 
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.paxos.PaxosKey;
+import io.helenus.engine.replication.paxos.RegisterRequest;
 import io.helenus.engine.replication.paxos.RegisterSession;
-import io.helenus.engine.replication.transaction.Holder.Write;
 import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +24,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A transaction with its partitions in lock order, and the checks of its limits. One thread.
+/// The statements that one attempt decides, with their partitions in lock order and the checks of their limits. One thread.
 final class TransactionPlan {
+    /// Each member gets its share of the limit on responses, but no less than this.
+    private static final int RESPONSE_BYTES_MIN = 1 << 10;
+
     private final TransactionServices services;
-    private final Transaction transaction;
+    private final RegisterSession session;
+    private final List<SerialStatement> statements;
     private final SortedMap<PaxosKey, Member> members;
     private final List<TableHome> homes;
     private final boolean respondsEarly;
@@ -35,12 +39,14 @@ final class TransactionPlan {
 
     /// @throws CqlException if it has too many partitions, or too few replicas of one are up
     TransactionPlan(
-            TransactionServices services, RegisterSession session, Transaction transaction) {
+            TransactionServices services,
+            RegisterSession session,
+            List<SerialStatement> statements) {
         this.services = services;
-        this.transaction = transaction;
-        List<Participant> participants = transaction.participants();
-        Map<UUID, ReplicatedTable> tables = new TreeMap<>();
-        participants.forEach(each -> tables.put(each.table().id(), each.table()));
+        this.session = session;
+        this.statements = statements;
+        Transaction transaction = first().transaction;
+        Map<UUID, ReplicatedTable> tables = first().tables;
         boolean hasHomes =
                 tables.size() > 1
                         && services.environment().epochs().featureLevel() >= FeatureLevel.SIX;
@@ -50,7 +56,12 @@ final class TransactionPlan {
                         ? null
                         : new TokenCheck(given, tables.values(), hasHomes);
         members = token != null && hasHomes ? new TreeMap<>(tokensFirst(token)) : new TreeMap<>();
-        participants.forEach(participant -> add(participant, session));
+        Map<PaxosKey, List<Participant>> participants = new TreeMap<>();
+        for (SerialStatement statement : statements) {
+            statement.participants.forEach((key, each) ->
+                    participants.computeIfAbsent(key, _ -> new ArrayList<>()).add(each));
+        }
+        participants.values().forEach(this::add);
         if (members.size() > Transactions.PARTITIONS_MAX
                 && (!transaction.isReadOnly() || given != null)) {
             throw CqlException.invalid(
@@ -58,14 +69,19 @@ final class TransactionPlan {
                             .formatted(members.size(), Transactions.PARTITIONS_MAX));
         }
         if (token != null) {
-            token.participants().forEach(participant -> add(participant, session));
+            token.participants().forEach(participant -> add(List.of(participant)));
         }
         for (Member member : members.values()) {
             int _ = member.request.requireQuorum();
+            member.request.limitResponses(
+                    Math.max(
+                            RESPONSE_BYTES_MIN,
+                            RegisterRequest.RESPONSE_BYTES_MAX / members.size()));
         }
         homes = hasHomes ? homesOf(tables) : List.of();
         respondsEarly =
                 services.hasShortcuts()
+                        && !isPlain()
                         && tables.values().stream()
                                 .anyMatch(table -> table.replicas().spansDatacenters());
     }
@@ -114,16 +130,54 @@ final class TransactionPlan {
         }
     }
 
-    private void add(Participant participant, RegisterSession session) {
-        PaxosKey key = Member.keyOf(participant);
-        Member known = members.get(key);
-        if (known == null || known.command == null) {
-            members.put(key, new Member(participant, session));
-        }
+    private void add(List<Participant> participants) {
+        Member member = new Member(participants, isGroup(), session, first().level);
+        members.putIfAbsent(member.key(), member);
     }
 
-    Transaction transaction() {
-        return transaction;
+    RegisterSession session() {
+        return session;
+    }
+
+    /// In the order of their evaluation. All have the same tables and level of Paxos.
+    List<SerialStatement> statements() {
+        return statements;
+    }
+
+    SerialStatement first() {
+        return statements.getFirst();
+    }
+
+    boolean isGroup() {
+        return statements.size() > 1;
+    }
+
+    /// See [SerialStatement#isPlain].
+    boolean isPlain() {
+        return first().isPlain;
+    }
+
+    Member home() {
+        return Objects.requireNonNull(members.lastEntry()).getValue();
+    }
+
+    /// See [PartitionHistory#scope].
+    int scope() {
+        ReplicaSet replicas =
+                first().level.isLocal() && home().table.replicas().spansDatacenters()
+                        ? home().request.replicas()
+                        : null;
+        return replicas == null ? 0 : localDatacenter(replicas).hashCode() | 1;
+    }
+
+    /// Empty if this node's data centre has no replica.
+    static String localDatacenter(ReplicaSet replicas) {
+        for (int i = 0; i < replicas.writes(); i++) {
+            if (replicas.write(i).isInLocalDatacenter()) {
+                return replicas.write(i).datacenter();
+            }
+        }
+        return "";
     }
 
     /// The last one is the home.
@@ -131,17 +185,18 @@ final class TransactionPlan {
         return members;
     }
 
-    /// The level of writes to tables with `mixed_reads`.
+    /// See [SerialStatement#writeLevel].
     ConsistencyLevel writeLevel() {
-        return switch (transaction.consistency()) {
-            case SERIAL -> ConsistencyLevel.QUORUM;
-            case LOCAL_SERIAL -> ConsistencyLevel.LOCAL_QUORUM;
-            default -> transaction.consistency();
-        };
+        for (SerialStatement statement : statements) {
+            if (statement.writeLevel != null) {
+                return statement.writeLevel;
+            }
+        }
+        return ConsistencyLevel.QUORUM;
     }
 
     boolean needsLocks() {
-        return !members.isEmpty() && (token != null || !transaction.isReadOnly());
+        return !members.isEmpty() && (token != null || !first().transaction.isReadOnly());
     }
 
     boolean isToken(Member member) {
@@ -155,49 +210,46 @@ final class TransactionPlan {
         return token.replay(receipt);
     }
 
-    /// What an evaluation does to each member, in their order.
-    List<Write> writes(Transaction.Evaluation evaluation, long nowMicros) {
-        Map<PaxosKey, byte[]> mutations = mutations(evaluation.writes());
-        List<Write> writes = new ArrayList<>(members.size());
-        for (Member member : members.values()) {
-            writes.add(
-                    new Write(
-                            member.address,
-                            mutations.getOrDefault(member.key(), PartitionState.NO_MUTATION),
-                            token != null && token.isOf(member.key())
-                                    ? token.receipt(evaluation.result(), nowMicros)
-                                    : null));
-        }
-        return writes;
+    /// Null unless the member stands for the request token.
+    @Nullable Receipt receipt(Member member, byte[] result, long nowMicros) {
+        return token != null && token.isOf(member.key()) ? token.receipt(result, nowMicros) : null;
     }
 
-    private Map<PaxosKey, byte[]> mutations(@Nullable MutationBatch batch) {
-        Map<PaxosKey, byte[]> mutations = new HashMap<>(); // asked, never iterated
-        for (int i = 0; batch != null && i < batch.count(); i++) {
-            byte[] mutation = batch.mutation(i).toArray();
-            int at = MutationReader.partitionOffset(mutation, 0, mutation.length);
-            byte[] partition =
-                    Arrays.copyOfRange(mutation, at, at + RowKeys.partitionLength(mutation, at));
-            PaxosKey key = new PaxosKey(batch.table(i).id(), partition);
-            if (!members.containsKey(key)) {
+    /// The partitions of a statement's mutations.
+    ///
+    /// @throws CqlException if one is not a participant, or too few of its replicas are up for the client's level
+    static List<PaxosKey> keysOf(SerialStatement statement, MutationBatch batch) {
+        List<PaxosKey> keys = new ArrayList<>(batch.count());
+        for (int i = 0; i < batch.count(); i++) {
+            byte[] mutation = batch.mutation(i).array();
+            int at = MutationReader.partitionOffset(mutation, 0, batch.mutation(i).length());
+            ReplicatedTable table = batch.table(i);
+            PaxosKey key =
+                    new PaxosKey(
+                            table.id(),
+                            Arrays.copyOfRange(
+                                    mutation, at, at + RowKeys.partitionLength(mutation, at)));
+            if (!statement.participants.containsKey(key)) {
                 throw CqlException.invalid(
                         "A partition key in a transaction must have the same value each time it is evaluated");
             }
-            KeyspaceReplicas keyspace = batch.table(i).replicas();
-            if (batch.table(i).hasMixedReads() && !keyspace.areHereOnly()) {
-                int _ = keyspace.requireAliveForWrite(keyspace.of(key.token()), writeLevel());
+            KeyspaceReplicas keyspace = table.replicas();
+            if (statement.writeLevel != null
+                    && (statement.isPlain || table.hasMixedReads())
+                    && !keyspace.areHereOnly()) {
+                int _ =
+                        keyspace.requireAliveForWrite(
+                                keyspace.of(key.token()), statement.writeLevel);
             }
-            if (mutations.put(key, mutation) != null) {
-                throw new IllegalArgumentException("There are two mutations for " + key);
-            }
+            keys.add(key);
         }
-        return mutations;
+        return keys;
     }
 
     /// A promise carries the commit record twice, and a commit log record has to hold it.
     void requireSize(int bytes) {
         int limit = Math.min(Transactions.BYTES_MAX, services.calls().repairBytesMax());
-        if (bytes > limit) {
+        if (bytes > limit && !isPlain()) {
             throw CqlException.invalid(
                     "The transaction writes %s bytes, but at most %s are allowed"
                             .formatted(bytes, limit));

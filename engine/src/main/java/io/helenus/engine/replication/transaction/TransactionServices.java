@@ -5,10 +5,13 @@ import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.replication.forward.HotPartitions;
 import io.helenus.engine.replication.paxos.PaxosRequests;
 import io.helenus.engine.replication.paxos.RegisterSession;
 import io.helenus.engine.replication.paxos.RegisterSessions;
+import io.helenus.engine.replication.paxos.StandingPromises;
 import io.helenus.engine.replication.read.ReadExecutor;
+import io.helenus.engine.replication.replica.PartitionLocks;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.WriteType;
@@ -21,15 +24,23 @@ import org.jspecify.annotations.Nullable;
 /// The dependencies that all transactions of a node share. Any thread.
 ///
 /// @param idleReaders for reuse by the next transaction
+/// @param run random for each run of the node
+/// @param locks of the LWTs of a keyspace that has no other replica
 record TransactionServices(
         StorageEngine storage,
         CoordinatorEnvironment environment,
         PaxosRequests paxos,
         RegisterSessions sessions,
         TransactionStatistics statistics,
-        Queue<ReadExecutor> idleReaders) {
+        Queue<ReadExecutor> idleReaders,
+        long run,
+        HotPartitions hot,
+        StandingPromises standing,
+        PartitionLocks locks) {
     /// A transaction makes three Paxos decisions in a row before it responds.
     private static final int LWT_TIMEOUTS = 3;
+
+    private static final int GROUP_BYTES_MAX = 256 << 10;
 
     ReplicaClient calls() {
         return paxos.calls();
@@ -49,7 +60,17 @@ record TransactionServices(
     }
 
     long timeoutNanos() {
-        return LWT_TIMEOUTS * calls().timeouts().conditional().toNanos();
+        return LWT_TIMEOUTS * lwtTimeoutNanos();
+    }
+
+    long lwtTimeoutNanos() {
+        return calls().timeouts().conditional().toNanos();
+    }
+
+    /// Limits each of the parts that a proposal can have beside its first statement: the other statements' writes, the writes of its
+    /// predecessors, and the history.
+    int groupBytesMax() {
+        return Math.min(GROUP_BYTES_MAX, calls().repairBytesMax() / 4);
     }
 
     /// For the calling thread.

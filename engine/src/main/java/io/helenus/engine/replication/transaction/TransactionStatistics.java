@@ -31,7 +31,13 @@ public final class TransactionStatistics {
         /// Recovery aborted an attempt.
         ABORTED,
         /// Recovery found a register on this replica that it cannot decode.
-        UNDECODABLE
+        UNDECODABLE,
+        /// A statement was decided in one proposal with others.
+        GROUPED,
+        /// A statement was sent to the preferred replica.
+        FORWARDED,
+        /// A proposal was decided in a standing promise, without a prepare.
+        PREPARE_SKIPPED
     }
 
     private final AtomicLongArray counts = new AtomicLongArray(Event.values().length);

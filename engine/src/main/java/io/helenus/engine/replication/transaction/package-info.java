@@ -1,28 +1,34 @@
-/// Strictly serializable transactions over the partitions of tables with a `transactional_mode`. The protocol is
+/// One protocol for strictly serializable transactions, lightweight transactions (LWTs) and serial reads. It is
 /// two-phase locking with a two-phase commit, in which every step is a Paxos decision on one partition's register
 /// ([io.helenus.engine.replication.paxos]). Safety does not depend on clocks, and no node has a special role.
 ///
 /// The query layer calls [io.helenus.engine.replication.transaction.Transactions#execute] for `BEGIN TRANSACTION`, and for every
-/// ordinary write and read by partition key of such a table. Each step uses a quorum of all replicas of its partition,
-/// whatever the consistency level. With `mixed_reads`, only serial reads come here.
+/// write and read by partition key of a table with a `transactional_mode`. Each step uses a quorum of all replicas of its
+/// partition, whatever the consistency level. With `mixed_reads`, only serial reads come here. From feature level 7, so do the
+/// LWTs and serial reads of all other, *plain*, replicated tables, at their own serial and commit levels.
 ///
 /// | class | job |
 /// |---|---|
-/// | `Transactions` | the entry point: queues, runs attempts, applies and cleans up |
-/// | `Transaction`, `Participant`, `Snapshot`, `RequestToken`, `TransactionResult` | the interface to the query layer |
-/// | `PartitionRead` | an ordinary read as a transaction |
-/// | `TransactionPlan`, `Member` | the participants in lock order; limits |
+/// | `Transactions` | the entry point |
+/// | `Transaction`, `Participant`, `Snapshot`, `RequestToken`, `TransactionResult`, `StatementDecoder` | the interface to the query layer |
+/// | `PartitionRead` | which reads are transactions |
+/// | `SerialStatement`, `StatementErrors` | a statement on its way, with its outcome; its errors |
+/// | `Forwarding` | passes contended statements to the preferred replica ([io.helenus.engine.replication.forward]) |
+/// | `StatementRunner`, `StatementGroup` | queues statements, and runs them alone, in groups or on an event loop |
+/// | `TransactionPlan`, `Member` | the statements' participants in lock order; limits |
+/// | `Execution` | runs attempts, applies and cleans up |
+/// | `PromiseChain` | saves the prepare of a repeated write |
 /// | `Attempt` | locks and commits |
 /// | `AttemptChanges` | gives the writes one time in their change feeds, and holds the horizons below it ([io.helenus.engine.replication.changefeed.horizon]) |
 /// | `Completion` | confirms, applies, unlocks, removes the commit record, and aborts |
 /// | `Decisions` | the open ballots and unfinished commits of an attempt |
 /// | `Publication` | writes committed mutations ahead of the apply, or at the client's level for `mixed_reads` |
-/// | `ConflictWait`, `LocalQueue` | waiting for other coordinators, and for this one's earlier transactions |
+/// | `ConflictWait` | waits for other coordinators |
 /// | `OptimisticRead` | a read-only transaction without locks |
-/// | `TransactionSnapshot` | the reads and the write timestamp of an evaluation |
+/// | `GroupEvaluation`, `TransactionSnapshot`, `PartitionRows` | evaluate the statements; the time and timestamp of each; their rows |
 /// | `TokenCheck`, `Receipt` | request tokens |
 /// | `RecoverySweep` | finds what dead coordinators have left on this replica |
-/// | `PartitionState`, `Holder`, `TableHome`, `PartitionAddress`, `AttemptId`, `PartitionStateCodec` | a register's value and its format |
+/// | `PartitionState`, `PartitionHistory`, `Holder`, `TableHome`, `PartitionAddress`, `AttemptId`, `PartitionStateCodec` | a register's value and its format |
 /// | `TransactionServices`, `TransactionStatistics` | shared dependencies; metrics |
 ///
 /// # An attempt
@@ -42,6 +48,29 @@
 ///
 /// A read-only transaction first tries without locks. It reads all registers with the rows, and then the registers again.
 /// If none was locked and no commit count has changed, it has a snapshot after two round trips and no write.
+///
+/// A read needs an attempt after all if it is at a serial level and finds an open promise, or if it finds a cell expired that
+/// expires after the register's *expiry mark*. The attempt raises the mark, and no later statement is evaluated at an earlier time.
+/// An attempt on one partition that changes nothing and finds no open promise ends after the prepare.
+///
+/// On a table's only replica, a plain LWT takes just the partition lock. It comes here if the partition is queued for or watched,
+/// and each attempt first passes through that lock, so the two exclude each other while the mode changes.
+///
+/// # Groups
+///
+/// When a statement's turn comes, it takes along the waiting ones with the same tables, schema and levels: up to 256, with 256 KiB
+/// of writes in 32 partitions, or in one with a change feed. There is no timer. One attempt reads the union of their rows, and
+/// evaluates each over the writes before it. With `stock = 1` and two of `UPDATE … SET stock = 0 IF stock = 1`, the first writes and
+/// the second sees 0. Its response waits for the decision too, because the proposal may yet be void.
+///
+/// An error or a deadline ends only its own statement. If the attempt fails, the statements that are certainly not applied queue
+/// again, each alone. Statements with a request token, a user-defined function or a trace always run alone.
+///
+/// # Forwarding
+///
+/// After a conflict, a coordinator forwards a partition's statements for as long as they meet others. The decision that applies
+/// one also records its id and result in the *history* of its own home. If no response comes, the coordinator *takes it back*: it
+/// runs the statement with the same id, and either finds the result or records the id, after which the preferred replica refuses it.
 ///
 /// # Round trips
 ///
@@ -70,6 +99,10 @@
 ///   equal. An acceptor holds the partition lock until it has read the rows. Any later decision needs one of these
 ///   acceptors, so the one that read first has no later write. Each earlier write is on one of these acceptors.
 ///
+/// A replica that writes a transactional partition twice in a row gets a standing promise and keeps the rows. Its next write is
+/// evaluated on these and proposed at once. Any other decision in between makes the acceptors refuse it. The response still waits
+/// for the commit on a quorum, of the local data centre if there are several, because scans, views and backups see only commits.
+///
 /// # Conflicts
 ///
 /// A coordinator queues its own transactions for each partition in the order of arrival. Among coordinators, a waiting
@@ -87,8 +120,9 @@
 /// with twice the lease, up to five seconds.
 ///
 /// A coordinator that has not learned whether its commit was accepted repeats the decision. If the register is unchanged, it
-/// proposes the same value. Otherwise the nonces of the last eight commits tell it the outcome. The client gets
-/// `CAS_WRITE_UNKNOWN` only if these do not reach back far enough, or the home's quorum is lost.
+/// proposes the same value. Otherwise the history, which has each coordinator's last commit for a minute, tells it the outcome.
+/// The client gets `CAS_WRITE_UNKNOWN` only if the home's quorum is lost, or another data centre decides the partition at
+/// `LOCAL_SERIAL` meanwhile. Below feature level 7, only the last eight commits are known.
 ///
 /// A register that a replica cannot decode is reported once, and committed again from another replica's copy.
 ///
@@ -114,11 +148,17 @@
 ///
 /// # Invariants
 ///
+/// Those marked † are `assert`s, which the simulation runs.
+///
 /// - A lock is removed only by applying its attempt's record, after the attempt is fenced, or by its coordinator when that
 ///   will not commit with it. So all locks are held at the commit point, which lies between request and response.
 /// - A record is removed only after every apply has been committed to a quorum. A lock without a record therefore belongs
 ///   to an attempt that has not committed.
-/// - A partition's write timestamps increase in the order of its transactions.
+/// - † A commit never replaces another attempt's lock or record.
+/// - † A partition's write timestamps increase in the order of its statements, and exceed those of the rows that they write.
+/// - † The expiry mark never goes back.
+/// - † A forwarded statement is applied at most once.
+/// - † A node has one attempt at a time on a partition, and so at most one standing promise.
 /// - A held register has no TTL. A free one expires with the partition's Paxos state, and moves with it between nodes.
 ///
 /// # Request tokens
@@ -134,19 +174,21 @@
 ///
 /// | part | fields |
 /// |---|---|
-/// | state | u8 version (2 with table homes, otherwise 1) · i64 timestamp · i64 fence · i64 commits · u8 count · i64 nonces · receipt · holder · table homes |
-/// | table homes | only in version 2: u32 count · for each: address · i64 incarnation |
+/// | state | u8 version (3 with a history, 2 with table homes, otherwise 1) · in version 3: u8 1 if plain, and history · i64 timestamp · i64 fence · i64 commits · u8 count · i64 nonces · receipt · holder · table homes |
+/// | history | i64 expiry mark in s · i32 scope · i64 forgotten · u32 count · coordinators |
+/// | coordinator | i64 run · i64 highest number · i64 nonce · i64 floor · u32 count · for each statement: i64 sequence · u8 0, or 1 and bytes result |
+/// | table homes | from version 2: u32 count · for each: address · i64 incarnation |
 /// | receipt | u8 0 for none, or 1 · bytes fingerprint · bytes result · i64 expiry in µs; or 2 for the same as the record's first |
 /// | holder | u8 0 for none; 1 · lease · address of the home, for a lock; 2 · lease · record |
 /// | lease | i64 attempt number · i64 nonce · bytes keyspace · i64 metadata epoch · u32 milliseconds |
-/// | record | i64 timestamp · i64 commit time in µs · u32 count · for each: address · bytes mutation · receipt |
+/// | record | i64 timestamp · i64 commit time in µs · u32 count · for each: address · bytes mutation · receipt · in version 3: u8 0, or 1 and history |
 /// | address | bytes keyspace · 16 table id · bytes partition (token, length and key) |
 ///
 /// # Threads
 ///
-/// A transaction blocks the virtual thread of its request, which drives all its Paxos requests; cleanup and recovery have
-/// virtual threads of their own. Every wait ends at the transaction's deadline, three times `cas_contention_timeout`, or
-/// when the node closes.
+/// A statement blocks the virtual thread of its request, which drives its Paxos requests; groups, cleanup and recovery have virtual
+/// threads of their own. An uncontended plain LWT stays on its event loop. Every wait ends when the node closes, or at the deadline:
+/// `cas_contention_timeout` for a plain table and three times that otherwise, plus once that to resolve a proposal.
 @NullMarked
 package io.helenus.engine.replication.transaction;
 

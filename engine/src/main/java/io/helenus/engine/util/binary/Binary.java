@@ -1,7 +1,9 @@
 package io.helenus.engine.util.binary;
 
 import io.helenus.sstable.model.ByteWriter;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /// Reads and writes the fields for which [ByteWriter] and [ByteBuffer] have no method. Stateless.
@@ -26,5 +28,31 @@ public final class Binary {
         byte[] bytes = new byte[buffer.remaining()];
         buffer.get(buffer.position(), bytes);
         return bytes;
+    }
+
+    /// Writes a u32 length and the bytes.
+    public static ByteWriter writeBytes(ByteWriter out, byte[] bytes) {
+        return out.writeInt(bytes.length).writeBytes(bytes);
+    }
+
+    /// @throws BufferUnderflowException if the length is negative, or exceeds what remains
+    public static byte[] readBytes(ByteBuffer in) {
+        int length = in.getInt();
+        if (length < 0 || length > in.remaining()) {
+            throw new BufferUnderflowException();
+        }
+        byte[] bytes = new byte[length];
+        in.get(bytes);
+        return bytes;
+    }
+
+    /// Writes a u32 length and the text in UTF-8.
+    public static ByteWriter writeText(ByteWriter out, String text) {
+        return writeBytes(out, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// @throws BufferUnderflowException see [#readBytes]
+    public static String readText(ByteBuffer in) {
+        return new String(readBytes(in), StandardCharsets.UTF_8);
     }
 }

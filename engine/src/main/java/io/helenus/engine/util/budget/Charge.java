@@ -18,6 +18,11 @@ public final class Charge {
         return outer;
     }
 
+    /// The account of the request on this thread, for another thread that works for that request; null if it has none.
+    public static @Nullable RequestAccount requestAccount() {
+        return CURRENT.get() instanceof RequestAccount account ? account : null;
+    }
+
     public static boolean hasAccount() {
         return CURRENT.get() != null;
     }

@@ -7,6 +7,7 @@ import io.helenus.engine.GoldenFile;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class RegisterMessageTest {
     private static final Ballot BALLOT = new Ballot(5, Long.MIN_VALUE);
     private static final RegisterChange CHANGE =
-            new RegisterChange(new byte[] {1, 2}, true, true, new byte[] {3});
+            new RegisterChange(new byte[] {1, 2}, true, true, false, new byte[] {3});
 
     @Test
     void theStoredProposalIsStable() throws IOException {
@@ -32,9 +33,23 @@ final class RegisterMessageTest {
     }
 
     @Test
+    void aProposalOfVersion2IsStable() throws IOException {
+        byte[] mutations = MutationList.of(List.of(new byte[] {2, 3}, new byte[] {2}));
+        byte[] golden =
+                GoldenFile.requireSame(
+                        "paxos-register-change-2.bin",
+                        new RegisterChange(CHANGE.value(), false, true, true, mutations).encode());
+        RegisterChange read =
+                Objects.requireNonNull(RegisterChange.of(new Proposal(BALLOT, BALLOT, golden)));
+        assertThat(read.isPlain()).isTrue();
+        assertThat(MutationList.split(read.mutation()))
+                .containsExactly(new byte[] {2, 3}, new byte[] {2});
+    }
+
+    @Test
     void aPromiseCarriesTheWholeRegisterOrIsRefused() {
         Register register = new Register(5, CHANGE.value(), true);
-        PaxosState state = new PaxosState(BALLOT, null, BALLOT, register);
+        PaxosState state = new PaxosState(BALLOT, null, BALLOT, register, 6);
         byte[] response = PaxosMessage.answer(new Promise(true, state), null).toArray();
 
         assertThat(PaxosMessage.decodeAnswer(response).state())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.GoldenFile;
+import io.helenus.engine.replication.forward.StatementId;
 import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.transaction.Holder.CommitRecord;
@@ -20,7 +21,8 @@ final class PartitionStateCodecTest {
     private static final Lease LEASE = new Lease(new AttemptId(11, -12), "bank", 13, 1_040);
     private static final Receipt RECEIPT = new Receipt(new byte[] {1, 2}, new byte[] {3}, 14);
     private static final PartitionState FREE =
-            new PartitionState(15, 16, 17, List.of(-12L, 18L), null, RECEIPT);
+            new PartitionState(
+                    15, 16, 17, List.of(-12L, 18L), null, RECEIPT, PartitionHistory.NONE, false);
     private static final PartitionState LOCKED =
             FREE.heldBy(new Lock(LEASE, address(1), List.of()));
     private static final PartitionState COMMITTED =
@@ -30,8 +32,8 @@ final class PartitionStateCodecTest {
                             19,
                             20,
                             List.of(
-                                    new Write(address(2), new byte[] {4, 5, 6}, null),
-                                    new Write(address(3), new byte[0], RECEIPT)),
+                                    new Write(address(2), new byte[] {4, 5, 6}, null, null),
+                                    new Write(address(3), new byte[0], RECEIPT, null)),
                             List.of()));
 
     private static PartitionAddress address(int key) {
@@ -57,14 +59,37 @@ final class PartitionStateCodecTest {
                 List.of(new TableHome(address(1), 0), new TableHome(address(2), 21));
         List<Write> writes =
                 List.of(
-                        new Write(address(4), new byte[0], RECEIPT),
-                        new Write(address(3), new byte[0], RECEIPT),
-                        new Write(address(2), new byte[] {4, 5, 6}, null));
+                        new Write(address(4), new byte[0], RECEIPT, null),
+                        new Write(address(3), new byte[0], RECEIPT, null),
+                        new Write(address(2), new byte[] {4, 5, 6}, null, null));
 
         assertPinned("transaction-lock-2.bin", FREE.heldBy(new Lock(LEASE, address(1), homes)));
         assertPinned(
                 "transaction-record-2.bin",
                 FREE.heldBy(new CommitRecord(LEASE, 19, 20, writes, homes)));
+    }
+
+    @Test
+    void version3IsStable() throws IOException {
+        PartitionHistory history =
+                PartitionHistory.NONE
+                        .inScope(22, 0)
+                        .withExpired(23)
+                        .with(new StatementId(24, 26, 25), new byte[] {7})
+                        .with(new StatementId(24, 27, 25), null)
+                        .with(28, LEASE.attempt());
+        Write write = new Write(address(2), new byte[] {4}, null, history);
+        assertPinned(
+                "transaction-plain-3.bin", FREE.committed(LEASE.attempt(), 19, write).asPlain());
+        assertPinned(
+                "transaction-record-3.bin",
+                FREE.heldBy(
+                        new CommitRecord(
+                                LEASE,
+                                19,
+                                20,
+                                List.of(write, new Write(address(3), new byte[0], RECEIPT, null)),
+                                List.of())));
     }
 
     @Test
@@ -80,9 +105,9 @@ final class PartitionStateCodecTest {
     @Test
     void aLaterVersionIsNamed() {
         byte[] bytes = PartitionStateCodec.encode(FREE);
-        bytes[0] = 3;
+        bytes[0] = 4;
         assertThatThrownBy(() -> PartitionStateCodec.decode(bytes))
                 .hasMessage(
-                        "Transaction state has format version 3, but this release reads only up to 2");
+                        "Transaction state has format version 4, but this release reads only up to 3");
     }
 }

@@ -135,16 +135,12 @@ final class RecoveryTest {
     private @Nullable CommitRecord abandon(Transaction transaction, int leaseMillis) {
         TransactionServices services = node.transactions().services();
         RegisterSession session = services.newSession();
-        TransactionPlan plan = new TransactionPlan(services, session, transaction);
+        SerialStatement statement = new SerialStatement(transaction);
+        statement.deadlineNanos = services.nanoTime() + session.nanosLeft();
+        TransactionPlan plan = new TransactionPlan(services, session, List.of(statement));
         AttemptId id = new AttemptId(services.wallMicros(), ++attempts);
         Attempt attempt =
-                new Attempt(
-                        services,
-                        session,
-                        plan,
-                        new ConflictWait(services, session, 1),
-                        id,
-                        leaseMillis);
+                new Attempt(services, plan, new ConflictWait(services, plan, 1), id, leaseMillis);
         try {
             if (attempt.run() instanceof Attempt.Committed committed) {
                 return committed.record();

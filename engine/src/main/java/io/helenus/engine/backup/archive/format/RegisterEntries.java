@@ -3,6 +3,7 @@ package io.helenus.engine.backup.archive.format;
 import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.paxos.PaxosStateRow;
 import io.helenus.engine.replication.paxos.Register;
+import io.helenus.engine.replication.transaction.PartitionStateCodec;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationReader.Operation;
 import java.util.Arrays;
@@ -21,13 +22,13 @@ public final class RegisterEntries {
         return this;
     }
 
-    /// Skips the rows without a register, such as promises and the commits of LWTs.
+    /// Skips the rows that concern no transaction, such as promises and the commits of LWTs.
     public boolean next() {
         for (Operation each = reader.next(); each != Operation.END; each = reader.next()) {
             if (each == Operation.ENTRY) {
                 register =
                         rows.register(reader.array(), reader.valueOffset(), reader.valueLength());
-                if (register.version() != 0) {
+                if (register.version() != 0 && !PartitionStateCodec.isPlain(register.value())) {
                     return true;
                 }
             }

@@ -242,8 +242,8 @@ public final class TransactionPart implements ArchivePart {
         private final Set<Commit> sent;
         private final Sink sink;
 
-        /// A Paxos commit logs its mutation directly before its register.
-        private @Nullable Entry lateMutation;
+        /// A Paxos commit logs its mutations directly before its register.
+        private final List<Entry> lateMutations = new ArrayList<>();
 
         MissingWrites(TransactionCut cut, Set<Commit> sent, Sink sink) {
             this.cut = cut;
@@ -254,21 +254,23 @@ public final class TransactionPart implements ArchivePart {
         @Override
         void mutation(Entry entry) throws IOException {
             boolean isOfTable = entry.table().equals(table);
-            lateMutation = isOfTable && entry.arrival() > moment ? entry : null;
-            if (isOfTable && lateMutation == null && backupSchema != null) {
+            keepLateMutationsOf(entry);
+            if (isOfTable && entry.arrival() > moment) {
+                lateMutations.add(entry);
+            } else if (isOfTable && backupSchema != null) {
                 send(entry.array(), entry.offset(), entry.length());
             }
         }
 
         @Override
         void register(PaxosKey key, PartitionState state, Entry entry) throws IOException {
-            Entry late = lateMutation;
-            lateMutation = null;
-            if (late != null
-                    && late.position() == entry.position()
-                    && cut.contains(key, state.timestamp())) {
-                send(late.array(), late.offset(), late.length());
+            keepLateMutationsOf(entry);
+            if (!lateMutations.isEmpty() && cut.contains(key, state.timestamp())) {
+                for (Entry late : lateMutations) {
+                    send(late.array(), late.offset(), late.length());
+                }
             }
+            lateMutations.clear();
             Commit commit = commit(key, state);
             if (commit != null
                     && commit.millis() > obsoleteThrough
@@ -276,6 +278,13 @@ public final class TransactionPart implements ArchivePart {
                     && state.holder() instanceof CommitRecord record
                     && sent.add(commit)) {
                 send(record);
+            }
+        }
+
+        private void keepLateMutationsOf(Entry entry) {
+            if (!lateMutations.isEmpty()
+                    && lateMutations.getFirst().position() != entry.position()) {
+                lateMutations.clear();
             }
         }
 

@@ -22,21 +22,25 @@ public final class ChangeHold {
         void resolve(byte[] subject);
     }
 
-    private final long time;
+    private final ChangeClock clock;
     private final long origin;
     private final Runnable release;
     private final Supplier<CompletionStage<?>> resolve;
 
-    ChangeHold(long time, long origin, Runnable release, Supplier<CompletionStage<?>> resolve) {
-        this.time = time;
+    ChangeHold(
+            ChangeClock clock,
+            long origin,
+            Runnable release,
+            Supplier<CompletionStage<?>> resolve) {
+        this.clock = clock;
         this.origin = origin;
         this.release = release;
         this.resolve = resolve;
     }
 
-    /// Gives all changes of a batch the held time, in place.
+    /// Gives all changes of a batch one time, in place. Each call uses a later one.
     public void stamp(MutationBatch batch) {
-        StampedWrites.stamp(batch, time, origin);
+        StampedWrites.stamp(batch, clock.issue(), origin);
     }
 
     /// To be called when the changes are on a quorum or can never be written.

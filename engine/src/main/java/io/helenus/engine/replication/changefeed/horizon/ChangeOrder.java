@@ -219,7 +219,7 @@ public final class ChangeOrder {
     }
 
     private ChangeHold held(HoldEntry entry, Runnable release) {
-        return new ChangeHold(clock.issue(), origin, release, () -> holds.resolve(entry));
+        return new ChangeHold(clock, origin, release, () -> holds.resolve(entry));
     }
 
     /// Names the resolver of the holds that their coordinators do not release. It runs on a thread that may block.

@@ -6,6 +6,7 @@ import io.helenus.sstable.model.PurgeRules;
 /// their responses. All replicas of a request use the same current time, or their responses would appear to differ.
 ///
 /// @param nowSeconds since 1970; 0 omits nothing
+/// @param graceSeconds may be negative if `nowSeconds` has been set back, to keep expired cells but no more tombstones
 public record GracePeriod(long nowSeconds, int graceSeconds) implements PurgeRules {
     public static final GracePeriod ENDLESS = new GracePeriod(0, 0);
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// | rows         | u32         | row limit: a range's response may end there                      |
 /// | bytes        | u32         | size limit: the response may end                                 |
 /// | now          | u32         | seconds since 1970                                               |
-/// | grace        | u32         | seconds; older tombstones are omitted, unless now is 0           |
+/// | grace        | i32         | seconds; older tombstones are omitted, unless now is 0           |
 /// | unneeded     | varint n, n | if projected: bit `i & 7` of byte `i >> 3` is set for column id i |
 /// | ranges       | …           | to the end, as follows                                           |
 /// | direction    | u8          | 0 ascending, 1 descending; 2 for places that an index names, see |

@@ -188,8 +188,8 @@ final class RoundTripsTest {
                     """
                     transaction/Publication; writes, _ -> true; writes, _ -> false; the acknowledged rows; aQuorumScanInAnyDataCentreSeesAnAcknowledgedTransaction
                     read/ReplicaReads; && keyspace.spansDatacenters(); && false; the acknowledged rows; aQuorumScanInAnyDataCentreSeesAnAcknowledgedTransaction
-                    transaction/OptimisticRead; && rows.isUnanimous(); && true; a whole write; aReadThatNeedsASecondRoundIsValidated
-                    paxos/Proposer; return ballot.isNone() ? Step.BACK_OFF; return ballot.isNone() ? Step.LEFT; the decided row; aSerialReadFinishesAnLwtWhoseCommitIsLost
+                    transaction/PartitionRows; && rows.isUnanimous(); && true; a whole write; aReadThatNeedsASecondRoundIsValidated
+                    paxos/PaxosRules; && accepted.ballot().isAfter(committed); && false; the decided row; aSerialReadFinishesAnLwtWhoseCommitIsLost
                     """)
     void injectedBugsAreFound(String file, String right, String wrong, String symptom, String test)
             throws IOException {

@@ -1,0 +1,111 @@
+package io.helenus.engine.replication.paxos;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.replication.read.PartitionBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The ballots that acceptors have promised this node along with its last proposal, with the rows that it knows. An attempt
+/// removes the entry of its partition, so a ballot is used at most once, and any failure discards it. Any thread.
+public final class StandingPromises {
+    /// For how long an unused promise is kept, and how soon a write has to follow the last to ask for one.
+    public static final long IDLE_NANOS = 2_000_000_000L;
+
+    /// A replica that has missed a bulk load reads the rows at quorum again after this.
+    private static final long ROWS_NANOS_MAX = 10_000_000_000L;
+
+    private static final int ROW_BYTES_MAX = 128 << 10;
+    private static final int ENTRY_BYTES = 2 << 10;
+    private static final int BYTES_MAX = 8 << 20;
+
+    /// A decision whose mutations may not be on a quorum yet.
+    public record Commit(List<byte[]> mutations, CommitRound round) {}
+
+    /// @param epoch of the metadata when the rows were first read
+    /// @param readNanos when that was
+    public record Entry(
+            ReplicatedTable table,
+            OpenBallot ballot,
+            PartitionBuffer rows,
+            List<Commit> commits,
+            long epoch,
+            long readNanos,
+            long usedNanos) {
+        /// A commit contains the predecessors that were not on a quorum, so one that has succeeded ends the list.
+        public List<Commit> unfinished() {
+            int from = commits.size();
+            while (from > 0 && !commits.get(from - 1).round().hasSucceeded()) {
+                from--;
+            }
+            return commits.subList(from, commits.size());
+        }
+
+        private long bytes() {
+            return ENTRY_BYTES
+                    + rows.bytes()
+                    + ballot.register().value().length
+                    + commits.stream()
+                            .flatMap(each -> each.mutations().stream())
+                            .mapToLong(each -> each.length)
+                            .sum();
+        }
+    }
+
+    private final PaxosRequests paxos;
+    private final Map<PaxosKey, Entry> entries =
+            new LinkedHashMap<>(); // guarded by this; oldest first
+    private long bytes; // likewise
+
+    public StandingPromises(PaxosRequests paxos) {
+        this.paxos = paxos;
+    }
+
+    /// Whether an entry with these rows should be kept. Attempts that ask at the same time can each exceed the limit once.
+    public synchronized boolean admits(PartitionBuffer rows, long readNanos) {
+        return bytes < BYTES_MAX
+                && rows.bytes() <= ROW_BYTES_MAX
+                && paxos.nanoTime().getAsLong() - readNanos < ROWS_NANOS_MAX;
+    }
+
+    public synchronized void put(PaxosKey key, Entry entry) {
+        Entry old = entries.put(key, entry);
+        assert old == null : "Two attempts of this node have run at once on " + key;
+        bytes += entry.bytes();
+    }
+
+    public synchronized @Nullable Entry take(PaxosKey key) {
+        Entry entry = entries.remove(key);
+        bytes -= entry == null ? 0 : entry.bytes();
+        return entry;
+    }
+
+    /// Whether this node has a ballot, and has proposed nothing in it so far.
+    public synchronized boolean isUnused(PaxosKey key, Ballot ballot) {
+        Entry entry = entries.get(key);
+        return entry != null && entry.ballot().ballot().equals(ballot);
+    }
+
+    /// Withdraws the idle ballots, for which the serial reads of other nodes need a ballot of their own. To be called every
+    /// second or so.
+    public void expire() {
+        takeIdle()
+                .forEach((key, entry) ->
+                        paxos.withdraw(
+                                key,
+                                entry.table(),
+                                entry.ballot(),
+                                ConsistencyLevel.SERIAL,
+                                RegisterRequest.NO_PRIORITY));
+    }
+
+    private synchronized Map<PaxosKey, Entry> takeIdle() {
+        long now = paxos.nanoTime().getAsLong();
+        Map<PaxosKey, Entry> idle = new LinkedHashMap<>(entries);
+        idle.values().removeIf(entry -> now - entry.usedNanos() < IDLE_NANOS);
+        idle.keySet().forEach(this::take);
+        return idle;
+    }
+}

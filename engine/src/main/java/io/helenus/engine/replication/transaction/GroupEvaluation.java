@@ -1,0 +1,209 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.forward.StatementId;
+import io.helenus.engine.replication.paxos.MutationList;
+import io.helenus.engine.replication.paxos.PaxosKey;
+import io.helenus.engine.replication.replica.ReplicaWriter;
+import io.helenus.engine.replication.transaction.SerialStatement.Deferred;
+import io.helenus.engine.replication.transaction.SerialStatement.Done;
+import io.helenus.engine.replication.transaction.SerialStatement.Failed;
+import io.helenus.engine.replication.transaction.SerialStatement.Outcome;
+import io.helenus.engine.replication.write.MutationBatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/// Evaluates the statements of a plan for one proposal: in order, each over the writes of those before it. One thread.
+final class GroupEvaluation {
+    /// The history keeps the result of a forwarded statement, so a larger one is left to its coordinator.
+    private static final int RESULT_BYTES_MAX = 512;
+
+    private record Writes(MutationBatch batch, List<PaxosKey> keys) {}
+
+    private final TransactionServices services;
+    private final TransactionPlan plan;
+    private final PartitionRows rows;
+    private final AttemptChanges changes;
+    private final boolean isBuffered;
+    private final Map<PaxosKey, PartitionHistory> histories = new TreeMap<>();
+    private final List<Writes> writes = new ArrayList<>();
+    private long earlier;
+    private long timestamp;
+    private long bytes;
+    private boolean isHistoryChanged;
+    private byte[] lastResult = {};
+
+    /// @param isBuffered whether later statements, of this proposal or the next, read the writes from the buffers
+    GroupEvaluation(
+            TransactionServices services,
+            TransactionPlan plan,
+            PartitionRows rows,
+            AttemptChanges changes,
+            boolean isBuffered) {
+        this.services = services;
+        this.plan = plan;
+        this.rows = rows;
+        this.changes = changes;
+        this.isBuffered = isBuffered;
+    }
+
+    /// Leaves the outcome of each statement with it, until the proposal is decided.
+    void run() {
+        // An LWT below feature level 7 has written at its ballot's time, without the register.
+        earlier = plan.isPlain() ? plan.home().request.ballot().micros() : 0;
+        for (Member member : plan.members().values()) {
+            earlier = Math.max(earlier, member.state().timestamp());
+            histories.put(
+                    member.key(),
+                    member.state().history().inScope(plan.scope(), services.wallMicros()));
+            if (isBuffered) {
+                var _ = rows.buffer(member);
+            }
+        }
+        for (SerialStatement statement : plan.statements()) {
+            statement.evaluate(() -> outcomeOf(statement));
+        }
+    }
+
+    private Outcome outcomeOf(SerialStatement statement) {
+        StatementId id = statement.id;
+        if (id != null && statement.isTakenBack) {
+            PartitionHistory history = history(statement.home());
+            byte[] result = history.resultOf(id);
+            if (result != null) {
+                return appliedElsewhere(statement, result);
+            }
+            if (!history.remembers(id.sequence())) {
+                return new Failed(services.unknown(services.timeout(0)));
+            }
+            setHistory(statement, history.with(id, null));
+        } else if (id != null && !history(statement.home()).admits(id)) {
+            return new Failed(services.timeout(0));
+        }
+        try {
+            if (statement.deadlineNanos - services.nanoTime() <= 0) {
+                throw services.timeout(0);
+            }
+            return bytes >= services.groupBytesMax() ? new Deferred() : evaluate(statement);
+        } catch (RuntimeException e) {
+            // An error can depend on writes that are not decided, or on outdated rows.
+            if (isBuffered || statement.isTakenBack) {
+                return new Failed(e);
+            }
+            throw e;
+        }
+    }
+
+    private Outcome appliedElsewhere(SerialStatement statement, byte[] stored) {
+        CqlException failure = Publication.unconfirmedLevel(services, statement);
+        byte[] result = Objects.requireNonNullElse(statement.transaction.resultIfApplied(), stored);
+        return failure == null
+                ? new Done(new TransactionResult(result, false, true, List.of()))
+                : new Failed(failure);
+    }
+
+    private Outcome evaluate(SerialStatement statement) {
+        Transaction transaction = statement.transaction;
+        TransactionSnapshot snapshot =
+                new TransactionSnapshot(
+                        plan, statement, rows, histories, services.wallMicros(), earlier);
+        Transaction.Evaluation evaluation = transaction.evaluate(snapshot);
+        isHistoryChanged |= snapshot.hasFoundExpired();
+        lastResult = evaluation.result();
+        MutationBatch batch = evaluation.writes();
+        if (batch == null || batch.count() == 0) {
+            return new Done(new TransactionResult(lastResult, false));
+        }
+        changes.mark(batch, snapshot, writes.size(), transaction::warn);
+        List<PaxosKey> keys = TransactionPlan.keysOf(statement, batch);
+        long size = ReplicaWriter.bytes(batch.writes());
+        if (plan.isGroup() && bytes + size > services.groupBytesMax()) {
+            statement.runsAlone = size > services.groupBytesMax();
+            return new Deferred();
+        }
+        if (statement.id != null && !statement.isTakenBack) {
+            remember(statement, statement.id);
+        }
+        assert snapshot.highestTimestamp() > earlier
+                : "Write timestamps do not increase in " + keys;
+        timestamp = snapshot.highestTimestamp();
+        earlier = timestamp;
+        bytes += size;
+        for (int i = 0; isBuffered && fitsBuffers() && i < keys.size(); i++) {
+            rows.buffer(Objects.requireNonNull(plan.members().get(keys.get(i))))
+                    .apply(batch.mutation(i));
+        }
+        writes.add(new Writes(plan.isGroup() ? batch.copy() : batch, keys));
+        return new Done(new TransactionResult(lastResult, false, true, List.of()));
+    }
+
+    private void remember(SerialStatement statement, StatementId id) {
+        byte[] result = statement.transaction.resultIfApplied() == null ? lastResult : new byte[0];
+        PartitionHistory next = history(statement.home()).with(id, result);
+        if (result.length > RESULT_BYTES_MAX || next.bytes() > services.groupBytesMax()) {
+            throw services.timeout(0);
+        }
+        setHistory(statement, next);
+    }
+
+    private PartitionHistory history(PaxosKey key) {
+        return Objects.requireNonNull(histories.get(key));
+    }
+
+    private void setHistory(SerialStatement statement, PartitionHistory next) {
+        histories.put(statement.home(), next);
+        isHistoryChanged = true;
+    }
+
+    /// False if the only statement has written too much to keep in the buffers.
+    boolean fitsBuffers() {
+        return bytes <= services.groupBytesMax();
+    }
+
+    /// Whether the registers have to change.
+    boolean hasEffects() {
+        return !writes.isEmpty() || isHistoryChanged || plan.first().transaction.token() != null;
+    }
+
+    /// The highest write timestamp; 0 if nothing is written.
+    long timestamp() {
+        return timestamp;
+    }
+
+    /// Gives the writes their times in the change feeds.
+    ///
+    /// @return what the statements do to each member, in their order
+    List<Holder.Write> finish(AttemptId attempt, long nowMicros) {
+        boolean hasChanges = plan.first().hasChangeFeed;
+        if (hasChanges) {
+            changes.stamp(writes.stream().map(Writes::batch).toList());
+        }
+        Map<PaxosKey, List<byte[]>> mutations = new TreeMap<>();
+        for (Writes each : writes) {
+            for (int i = 0; i < each.keys().size(); i++) {
+                mutations
+                        .computeIfAbsent(each.keys().get(i), _ -> new ArrayList<>())
+                        .add(each.batch().mutation(i).toArray());
+            }
+        }
+        if (plan.session().isUnified()) {
+            histories.computeIfPresent(
+                    plan.home().key(), (_, history) -> history.with(services.run(), attempt));
+        }
+        List<Holder.Write> all = new ArrayList<>(plan.members().size());
+        for (Member member : plan.members().values()) {
+            List<byte[]> own = mutations.getOrDefault(member.key(), List.of());
+            PartitionHistory history = history(member.key());
+            all.add(
+                    new Holder.Write(
+                            member.address,
+                            hasChanges ? MutationList.of(own) : MutationList.merged(own),
+                            plan.receipt(member, lastResult, nowMicros),
+                            history.equals(member.state().history()) ? null : history));
+        }
+        return all;
+    }
+}

@@ -1,0 +1,196 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.paxos.PaxosKey;
+import io.helenus.engine.replication.paxos.RegisterSession;
+import io.helenus.engine.replication.read.BufferedRows;
+import io.helenus.engine.replication.read.PartitionBuffer;
+import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.ReadExecutor;
+import io.helenus.engine.replication.read.ReplicaReadMerger;
+import io.helenus.engine.replication.read.RowAccess;
+import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.SSTableVersionException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Serves the reads of one evaluation of a plan: from the rows that came with the promises, from buffers that also have the
+/// writes of earlier statements, or else at quorum. They are consistent only if the caller validates them afterwards, by
+/// the commit or by reading the registers again. One thread.
+final class PartitionRows implements AutoCloseable {
+    /// A cell that expired longer ago is expired on every clock that [io.helenus.engine.cluster.clock.ClockGuard] tolerates.
+    static final int EXPIRY_WINDOW_SECONDS = 600;
+
+    /// Of all buffers, and again of the responses that are kept for a second read.
+    private static final int KEPT_BYTES_MAX = 1 << 20;
+
+    private static final int IDLE_READERS_MAX = 64;
+    private static final int IDLE_READER_BYTES_MAX = 1 << 20;
+
+    private final TransactionServices services;
+    private final TransactionPlan plan;
+    private final RegisterSession session;
+    private final Map<PaxosKey, PartitionBuffer> buffers = new TreeMap<>();
+    private final Map<PaxosKey, ReplicaReadMerger> separate = new TreeMap<>();
+    private @Nullable ReadExecutor reader;
+    private boolean hasReadAtQuorum;
+
+    PartitionRows(TransactionServices services, TransactionPlan plan) {
+        this.services = services;
+        this.plan = plan;
+        session = plan.session();
+    }
+
+    /// Lets the evaluation see when cells have expired.
+    static void keepExpired(ReadCommand command, RegisterSession session) {
+        if (session.isUnified()) {
+            command.keepExpired(EXPIRY_WINDOW_SECONDS);
+        }
+    }
+
+    /// A member's buffer, with the rows that its statements name.
+    PartitionBuffer buffer(Member member) {
+        PartitionBuffer buffer = buffers.get(member.key());
+        if (buffer == null) {
+            buffer = new PartitionBuffer(member.key().partition());
+            if (member.command != null && readsWholeRows(member)) {
+                try (RowAccess rows = stored(member.command)) {
+                    buffer.load(member.command, rows, true, KEPT_BYTES_MAX / plan.members().size());
+                }
+            }
+            buffers.put(member.key(), buffer);
+        }
+        return buffer;
+    }
+
+    /// A `SELECT` on its own reads only its columns, perhaps backwards.
+    private boolean readsWholeRows(Member member) {
+        return plan.isGroup()
+                || member.participants.getFirst().namesRows()
+                        && !plan.first().transaction.isReadOnly();
+    }
+
+    /// Continues with the rows of a standing promise. A bulk load bypasses Paxos, so this replica's rows are merged in each time.
+    /// They also give a blind write the timestamps that it has to exceed.
+    void resume(Member member, PartitionBuffer cached) {
+        buffers.put(member.key(), cached);
+        ReadCommand named = Participant.union(member.participants).rows();
+        if (named == null) {
+            return;
+        }
+        boolean isLocalEnough =
+                cached.covers(named, 0, true)
+                        || plan.statements().stream().allMatch(each -> each.transaction.isBlind());
+        if (isLocalEnough) {
+            try (RowAccess rows = reader().openLocally(named.copy())) {
+                cached.load(named, rows, false, KEPT_BYTES_MAX);
+                return;
+            } catch (CorruptSSTableException | SSTableVersionException | UncheckedIOException _) {
+                // The quorum read reports the damage, and uses other replicas.
+            }
+        }
+        try (RowAccess rows = atQuorum(named)) {
+            cached.load(named, rows, true, KEPT_BYTES_MAX);
+        }
+    }
+
+    /// @param needsValues false if only the timestamps are read
+    RowAccess open(ReadCommand command, boolean needsValues) {
+        if (command.partitions() == 0 || buffers.isEmpty() && !isPartOfDeclared(command)) {
+            return stored(command);
+        }
+        List<PartitionBuffer> ofCommand = new ArrayList<>(command.partitions());
+        boolean isCovered = true;
+        for (int i = 0; i < command.partitions(); i++) {
+            Member member = member(command, i);
+            if (member == null) {
+                throw CqlException.invalid(
+                        "A partition key in a transaction must have the same value each time it is evaluated");
+            }
+            ofCommand.add(buffer(member));
+            isCovered &= ofCommand.getLast().covers(command, i, needsValues);
+        }
+        return new BufferedRows(
+                command, ofCommand, isCovered ? null : stored(BufferedRows.ofStoredRows(command)));
+    }
+
+    /// Whether a buffer may save a round trip, as the rows have probably come with the promises among others.
+    private boolean isPartOfDeclared(ReadCommand command) {
+        Member member = member(command, 0);
+        return member != null
+                && member.command != null
+                && !member.table.replicas().areHereOnly()
+                && readsWholeRows(member)
+                && !member.command.readsTheSameAs(command);
+    }
+
+    @Nullable Member member(ReadCommand command, int partition) {
+        return plan.members()
+                .get(new PaxosKey(command.table().id(), command.partitionOf(partition)));
+    }
+
+    private RowAccess stored(ReadCommand command) {
+        if (command.table().replicas().areHereOnly() || command.partitions() == 0) {
+            return reader().open(
+                            command.copy(), plan.first().level, session.waiter().mayTakeTime());
+        }
+        Member member = member(command, 0);
+        if (member == null || member.command == null || !member.command.readsTheSameAs(command)) {
+            return atQuorum(command);
+        }
+        if (member.rows != null) {
+            return member.rows;
+        }
+        if (!separate.containsKey(member.key())
+                && separate.values().stream().mapToLong(ReplicaReadMerger::receivedBytes).sum()
+                        > KEPT_BYTES_MAX) {
+            separate.clear();
+        }
+        return separate.computeIfAbsent(member.key(), _ -> atQuorum(command));
+    }
+
+    private ReplicaReadMerger atQuorum(ReadCommand command) {
+        hasReadAtQuorum = true;
+        ReadCommand copy = command.copy();
+        keepExpired(copy, session);
+        return new ReplicaReadMerger(services.calls(), copy, plan.first().level, session.waiter())
+                .charged();
+    }
+
+    /// Whether all rows came with the registers of one partition, and were equal on its replicas.
+    boolean areOfOneRound() {
+        return plan.members().size() == 1
+                && !hasReadAtQuorum
+                && reader == null
+                && (plan.home().command == null
+                        || plan.home().rows instanceof ReplicaReadMerger rows
+                                && rows.isUnanimous());
+    }
+
+    private ReadExecutor reader() {
+        ReadExecutor known = reader == null ? services.idleReaders().poll() : reader;
+        if (known == null) {
+            known = new ReadExecutor(services.storage().newReadContext(), services.calls());
+        }
+        reader = known;
+        return known;
+    }
+
+    @Override
+    public void close() {
+        ReadExecutor used = reader;
+        if (used == null) {
+            return;
+        }
+        if (used.bytes() > IDLE_READER_BYTES_MAX
+                || services.idleReaders().size() >= IDLE_READERS_MAX) {
+            used.close();
+        } else {
+            services.idleReaders().add(used);
+        }
+    }
+}

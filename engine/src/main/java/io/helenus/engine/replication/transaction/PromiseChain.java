@@ -1,0 +1,151 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.replication.paxos.CommitRound;
+import io.helenus.engine.replication.paxos.MutationList;
+import io.helenus.engine.replication.paxos.OpenBallot;
+import io.helenus.engine.replication.paxos.RegisterRequest;
+import io.helenus.engine.replication.paxos.StandingPromises;
+import io.helenus.engine.replication.read.PartitionBuffer;
+import io.helenus.engine.replication.paxos.StandingPromises.Commit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Lets one attempt use the standing promise of its home instead of a prepare, and get the next one. One thread.
+final class PromiseChain {
+    private final TransactionServices services;
+    private final TransactionPlan plan;
+    private final long epoch;
+    private StandingPromises.@Nullable Entry taken;
+    private @Nullable PartitionBuffer buffer;
+    private List<Commit> predecessors = List.of();
+    private long readNanos;
+
+    PromiseChain(TransactionServices services, TransactionPlan plan) {
+        this.services = services;
+        this.plan = plan;
+        epoch = services.calls().epoch();
+    }
+
+    /// Plain writes bypass Paxos, and would outdate the rows. This node's acceptor shows whether others have come in between.
+    private boolean isPossible() {
+        Member home = plan.home();
+        ReplicaSet replicas = home.request.replicas();
+        return !plan.isPlain()
+                && plan.session().isUnified()
+                && plan.members().size() == 1
+                && replicas != null
+                && replicas.hasSelf()
+                && home.table.acceptsTransactions();
+    }
+
+    /// Takes the standing promises of all members.
+    ///
+    /// @return the home's, if it can be used
+    @Nullable OpenBallot take() {
+        for (Member member : plan.members().values()) {
+            StandingPromises.Entry entry = services.standing().take(member.key());
+            if (entry != null && isUsable(member, entry)) {
+                taken = entry;
+                return entry.ballot();
+            }
+            if (entry != null) { // a prepare that overtook the commit would repeat the proposal
+                for (Commit commit : entry.unfinished()) {
+                    var _ = commit.round().await(plan.session(), false);
+                }
+            }
+        }
+        return null;
+    }
+
+    private boolean isUsable(Member home, StandingPromises.Entry entry) {
+        if (!isPossible()
+                || entry.epoch() != epoch
+                || entry.table().incarnation() != home.table.incarnation()) {
+            return false;
+        }
+        home.request.checkLocally(entry.ballot().ballot());
+        plan.session().await(List.of(home.request));
+        return home.request.outcome() == RegisterRequest.Outcome.READ;
+    }
+
+    /// Prepares an evaluation.
+    ///
+    /// @return whether the chain needs its writes in the home's buffer
+    boolean begin(PartitionRows rows) {
+        Member home = plan.home();
+        StandingPromises.Entry entry = home.request.isResumed() ? taken : null;
+        predecessors = entry == null ? List.of() : entry.unfinished();
+        readNanos = entry == null ? services.nanoTime() : entry.readNanos();
+        if (entry != null) {
+            rows.resume(home, entry.rows());
+        }
+        buffer =
+                entry != null || isPossible() && isRepeated(home.state())
+                        ? rows.buffer(home)
+                        : null;
+        return buffer != null;
+    }
+
+    /// Whether the last commit is a recent one of this node. Writes through changing nodes would only void each other's promises.
+    private boolean isRepeated(PartitionState state) {
+        long idleMicros = services.wallMicros() - state.history().lastMicros(services.run());
+        return !plan.first().transaction.isReadOnly()
+                && !state.recent().isEmpty()
+                && state.history().hasCommitted(services.run(), state.recent().getFirst())
+                && TimeUnit.MICROSECONDS.toNanos(idleMicros) < StandingPromises.IDLE_NANOS;
+    }
+
+    /// Asks for the next promise, if the chain goes on.
+    ///
+    /// @param own the mutations of the evaluation
+    /// @return those to propose. An acceptor keeps one proposal, so they include the predecessors that are not on a quorum yet
+    byte[] propose(byte[] own, boolean areBuffered) {
+        if (buffer == null) {
+            return own;
+        }
+        List<byte[]> all = new ArrayList<>();
+        predecessors.forEach(each -> all.addAll(each.mutations()));
+        all.addAll(MutationList.split(own));
+        byte[] packed = MutationList.of(all);
+        if (areBuffered
+                && packed.length <= services.groupBytesMax()
+                && services.standing().admits(buffer, readNanos)) {
+            plan.home().request.requestNextPromise();
+        }
+        return packed;
+    }
+
+    /// Keeps the next promise after a decision.
+    ///
+    /// @return whether there is one
+    boolean decided(byte[] own) {
+        RegisterRequest request = plan.home().request;
+        if (taken != null && request.isResumed()) {
+            services.statistics().add(TransactionStatistics.Event.PREPARE_SKIPPED);
+        }
+        if (!request.isNextPromised()) {
+            return false;
+        }
+        List<Commit> commits = new ArrayList<>(predecessors);
+        CommitRound round = request.syncedCommit();
+        if (round != null) {
+            commits.add(new Commit(MutationList.split(own), round));
+        }
+        services.standing()
+                .put(
+                        plan.home().key(),
+                        new StandingPromises.Entry(
+                                plan.home().table,
+                                Objects.requireNonNull(request.takeOpenBallot()),
+                                Objects.requireNonNull(buffer),
+                                commits,
+                                epoch,
+                                readNanos,
+                                services.nanoTime()));
+        return true;
+    }
+}

@@ -1,0 +1,78 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.replication.request.ClientErrors;
+import io.helenus.engine.replication.request.WriteType;
+import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
+
+/// Words the protocol's errors as a statement's client expects them: for a read, an LWT or a transaction.
+final class StatementErrors {
+    private StatementErrors() {}
+
+    /// The error for a statement that may be applied.
+    static CqlException unknown(
+            TransactionServices services, TransactionPlan plan, RuntimeException cause) {
+        if (!plan.isPlain()) {
+            return services.unknown(cause);
+        }
+        boolean hasCause =
+                cause instanceof CqlException e
+                        && (e.code() == ErrorCode.WRITE_FAILURE
+                                || e.code() == ErrorCode.READ_FAILURE);
+        return services.calls()
+                .failures()
+                .unknown(
+                        plan.first().level,
+                        received(plan),
+                        plan.home().request.required(),
+                        hasCause ? String.valueOf(cause.getMessage()) : "");
+    }
+
+    private static int received(TransactionPlan plan) {
+        return Math.min(plan.home().request.granted(), plan.home().request.required() - 1);
+    }
+
+    /// Whether the statement that has failed with it may be applied.
+    static boolean mayBeApplied(CqlException error) {
+        return error.code() == ErrorCode.CAS_WRITE_UNKNOWN
+                || error instanceof CqlException.Request failed
+                        && WriteType.SIMPLE.name().equals(failed.writeType());
+    }
+
+    /// Also counts it.
+    static RuntimeException forClient(
+            TransactionServices services, TransactionPlan plan, RuntimeException cause) {
+        if (!(cause instanceof CqlException.Request error)) {
+            return cause;
+        }
+        CqlException worded = worded(services.calls().failures(), plan, error);
+        if (!plan.isPlain() && worded.code() == ErrorCode.CAS_WRITE_UNKNOWN) {
+            services.statistics().add(Event.UNKNOWN);
+        } else if (!plan.isPlain()
+                && (worded.code() == ErrorCode.WRITE_TIMEOUT
+                        || worded.code() == ErrorCode.READ_TIMEOUT)) {
+            services.statistics().add(Event.TIMED_OUT);
+        }
+        return worded;
+    }
+
+    private static CqlException worded(
+            ClientErrors errors, TransactionPlan plan, CqlException.Request error) {
+        ConsistencyLevel level = plan.first().level;
+        if (plan.first().transaction.isReadOnly()) {
+            return switch (error.code()) {
+                case WRITE_TIMEOUT, CAS_WRITE_UNKNOWN ->
+                        errors.readTimeout(
+                                level, 0, plan.isPlain() ? plan.home().request.required() : 1);
+                case WRITE_FAILURE -> errors.asReadFailure(error, level);
+                default -> error;
+            };
+        }
+        return plan.isPlain() && error.code() == ErrorCode.WRITE_TIMEOUT && !mayBeApplied(error)
+                ? errors.contention(
+                        level, received(plan), plan.home().request.required(), error.contentions())
+                : error;
+    }
+}

@@ -1,0 +1,189 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.cluster.fairness.ScheduledLevel;
+import io.helenus.engine.replication.paxos.LocalQueue;
+import io.helenus.engine.replication.paxos.PaxosKey;
+import io.helenus.engine.replication.paxos.RegisterSession;
+import io.helenus.engine.replication.transaction.SerialStatement.Deferred;
+import io.helenus.engine.replication.transaction.SerialStatement.Done;
+import io.helenus.engine.replication.transaction.SerialStatement.Failed;
+import io.helenus.engine.replication.transaction.SerialStatement.Outcome;
+import io.helenus.engine.util.budget.Charge;
+import io.helenus.sstable.model.BlockNotCachedException;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Executes statements on this node: queues them, and runs each alone or in a group. Any thread.
+final class StatementRunner {
+    private final TransactionServices services;
+    private final LocalQueue<SerialStatement> queue = new LocalQueue<>();
+    private volatile boolean wasUsed;
+
+    StatementRunner(TransactionServices services) {
+        this.services = services;
+    }
+
+    /// Whether a statement has ever been queued.
+    boolean wasUsed() {
+        return wasUsed;
+    }
+
+    boolean isInUse(PaxosKey key) {
+        return queue.isInUse(key);
+    }
+
+    /// Blocks until a plan's only statement has an outcome.
+    TransactionResult run(TransactionPlan plan) {
+        if (!wasUsed) {
+            wasUsed = true;
+        }
+        SerialStatement statement = plan.first();
+        statement.wake = plan.session().waiter()::wake;
+        statement.account = Charge.requestAccount();
+        while (true) {
+            switch (queueOnce(plan)) {
+                case Done(var result) -> {
+                    return result;
+                }
+                case Failed(var cause) -> throw cause;
+                case Deferred _ -> statement.reset();
+            }
+        }
+    }
+
+    private Outcome queueOnce(TransactionPlan plan) {
+        SerialStatement statement = plan.first();
+        RegisterSession session = plan.session();
+        LocalQueue<SerialStatement>.Ticket ticket =
+                queue.join(plan.members().keySet(), statement, statement.wake);
+        statement.hasQueued |= !ticket.isFirst();
+        boolean isHandedOver = false;
+        try {
+            boolean _ =
+                    session.await(() -> ticket.isFirst() || statement.hasOutcome(), Long.MAX_VALUE);
+            StatementGroup group = new StatementGroup(statement);
+            if (ticket.start(next -> session.isUnified() && group.tryAdd(next))
+                    == LocalQueue.Start.STARTED) {
+                if (group.statements().size() == 1) {
+                    isHandedOver = true;
+                    new Execution(services, plan, ticket).run();
+                } else {
+                    services.environment()
+                            .queued()
+                            .execute(
+                                    ScheduledLevel.inCurrent(
+                                            () -> runGroup(group.statements(), ticket)));
+                    isHandedOver = true;
+                }
+            }
+            if (!session.await(statement::hasOutcome, Long.MAX_VALUE)
+                    && statement.mayOutlastDeadline
+                    && statement.hasPendingWrites()) {
+                session.extend(services.lwtTimeoutNanos());
+                boolean _ = session.await(statement::hasOutcome, Long.MAX_VALUE);
+            }
+            return leave(plan, () -> services.timeout(0));
+        } catch (RuntimeException e) { // the node is shutting down
+            return leave(plan, () -> e);
+        } finally {
+            if (!isHandedOver) {
+                ticket.leave();
+            }
+        }
+    }
+
+    private Outcome leave(TransactionPlan plan, Supplier<RuntimeException> cause) {
+        return plan.first()
+                .leave(mayBeApplied ->
+                        mayBeApplied
+                                ? StatementErrors.unknown(services, plan, cause.get())
+                                : cause.get());
+    }
+
+    /// A group has a thread of its own, so that no statement's deadline ends it for the others.
+    private void runGroup(
+            List<SerialStatement> statements, LocalQueue<SerialStatement>.Ticket ticket) {
+        long now = services.nanoTime();
+        long nanos =
+                statements.stream().mapToLong(each -> each.deadlineNanos - now).max().orElseThrow();
+        TransactionPlan plan;
+        try {
+            plan = new TransactionPlan(services, services.sessions().open(nanos), statements);
+        } catch (RuntimeException _) { // each statement finds out whether it is affected
+            ticket.leave();
+            for (SerialStatement statement : statements) {
+                statement.runsAlone = true;
+                statement.end(new Deferred());
+            }
+            return;
+        }
+        new Execution(services, plan, ticket).run();
+    }
+
+    /// See [Transactions#tryOnLoop].
+    boolean tryOnLoop(
+            SerialStatement statement, long timeoutNanos, Transactions.LoopCaller caller) {
+        OnLoop steps = new OnLoop(caller);
+        TransactionPlan plan =
+                new TransactionPlan(
+                        services,
+                        services.sessions()
+                                .openOnLoop(timeoutNanos, () -> caller.loop().execute(steps)),
+                        List.of(statement));
+        LocalQueue<SerialStatement>.Ticket ticket =
+                plan.home().request.replicas() == null
+                        ? null
+                        : queue.tryStart(statement.home(), statement);
+        if (ticket != null) {
+            steps.running = new Running(plan, new Execution(services, plan, ticket));
+            steps.run();
+        }
+        return ticket != null;
+    }
+
+    private record Running(TransactionPlan plan, Execution execution) {}
+
+    /// Continues an execution after each round on its event loop, and on a thread once it has to wait for anything else.
+    private final class OnLoop implements Runnable {
+        private final Transactions.LoopCaller caller;
+        private @Nullable Running running; // null once the loop is done with it
+
+        OnLoop(Transactions.LoopCaller caller) {
+            this.caller = caller;
+        }
+
+        @Override
+        public void run() {
+            Running lwt = running;
+            if (lwt == null) {
+                return;
+            }
+            try {
+                if (!lwt.execution().advance()) {
+                    return;
+                }
+            } catch (BlockNotCachedException _) {
+                running = null;
+                caller.leaveLoop(() -> {
+                    lwt.plan().session().moveToThisThread();
+                    finish(lwt);
+                });
+                return;
+            }
+            running = null;
+            finish(lwt);
+        }
+
+        private void finish(Running lwt) {
+            lwt.execution().run();
+            switch (leave(lwt.plan(), () -> services.timeout(0))) {
+                case Done(var result) -> caller.done(result);
+                case Failed(var cause) ->
+                        caller.failed(StatementErrors.forClient(services, lwt.plan(), cause));
+                case Deferred _ ->
+                        throw new IllegalStateException("Only a group defers a statement");
+            }
+        }
+    }
+}
