@@ -42,8 +42,8 @@ final class FeedBugs {
                             48,
                             "serialfeed !feed-transactions coordinator-crash",
                             "replication/paxos/LwtHolds.java",
-                            "table != null && !table.replicas().areHereOnly()",
-                            "table != null && table.replicas().areHereOnly()"),
+                            "settler.settle(table, partition, level);",
+                            ""),
                     KnownBug.of(
                             "an overdue hold is dropped without finishing its transaction",
                             78,
