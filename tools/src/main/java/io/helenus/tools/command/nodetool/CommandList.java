@@ -5,18 +5,36 @@ import io.helenus.engine.server.admin.AdminCommand;
 import io.helenus.engine.server.admin.AdminCommands;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 
 /// The commands of `nodetool`, in the order of its help.
 final class CommandList implements AdminCommands {
     private final List<Supplier<CommandLine>> entries = new ArrayList<>();
+    private final Predicate<String> isNeeded;
 
-    private CommandList() {}
+    private CommandList(Predicate<String> isNeeded) {
+        this.isNeeded = isNeeded;
+    }
+
+    /// Selects the commands that a command line can reach. Building the parsers of all costs more than most commands do.
+    static Predicate<String> neededFor(List<String> arguments) {
+        boolean needsAll =
+                arguments.stream().anyMatch(each -> each.contains("help") || each.startsWith("@"));
+        return name -> needsAll || arguments.contains(name);
+    }
 
     /// The parser for the tool with all its commands.
     static CommandLine parser(NodeTool tool) {
-        CommandList commands = new CommandList();
+        return parser(tool, _ -> true);
+    }
+
+    static CommandLine parser(NodeTool tool, Predicate<String> isNeeded) {
+        CommandList commands = new CommandList(isNeeded);
         NodeCommands.addIdentity(commands);
         RingCommands.addTo(commands);
         commands.add(NodeCommands.GossipInfo.class);
@@ -62,14 +80,19 @@ final class CommandList implements AdminCommands {
 
     /// Adds a command that has options, checks its arguments or sends several requests.
     void add(Class<? extends NodeAction> annotated) {
-        entries.add(() -> new CommandLine(annotated));
+        Command command = Objects.requireNonNull(annotated.getAnnotation(Command.class));
+        if (isNeeded.test(command.name()) || Stream.of(command.aliases()).anyMatch(isNeeded)) {
+            entries.add(() -> new CommandLine(annotated));
+        }
     }
 
     @Override
     public AdminCommand add(String method, String name, String path, String... help) {
         AdminCommand command = new AdminCommand();
-        RouteAction action = new RouteAction(method, path, command);
-        entries.add(() -> new CommandLine(action.newSpec(name, help)));
+        if (isNeeded.test(name)) {
+            RouteAction action = new RouteAction(method, path, command);
+            entries.add(() -> new CommandLine(action.newSpec(name, help)));
+        }
         return command;
     }
 }

@@ -12,6 +12,7 @@ import io.helenus.tools.lib.admin.ConnectionOptions;
 import io.helenus.tools.lib.output.EscapingWriter;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,8 +51,9 @@ public final class NodeTool implements Runnable {
     /// @return the exit code: 0 done, 1 the work failed, 2 the command line was wrong
     public static int run(List<String> arguments, PrintWriter out, PrintWriter err) {
         NodeTool tool = new NodeTool();
-        CommandLine line = CommandList.parser(tool);
-        CassandraCommands cassandra = new CassandraCommands(line, tool::contactNode);
+        Predicate<String> isNeeded = CommandList.neededFor(arguments);
+        CommandLine line = CommandList.parser(tool, isNeeded);
+        CassandraCommands cassandra = new CassandraCommands(line, tool::contactNode, isNeeded);
         return line.setOut(new EscapingWriter(out))
                 .setErr(new EscapingWriter(err))
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))

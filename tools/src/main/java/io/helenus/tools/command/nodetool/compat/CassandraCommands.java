@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -23,8 +24,18 @@ public final class CassandraCommands {
 
     /// @param contactNode is all that a command without work does, so that it still fails if the node is down
     public CassandraCommands(CommandLine tool, Callable<Integer> contactNode) {
+        this(tool, contactNode, _ -> true);
+    }
+
+    /// @param isNeeded selects the commands to add, as it has selected those of the tool
+    public CassandraCommands(
+            CommandLine tool, Callable<Integer> contactNode, Predicate<String> isNeeded) {
         for (Inapplicable entry : Inapplicable.readAll()) {
             for (String name : entry.commands()) {
+                boolean isInTool = name.equals("*") || tool.getSubcommands().containsKey(name);
+                if (!isInTool && !isNeeded.test(name)) {
+                    continue;
+                }
                 if (name.equals("*")) {
                     tool.getSubcommands().values().forEach(command -> addOptions(command, entry));
                 } else if (entry.isAboutOptions()) {
