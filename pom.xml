@@ -43,6 +43,8 @@
     <test.forks>1</test.forks>
     <engine.tests.moved>${skipTests}</engine.tests.moved>
     <test.excluded>ci,extended,thorough</test.excluded>
+    <!-- These warm up a JVM of their own, so all count as tagged ci. -->
+    <test.excluded.classes>**/simulation/cluster/**/*.java</test.excluded.classes>
     <helenus.ci>false</helenus.ci>
     <helenus.thorough>false</helenus.thorough>
     <!-- Most classes of tests run for seconds: the second compiler would cost more than it saves. -->
@@ -448,6 +450,8 @@
             <!-- A forked compiler lives for seconds. -->
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-Xms1g</arg>
+            <arg>-J-XX:MetaspaceSize=128m</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -455,17 +459,20 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The launcher, the tests and the benchmarks read the same flags. Several JVMs share the cores here,
-               so each collects with one thread. Every lost buffer is found; of its way, what retained and
-               released it is told. -->
-          <argLine>@${root.dir}/conf/jvm.options -Xmx${test.heap} -XX:-UseParallelGC -XX:+UseSerialGC -XX:MetaspaceSize=128m ${test.compiler} -XX:ActiveProcessorCount=${test.processors} -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.acquireAndReleaseOnly=true</argLine>
+          <argLine>"@${root.dir}/conf/jvm.options" "@${root.dir}/test/jvm.options" -Xmx${test.heap} ${test.compiler} -XX:ActiveProcessorCount=${test.processors}</argLine>
           <forkCount>${test.forks}</forkCount>
           <trimStackTrace>false</trimStackTrace>
           <runOrder>alphabetical</runOrder>
           <excludedGroups>${test.excluded}</excludedGroups>
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>${test.excluded.classes}</exclude>
+          </excludes>
           <environmentVariables>
             <!-- No test may request the credentials of the machine that it runs on. -->
             <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+            <!-- A node tells a full disk from a failed one by the text of the error. -->
+            <LANGUAGE>C</LANGUAGE>
           </environmentVariables>
           <systemPropertyVariables>
             <helenus.root>${root.dir}</helenus.root>
@@ -624,6 +631,7 @@
       <properties>
         <helenus.ci>true</helenus.ci>
         <test.excluded>thorough</test.excluded>
+        <test.excluded.classes>none</test.excluded.classes>
         <error-prone.flags>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF -Xep:EnumOrdinal:OFF -Xep:OperatorPrecedence:OFF -Xep:NotJavadoc:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:AssignmentExpression:OFF</error-prone.flags>
       </properties>
       <build>
@@ -728,6 +736,7 @@
       <properties>
         <helenus.thorough>true</helenus.thorough>
         <test.excluded/>
+        <test.excluded.classes>none</test.excluded.classes>
         <test.compiler/>
       </properties>
     </profile>

@@ -34,10 +34,11 @@ prepare_environment() { # step
   exit 1
 }
 
-# For nodes that live for a minute, the optimizing compiler costs more CPU than it saves. The steps without this run
-# the JVM as users do.
+# For nodes that live for a minute, the optimizing compiler and eager compilation cost more CPU than they save. They also
+# skip bytecode verification, and the relocation of the start-up cache. The quickstart and start steps run the JVM as users do.
 short_lived() { # command
-  HELENUS_JVM_OPTS="-XX:TieredStopAtLevel=1 ${HELENUS_JVM_OPTS:-}" "$@"
+  local flags='-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining'
+  HELENUS_JVM_OPTS="$flags -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0 ${HELENUS_JVM_OPTS:-}" "$@"
 }
 
 # Each step has a session of its own, which Linux may schedule as a group whatever its processes' priorities are.
@@ -95,8 +96,9 @@ step_caches() {
 step checks 1800 'NullAway; formatting and Error Prone for the files that differ from the last release'
 step_checks() {
   CI=true in_spare_time test/run.sh --check "$last_release"
-  in_spare_time test/run.sh --null-check
+  in_spare_time test/run.sh --null-check "$last_release"
 }
+[ -z "${all?}" ] || unset 'steps[-1]' # all-checks includes it
 
 extended_step all-checks 1800 'formatting, Error Prone and NullAway for every file'
 step_all_checks() {
@@ -109,7 +111,8 @@ slow_tests() { # git pathspecs of test sources
   local classes options=('-Dtest.excluded=extended,thorough')
   [ -z "${all?}" ] || options=(-Dhelenus.ci=true -Dhelenus.fresh-seeds=true)
   mapfile -t classes < <(git ls-files -co --exclude-standard -- "$@" | sed -n 's|.*/src/test/java/\(.*Test\)\.java$|\1|p')
-  test/run.sh "${classes[@]}" -Dhelenus.slow-only=true -Djqwik.reporting.onlyfailures=true "${options[@]}"
+  test/run.sh "${classes[@]}" "-Dhelenus.slow-only=${slow_only:-true}" \
+    -Djqwik.reporting.onlyfailures=true "${options[@]}"
 }
 
 step slow-clusters 2400 'the slow tests of clusters on sockets'
@@ -124,11 +127,14 @@ step_slow_nodes() { slow_tests test/src ':!test/src/test/java/io/helenus/test/'{
 step slow-engine 1800 'the slow tests of the engine'
 step_slow_engine() { slow_tests engine; }
 
-step slow-leaves 1800 'the slow tests of the other modules'
-step_slow_leaves() { slow_tests cql-parser sstable commitlog gossip test/kit; }
+step slow-leaves 1800 'the slow tests of the other modules, and of the simulations of single protocols'
+step_slow_leaves() {
+  slow_tests cql-parser sstable commitlog gossip test/kit \
+    test/src/test/java/io/helenus/test/simulation ':!test/src/test/java/io/helenus/test/simulation/cluster'
+}
 
-step slow-simulation 3000 'the directed tests of the simulation'
-step_slow_simulation() { in_spare_time slow_tests test/src/test/java/io/helenus/test/simulation; }
+step slow-simulation 3000 'the directed tests of the simulation, none of which mvn verify runs'
+step_slow_simulation() { slow_only=false in_spare_time slow_tests test/src/test/java/io/helenus/test/simulation/cluster; }
 
 step simulation 2400 'fixed seeds of the simulation, among them those that once failed'
 step_simulation() { in_spare_time test/simulate.sh cluster --regressions; }
@@ -145,7 +151,7 @@ run_pytest() { # file or folder
   /usr/bin/python3 -m pytest --durations=10 "${selection[@]}" "$1" || [[ $? = 5 && -z $all ]] # all are extended
 }
 
-step shared-clusters 1200 'drivers, transactions and monitoring, on the nodes that they share'
+step shared-clusters 1800 'drivers, change feeds, transactions and monitoring, on the nodes that they share'
 step_shared_clusters() { run_pytest test/cluster/shared; }
 
 # A process for each file, because a workspace changes the environment.
@@ -257,9 +263,6 @@ step_encryption() { test/cluster/encryption.py 127.0.25.; }
 
 extended_step cold 600 'cold storage in S3'
 step_cold() { test/cluster/cold.py --network 127.0.32; }
-
-step changes 600 'a change feed through four drivers'
-step_changes() { test/cluster/changes.py; }
 
 extended_step kafka 1200 'the connector in a Kafka Connect worker, with a node and the worker killed'
 step_kafka() { test/cluster/kafka_connect.py; }

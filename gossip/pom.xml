@@ -11,11 +11,6 @@
   <artifactId>helenus-gossip</artifactId>
   <name>Helenus: gossip</name>
 
-  <properties>
-    <!-- Simulations compute for a minute. -->
-    <test.compiler/>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.helenus</groupId>

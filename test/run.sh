@@ -6,7 +6,7 @@
 #   test/run.sh --check [COMMIT]                      formats the Java files that differ from COMMIT (by default the
 #                                                     upstream branch), and runs Error Prone and NullAway on them;
 #                                                     with CI set, a file that is not formatted is an error
-#   test/run.sh --null-check                          runs NullAway on all main sources
+#   test/run.sh --null-check [COMMIT]                 runs NullAway on all main sources, or on those that --check COMMIT omits
 #
 # Exits with 1 if the compiler or a test fails, and with 2 if the command line is wrong.
 set -euo pipefail
@@ -46,9 +46,13 @@ error_prone() { # files, flags
   return "$status"
 }
 
+changed_files() { # commit
+  git diff --name-only --diff-filter=d --merge-base "$1" && git ls-files -o --exclude-standard
+}
+
 check() { # commit
   local changed status=0 action=(--replace)
-  changed=$(git diff --name-only --diff-filter=d --merge-base "$1" && git ls-files -o --exclude-standard)
+  changed=$(changed_files "$1")
   changed=$(grep -E '^([a-z-]*|test/kit|test/junit|tools/kafka)/src/(main|test)/java/.*\.java$' <<<"$changed") || return 0
   resolve_checkers
   [ -z "${CI:-}" ] || action=(--dry-run --set-exit-if-changed)
@@ -68,13 +72,14 @@ case $1 in
     ;;
   --null-check)
     resolve_checkers
-    error_prone "$(find ./*/src/main/java test/kit/src/main/java -name '*.java')" '-XepDisableAllChecks -Xep:NullAway:ERROR'
+    sources=$(find ./*/src/main/java test/kit/src/main/java -name '*.java' | sed 's|^\./||' | sort)
+    [ $# = 1 ] || sources=$(changed_files "$2" | sort | comm -13 - <(echo "$sources"))
+    error_prone "$sources" '-XepDisableAllChecks -Xep:NullAway:ERROR'
     exit
     ;;
 esac
 
-options=("-Dhelenus.root=$PWD" -Dhelenus.jars-current=true -Djqwik.database=target/jqwik.database
-  -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.acquireAndReleaseOnly=true)
+options=("-Dhelenus.root=$PWD" -Dhelenus.jars-current=true -Djqwik.database=target/jqwik.database)
 sources=$(find ./*/src/test/java test/kit/src/test/java -name '*.java' | sort)
 selected= # lines of a module and a selector
 for argument; do
@@ -101,10 +106,11 @@ for module in $modules; do
   case $module in # as in the module's pom
     ./engine) property=-Dio.netty.customResourceLeakDetector=io.helenus.engine.server.transport.NotedLeaks ;;
     ./tools) property=-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider ;;
-    ./gossip) property=-XX:TieredStopAtLevel=4 ;;
+    ./gossip) property=-XX:TieredStopAtLevel=4 ;; # for its slow simulations
     *) property= ;;
   esac
-  (cd "$module" && exec "$java" "@$root/conf/jvm.options" "${short_lived[@]}" -ea ${property:+"$property"} "${options[@]}" \
+  (cd "$module" && exec "$java" "@$root/conf/jvm.options" "${short_lived[@]}" "@$root/test/jvm.options" -ea \
+    ${property:+"$property"} "${options[@]}" \
     -cp "$(cat target/run-classpath.txt)" io.helenus.testing.TestRunner "${selectors[@]}") || status=1
 done
 exit "$status"

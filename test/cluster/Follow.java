@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Follows change feeds through the Java driver; `changes.py` describes what it prints.
+/// Follows change feeds through the Java driver; `test_changes.py` describes what it prints.
 public final class Follow {
     public static void main(String[] arguments) throws Exception {
         try (CqlSession session =
@@ -25,6 +25,7 @@ public final class Follow {
                                 System.getenv("SSL_CERTFILE"),
                                 "",
                                 "")
+                        .withLocalDatacenter("dc1")
                         .build()) {
             ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
             for (String table : List.of("two.events", "three.events")) {

@@ -22,7 +22,8 @@ public final class Logins {
     public static void main(String[] arguments) throws IOException {
         for (String line : Files.readAllLines(Path.of(arguments[0]))) {
             String[] f = line.split("\t", -1);
-            try (CqlSession session = builder(f[0], f[1], f[2], f[3], f[4], f[5]).build()) {
+            try (CqlSession session =
+                    builder(f[0], f[1], f[2], f[3], f[4], f[5]).withLocalDatacenter("datacenter1").build()) {
                 boolean found = session.execute("SELECT v FROM shop.items WHERE k = 1").one() != null;
                 System.out.println(found ? "ok" : "no row");
             } catch (RuntimeException e) {
@@ -40,7 +41,6 @@ public final class Logins {
         CqlSessionBuilder builder =
                 CqlSession.builder()
                         .addContactPoint(new InetSocketAddress(address, 9042))
-                        .withLocalDatacenter("datacenter1")
                         .withConfigLoader(
                                 DriverConfigLoader.programmaticBuilder()
                                         .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, TIMEOUT)

@@ -32,6 +32,9 @@ HELENUS = str(ROOT / "tools/bin/helenus")
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 # The environment of programs that keep a cache in the user's home, which workspace() replaces.
 USER_HOME = {"HOME": str(Path.home())}
+# For JVMs that live for a minute; short_lived in .ci/steps.sh has the same flags.
+SHORT_LIVED = ("-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
+               " -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0")
 DEADLINE_SECONDS = 120
 BEGIN = time.monotonic()
 
@@ -83,7 +86,7 @@ def workspace(keep_on_failure: bool = False) -> Iterator[tuple[Path, ExitStack]]
         os.environ.update(
             HOME=str(work),  # `helenus cluster` remembers its directory there
             HELENUS_BUILDING="1",  # no launcher builds from here on
-            HELENUS_JVM_OPTS="-Xmx256m -XX:TieredStopAtLevel=1",
+            HELENUS_JVM_OPTS=f"-Xmx256m {SHORT_LIVED}",
         )
         try:
             yield work, cleanup
@@ -110,6 +113,15 @@ def start_s3(cleanup: ExitStack, directory: Path) -> str:
                       AWS_EC2_METADATA_DISABLED="true", AWS_CONFIG_FILE=os.devnull,
                       AWS_SHARED_CREDENTIALS_FILE=os.devnull)
     return endpoint
+
+
+def java_client(node_pid: int, source: str) -> list[str]:
+    """The command that runs a Java source file of this folder with the driver, on the node's JDK."""
+    return [os.readlink(f"/proc/{node_pid}/exe"), "-Xmx256m", *SHORT_LIVED.split(),
+            "-XX:+UseSerialGC", "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+            "-Dslf4j.internal.verbosity=ERROR", "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow", "-cp", f"{ROOT}/tools/target/lib/*",
+            f"{ROOT}/test/cluster/{source}"]
 
 
 class Server:
@@ -150,12 +162,7 @@ class Server:
         return self
 
     def java_client(self, source: str) -> list[str]:
-        """The command that runs a Java source file of this folder with the driver, on the node's JDK."""
-        return [os.readlink(f"/proc/{self.process.pid}/exe"), "-Xmx256m", "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC", "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
-                "-Dslf4j.internal.verbosity=ERROR", "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow", "-cp", f"{ROOT}/tools/target/lib/*",
-                f"{ROOT}/test/cluster/{source}"]
+        return java_client(self.process.pid, source)
 
 
 class SecureCluster:
@@ -187,6 +194,9 @@ class SecureCluster:
 
     def stop(self) -> None:
         self.running.close()
+
+    def pids(self) -> list[int]:
+        return [node["pid"] for node in json.loads((self.directory / "cluster.json").read_text())["nodes"]]
 
     def admin(self, node: str, path: str, body: object = None) -> Any:
         return admin(node, self.superuser, path, body)

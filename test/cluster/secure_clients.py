@@ -29,7 +29,7 @@ with warnings.catch_warnings(action="ignore"):
     from cassandra.cluster import Cluster
 
 from dns_certificates import check_dns_certificates
-from harness import HELENUS, ROOT, USER_HOME, Server, workspace
+from harness import HELENUS, ROOT, SHORT_LIVED, USER_HOME, Server, workspace
 
 parser = argparse.ArgumentParser()
 parser.add_argument("--first-address", type=ipaddress.ip_address, default="127.0.0.1")
@@ -169,7 +169,7 @@ def client_files(directory: Path, name: str) -> tuple[str, str]:
 def start(host: str, *options: str) -> None:
     nodes[host].spawn(*options, HELENUS_SUPERUSER_PASSWORD=PASSWORD,
                       HELENUS_SUPERUSER_IDENTITY="spiffe://helenus/cassandra",
-                      HELENUS_JVM_OPTS="-Xmx192m -XX:TieredStopAtLevel=1")
+                      HELENUS_JVM_OPTS=f"-Xmx192m {SHORT_LIVED}")
 
 
 def start_secure(host: str, seeds: str, *settings: str) -> None:

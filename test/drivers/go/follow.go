@@ -12,7 +12,7 @@ import (
 	"github.com/gocql/gocql"
 )
 
-// followFeeds follows change feeds; test/cluster/changes.py describes what it prints.
+// followFeeds follows change feeds; test/cluster/shared/test_changes.py describes what it prints.
 func followFeeds(host string) {
 	cluster := gocql.NewCluster(host)
 	cluster.ProtoVersion = 4

@@ -1,4 +1,4 @@
-// Follows change feeds through the Node.js driver; test/cluster/changes.py describes what it prints.
+// Follows change feeds through the Node.js driver; test/cluster/shared/test_changes.py describes what it prints.
 'use strict';
 const fs = require('fs');
 const { setTimeout: sleep } = require('timers/promises');
@@ -37,7 +37,7 @@ async function follow(client, table, mode) {
 async function main() {
   const client = new cassandra.Client({
     contactPoints: [process.argv[2]],
-    localDataCenter: 'datacenter1',
+    localDataCenter: 'dc1',
     credentials: { username: process.env.HELENUS_USERNAME, password: process.env.HELENUS_PASSWORD },
     sslOptions: { ca: fs.readFileSync(process.env.SSL_CERTFILE), rejectUnauthorized: true },
     socketOptions: { connectTimeout: 60000 },

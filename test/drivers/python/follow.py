@@ -1,4 +1,4 @@
-"""Follows change feeds through the Python driver; test/cluster/changes.py describes what it prints."""
+"""Follows change feeds through the Python driver; test_changes.py describes what it prints."""
 
 import logging
 import os

@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,6 +30,7 @@ class ConcurrentAppendTest {
 
     @ParameterizedTest
     @EnumSource(SegmentKind.class)
+    @Tag("ci")
     void recordsOfFourThreadsAreAllThereWholeAndInEachThreadsOrder(SegmentKind kind)
             throws Exception {
         CommitLogOptions options =

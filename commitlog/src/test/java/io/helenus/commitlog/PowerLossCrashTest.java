@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Runs a random story, takes the power away, and looks at what replay finds. Each story goes through
 /// two losses, with a restart in between.
+@Tag("ci")
 class PowerLossCrashTest {
     private static final int TABLES = 4;
     private static final int STORIES = Effort.tries(500, 10_000);

@@ -7,6 +7,7 @@ import io.helenus.commitlog.LogHarness.Replayed;
 import io.helenus.commitlog.files.NioLogFiles;
 import io.helenus.commitlog.files.SegmentFormat;
 import io.helenus.commitlog.files.SegmentMark;
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -101,7 +102,7 @@ class ReplayTest {
             throws IOException {
         Image image = image(kind, 0, 12);
         int last = LogPosition.offset(image.records.getLast().position());
-        for (int cut = last + 20; cut >= SegmentFormat.RECORDS_AT; cut--) {
+        for (int cut = last + 20; cut >= SegmentFormat.RECORDS_AT; cut -= Effort.stride()) {
             List<Replayed> expected = image.records.subList(0, image.wholeRecordsBefore(cut));
             assertThat(replay(Arrays.copyOf(image.bytes, cut)))
                     .as("cut at byte %d", cut)
@@ -116,7 +117,7 @@ class ReplayTest {
     void everyCutBeforeTheMarkIsAnErrorAndAfterItAPrefix() throws IOException {
         Image image = image(SegmentKind.CHANNEL, 6, 6);
         int last = LogPosition.offset(image.records.getLast().position());
-        for (int cut = 0; cut < last + 20; cut++) {
+        for (int cut = 0; cut < last + 20; cut += Effort.stride()) {
             byte[] bytes = Arrays.copyOf(image.bytes, cut);
             if (cut < image.durableTo) {
                 assertThatThrownBy(() -> replay(bytes))
@@ -136,7 +137,7 @@ class ReplayTest {
     void everyFlippedByteBeforeTheMarkIsANamedErrorAndAfterItAPrefix() throws IOException {
         Image image = image(SegmentKind.MEMORY_SEGMENT, 6, 6);
         int last = LogPosition.offset(image.records.getLast().position());
-        for (int at = 0; at < last + 20; at++) {
+        for (int at = 0; at < last + 20; at += Effort.stride()) {
             if (at >= SegmentFormat.MARKS_AT.get(0) + 64 && at < SegmentFormat.RECORDS_AT) {
                 continue; // the rest of the header page is never read
             }

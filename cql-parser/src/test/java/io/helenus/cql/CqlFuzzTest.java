@@ -177,6 +177,7 @@ class CqlFuzzTest {
     }
 
     @Test
+    @Tag("ci")
     void hugeNonsenseIsRefusedWithoutHarm() {
         for (String piece :
                 List.of("(", ")", "-", "'", "\"", "$$", "/*", "a ", "1 ", ",", "{", "?")) {

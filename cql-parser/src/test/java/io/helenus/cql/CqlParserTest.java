@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -57,8 +58,9 @@ class CqlParserTest {
     @ParameterizedTest
     @MethodSource("accepted")
     void prefixesAreParsedOrRefused(String cql) {
-        // One in three, others in each statement: many begin alike.
-        for (int end = cql.length() % 3; end < cql.length(); end += 3) {
+        // A different sample for each statement, because many begin alike.
+        int step = 3 * Effort.stride();
+        for (int end = cql.length() % step; end < cql.length(); end += step) {
             String prefix = cql.substring(0, end);
             try {
                 assertThat(CqlParser.parse(prefix)).isNotNull();
@@ -182,6 +184,7 @@ class CqlParserTest {
     }
 
     @Test
+    @Tag("ci")
     void textBeyondALimitIsRefused() {
         String spaces = " ".repeat(CqlParser.LENGTH_MAX - 5);
         assertThat(CqlParser.parse("USE a" + spaces)).isEqualTo(new Use(Identifier.of("a")));
@@ -254,6 +257,7 @@ class CqlParserTest {
     }
 
     @Test
+    @Tag("ci")
     void wideStatementsAreFine() {
         String values = "(?, 'x'), ".repeat(20_000) + "(?, 'x')";
         CqlParser.Parsed parsed =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,6 +44,7 @@ class ExpectedTest {
     }
 
     @Test
+    @Tag("ci")
     void everyWordOfEveryStatementWasExpected() {
         for (String cql : Statements.accepted()) {
             for (CqlHighlighter.Span span : CqlHighlighter.highlight(cql)) {

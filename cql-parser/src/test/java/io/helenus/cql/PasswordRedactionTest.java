@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PasswordRedactionTest {
@@ -75,6 +76,7 @@ class PasswordRedactionTest {
     }
 
     @Test
+    @Tag("ci")
     void noSingleTypingErrorRevealsThePassword() {
         for (String template :
                 List.of(

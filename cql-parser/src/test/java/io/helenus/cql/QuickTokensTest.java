@@ -14,6 +14,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.antlr.v4.runtime.ANTLRInputStream;
 import org.antlr.v4.runtime.Token;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,7 @@ class QuickTokensTest {
     @ParameterizedTest
     @ValueSource(strings = {"'%s'", "$$%s$$", "\"%s\"", "/* %s */", "-- %s\n", "'%s"})
     @Timeout(5)
+    @Tag("ci")
     void aLongTextOfAnyLanguage(String quotes) {
         String text = quotes.formatted("\u65E5\u672C".repeat(1_000_000));
         assertThat(tokens(new QuickTokens(new TextCharStream(text))))

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +122,7 @@ class EmbeddedTest {
     }
 
     @Test
+    @Tag("ci")
     void unloggedWritesSurviveAnOrderlyEnd() throws IOException {
         try (Helenus node = start()) {
             node.session().execute(KEYSPACE + " AND durable_writes = false");

@@ -33,12 +33,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A whole node on a disk that loses what was not forced, at random operations: storage, commit log and
 /// metadata together. After the restart all that was acknowledged is there: rows, tables, columns,
 /// snapshots. What was not is there as a whole or not at all, and nothing is left over.
+@Tag("ci")
 class PowerLossNodeTest {
     private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
     private static final int LOSSES = Effort.tries(50, 1_500);

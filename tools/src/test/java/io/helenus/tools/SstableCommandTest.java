@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -294,6 +295,7 @@ class SstableCommandTest {
 
     /// Wherever the damage is, and whatever range deletions it cuts through.
     @Test
+    @Tag("ci")
     void whatIsScrubbedIsSound(@TempDir Path other) throws IOException {
         Path sound = manyDeletions(other);
         var _ = console.run("sstable", "dump", "--json", sound.toString());

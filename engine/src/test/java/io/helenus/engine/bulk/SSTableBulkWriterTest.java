@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +88,7 @@ class SSTableBulkWriterTest {
     /// last version of each row.
     @ParameterizedTest
     @CsvSource({"1, 1", "3, 1", "3, 2"})
+    @Tag("ci")
     void farMoreRowsThanMemory(int threads, int appenders)
             throws IOException, InterruptedException {
         int rows = 60_000;

@@ -21,6 +21,7 @@ final class ChangeFeedReplayTest {
     private static final long SEED = Long.getLong("helenus.seed", 1);
 
     @Test
+    @Tag("ci")
     void onOneNode(@TempDir Path directory) throws IOException {
         try (EmbeddedCluster cluster = EmbeddedCluster.single(directory)) {
             LocalNode node = createKeyspace(cluster, Layout.SINGLE_NODE);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.helenus.engine.Helenus;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Short statements that could cost all of a node's memory or time. What they allocate stands for both.
+@Tag("ci")
 class CostlyExpressionsTest {
     private static final int ELEMENTS = 2_000;
     private static final int TERMS = 60;
@@ -90,9 +93,11 @@ class CostlyExpressionsTest {
 
         List<String> lines = ask("SELECT %s FROM ks.t WHERE k = 1".formatted(items), 100 * MIB);
 
-        assertThat(lines.getLast())
-                .containsSubsequence(element(0), element(1), element(299))
-                .doesNotContain(element(300));
+        String row = lines.getLast(); // containsSubsequence would copy it for each character
+        assertThat(Stream.of(0, 1, 299).map(key -> row.indexOf(element(key))))
+                .doesNotContain(-1)
+                .isSorted();
+        assertThat(row.indexOf(element(300))).isNegative();
     }
 
     @Test
@@ -211,7 +216,12 @@ class CostlyExpressionsTest {
 
     @Test
     void comparisonsWithElementsAllocateNothing() {
-        String conditions = times(500, "m CONTAINS '%s'".formatted(element(ELEMENTS - 1)), " AND ");
+        // One copy of the map for each condition would exceed the limit at least twice.
+        String conditions =
+                times(
+                        Effort.tries(500),
+                        "m CONTAINS '%s'".formatted(element(ELEMENTS - 1)),
+                        " AND ");
         assertThat(
                         ask(
                                 "SELECT k FROM ks.t WHERE k = 1 AND "

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A client edits the bytes that it is meant to hand back, and corrects their checksum. It gets a result, a client error or,
 /// for a feed horizon that no node confirms, a timeout.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 final class EditedStatesTest {
     private Helenus node;
     private LocalNode client;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// saved, brought back or has expired between, a query answers the same with an index as with a scan.
 ///
 /// `-Dhelenus.indexed.seed=N -Dhelenus.indexed.stories=1` tells one story again.
+@Tag("ci")
 class IndexedTableTest {
     private static final int STEPS = 150;
     private static final int STORIES = 4;

@@ -10,10 +10,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Views of rows whose collections are read in several chunks.
+@Tag("ci")
 final class LargeViewRowTest {
     private static final int ELEMENTS = 3_000;
     private static final String VALUE = "x".repeat(2_000);

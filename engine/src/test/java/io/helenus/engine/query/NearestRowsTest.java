@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The rows with the nearest vectors are those that a plain comparison of all finds, whatever was written, deleted,
 /// expired, flushed, compacted or restarted before.
+@Tag("ci")
 class NearestRowsTest {
     private static final int DIMENSION = 12;
     private static final int KEYS = 400;

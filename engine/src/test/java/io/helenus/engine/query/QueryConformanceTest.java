@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -68,6 +69,7 @@ class QueryConformanceTest {
 
     @ParameterizedTest
     @MethodSource("scriptsFromFiles")
+    @Tag("ci")
     void answersTheSameFromFiles(Path script) throws IOException {
         assertThat(replay(script, true)).isEmpty();
     }

@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -239,6 +240,7 @@ class SiblingsTest {
     }
 
     @Test
+    @Tag("ci")
     void aRowThatIsRewrittenOftenStaysSmall() throws IOException {
         node.run("ALTER TABLE t WITH gc_grace_seconds = 10");
         insert(1, 1, 0);

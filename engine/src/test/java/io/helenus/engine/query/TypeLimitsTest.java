@@ -10,12 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Short definitions of types that expand without bound are refused, and the node goes on serving.
+@Tag("ci")
 class TypeLimitsTest {
     private static final String INVALID = "! 2200 ";
     private static final int DOUBLINGS_MAX = 13;

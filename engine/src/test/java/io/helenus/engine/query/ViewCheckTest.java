@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -153,6 +154,7 @@ class ViewCheckTest {
 
     /// So many rows that views are told of them in parts.
     @Test
+    @Tag("ci")
     void deletionOfALargePartitionTakesItsRowsOutOfTheViews() {
         for (int c = 100; c < 5_000; c += 100) {
             StringBuilder batch = new StringBuilder("BEGIN UNLOGGED BATCH ");

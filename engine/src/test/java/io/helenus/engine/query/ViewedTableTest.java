@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// flushed, compacted or has expired between, a view has what a scan of its table finds, cell by cell.
 ///
 /// `-Dhelenus.viewed.seed=N -Dhelenus.viewed.stories=1` tells one story again.
+@Tag("ci")
 class ViewedTableTest {
     private static final int STEPS = 150;
     private static final int STORIES = 3;

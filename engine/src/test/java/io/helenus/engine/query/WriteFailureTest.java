@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a client is told of a write that its node cannot take: the kind of write, and who failed.
+@Tag("ci")
 class WriteFailureTest {
     private static final String ONE = "INSERT INTO ks.t (k, v) VALUES (1, 1)";
     private static final String TWO = "INSERT INTO ks.t (k, v) VALUES (2, 2)";

@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A small node whose data, deletions and log lie in several files, which hold every kind of entry. Each
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 /// wrong, and no deletion is ever undone, also not by compactions, which leave damaged files alone and
 /// purge all they may. Of the log, what was not forced may be missing, from the end. Of cases that are
 /// alike, only a thorough run takes all.
+@Tag("ci")
 class DamageTest {
     private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
     private static final int PARTITIONS = 3;

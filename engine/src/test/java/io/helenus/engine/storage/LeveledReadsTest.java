@@ -14,12 +14,14 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /// What leveled compaction promises: of hundreds of files a read looks into one. Sizes are a small part
 /// of what they are by default, and rows are overwritten at random.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS) // they only read
+@Tag("ci")
 class LeveledReadsTest {
     private static final int PARTITIONS = 15_000;
     private static final int ROWS_PER_FLUSH = 200;

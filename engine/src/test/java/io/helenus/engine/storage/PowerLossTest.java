@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -41,6 +42,7 @@ class PowerLossTest {
     @EnumSource(
             value = SyncMode.class,
             names = {"GROUP", "BATCH"})
+    @Tag("ci")
     void acknowledgedWritesSurviveALossAtAnyOperation(SyncMode mode) throws IOException {
         int losses = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {

@@ -16,12 +16,15 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Functions that take too much are ended, whatever they try, and nothing is left of them.
+@Tag("ci")
+@net.jqwik.api.Tag("ci")
 class FunctionBudgetTest {
     private static final long ALLOCATED_MAX = 32 << 20;
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.GossipSimulation.Network;
 import io.helenus.gossip.exchange.GossipSimulation.Node;
+import io.helenus.testing.Effort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -52,7 +53,7 @@ final class DiscoveryTest {
 
     @Test
     void ofSeedsThatStartTogetherTheLowestAloneCreates() {
-        for (int seed = 1; seed <= 200; seed++) {
+        for (int seed = 1; seed <= Effort.tries(200); seed++) {
             outcomes.clear();
             GossipSimulation simulation = simulation(seed, 5, 3);
             simulation.network = new Network(0.2, 0.1, MILLI, 800 * MILLI);

@@ -7,11 +7,13 @@ import io.helenus.gossip.detector.DetectorSettings;
 import io.helenus.gossip.exchange.GossipSimulation.Node;
 import io.helenus.testing.Effort;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// How many rounds news take to reach everybody, in clusters of growing size.
+@Tag("ci")
 final class GossipConvergenceTest {
     private static final int UPDATES = 5;
     private static final int ROUNDS_MAX = 60;

@@ -10,6 +10,7 @@ import io.helenus.testing.Effort;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,7 @@ final class GossipDetectionTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0.0, 0.01, 0.10})
+    @Tag("ci")
     void silenceIsNoticedAndLossIsNot(double loss) {
         GossipSimulation simulation =
                 new GossipSimulation(
@@ -65,6 +67,7 @@ final class GossipDetectionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 15})
+    @Tag("ci")
     void bothSidesOfAPartitionAreDownForEachOtherAndFindTogetherAgain(int smaller) {
         GossipSimulation simulation =
                 new GossipSimulation(

@@ -108,6 +108,7 @@ final class GossipSimulationTest {
 
     @ParameterizedTest
     @MethodSource("planted")
+    @Tag("ci")
     void aPlantedBugIsFound(Planted bug) {
         for (long seed = 1; seed <= SEEDS_TO_FIND; seed++) {
             try {

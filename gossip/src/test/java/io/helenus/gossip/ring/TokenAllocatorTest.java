@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -53,6 +54,7 @@ final class TokenAllocatorTest {
 
     @ParameterizedTest
     @MethodSource("growths")
+    @Tag("ci")
     void sharesStayEvenWhileNodesAreAdded(Growth growth) {
         double worst = 0;
         double sum = 0;

@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.zip.CRC32C;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ class SSTableCorruptionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0x01, 0x80, 0xff})
+    @Tag("ci")
     void everyFlippedByteIsFoundOrHarmless(int mask) throws IOException {
         Random random = new Random(11);
         List<Item> items = Items.random(random, 8, 12);

@@ -9,10 +9,12 @@ import io.helenus.sstable.model.RowWriter;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A million partitions: what a writer, a scan and lookups take from the heap.
+@Tag("ci")
 class SSTableLargeTest {
     private static final int ROWS = 1_000_000;
 

@@ -38,7 +38,8 @@ public final class TestRunner {
         for (String selector : selectors) {
             TestPlan plan = launcher.discover(request(selector));
             if (!plan.containsTests()) {
-                if (!SlowTestFilter.ENABLED) {
+                // With this property, CI passes all classes of a folder, whatever their tags are.
+                if (System.getProperty("helenus.slow-only") == null) {
                     out.println(selector + " selects no test");
                     failed++;
                 }

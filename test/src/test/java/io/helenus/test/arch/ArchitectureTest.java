@@ -1,10 +1,16 @@
 package io.helenus.test.arch;
 
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
 
 /// All rules that need [OurClasses], in one class: each process of tests would read these anew, which
 /// takes longer than all rules together.
 final class ArchitectureTest {
+    @AfterAll
+    static void releaseClasses() {
+        OurClasses.release();
+    }
+
     @Nested
     final class Directions extends ModuleDirections {}
 

@@ -52,6 +52,9 @@ abstract class InjectedWorld {
     private static final List<String> PROGRAMS =
             List.of("io.helenus.shell", "io.helenus.tools", "io.helenus.junit");
 
+    /// By supertype and class name. ArchUnit would walk the class hierarchy for each access.
+    private static final Map<Class<?>, Map<String, Boolean>> ASSIGNABLE = new HashMap<>();
+
     /// A use of the machine that only wiring may make.
     record Banned(String name, Predicate<JavaAccess<?>> uses) {
         @Override
@@ -103,15 +106,15 @@ abstract class InjectedWorld {
                 new Banned(
                         "waiting for a future",
                         access ->
-                                owner(access).isAssignableTo(Future.class)
+                                isOf(access, Future.class)
                                         && (access.getName().equals("get")
                                                 || access.getName().equals("join"))),
                 new Banned(
                         "common pool",
                         access ->
-                                owner(access).isAssignableTo(ForkJoinPool.class)
+                                isOf(access, ForkJoinPool.class)
                                         || access.getName().equals("parallelStream")
-                                        || owner(access).isAssignableTo(CompletionStage.class)
+                                        || isOf(access, CompletionStage.class)
                                                 && access.getName().endsWith("Async")
                                                 && !takesExecutor(access)
                                         || calls(
@@ -201,8 +204,14 @@ abstract class InjectedWorld {
         return owner(access).isEquivalentTo(owner) && List.of(names).contains(access.getName());
     }
 
+    private static boolean isOf(JavaAccess<?> access, Class<?> type) {
+        return ASSIGNABLE
+                .computeIfAbsent(type, _ -> new HashMap<>())
+                .computeIfAbsent(owner(access).getName(), _ -> owner(access).isAssignableTo(type));
+    }
+
     private static boolean makes(JavaAccess<?> access, Class<?> type) {
-        return owner(access).isAssignableTo(type) && access.getName().equals("<init>");
+        return access.getName().equals("<init>") && isOf(access, type);
     }
 
     private static boolean inPackage(JavaAccess<?> access, String name) {

@@ -25,11 +25,13 @@ import java.util.Random;
 import java.util.zip.CRC32;
 import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Mutated golden files end in a [CassandraFileException] or in well-formed entries, within limits on CPU time and
 /// allocation. `-Dhelenus.fuzz.seed=N` tries other mutations.
+@Tag("ci")
 final class CassandraDecoderFuzzTest {
     private static final long ALLOCATED_BYTES_MAX = 64 << 20;
     private static final long CPU_NANOS_MAX = 10_000_000_000L;

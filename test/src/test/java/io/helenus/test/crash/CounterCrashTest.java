@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Clients add to the same counters while the node flushes, and is killed: what was acknowledged is there
 /// once, what was not at most once. Each client adds a number that has one bit, in a byte of the client's
 /// own, so the total tells whose addition is missing or there twice.
+@Tag("ci")
 final class CounterCrashTest {
     private static final int KILLS = Boolean.getBoolean("helenus.thorough") ? 100 : 1;
     private static final int CLIENTS = 8;

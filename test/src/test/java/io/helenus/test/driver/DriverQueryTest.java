@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ final class DriverQueryTest {
     private static final int MIB = 1 << 20;
 
     @Test
+    @Tag("ci")
     void hundredThousandRowsComePageByPage(SharedServer server) {
         CqlSession writer = server.session(Wire.V5_LZ4);
         String table = server.keyspace() + ".wide";
@@ -251,6 +253,7 @@ final class DriverQueryTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("ci")
     void aMegabyteInOneValue(Wire wire, SharedServer server) {
         CqlSession session = server.session(wire);
         String table = server.keyspace() + ".big";

@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Random expressions have the values, names and types that Cassandra gives them, and none ends in a server error.
+@Tag("ci")
 final class ExpressionTest {
     static final int SEEDS = 10;
     static final int STATEMENTS = 400;

@@ -65,6 +65,7 @@ final class MetadataSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void aRestoredMemberThatVotesAtOnceDoesForkIt() {
         assertThatThrownBy(
                         () -> {

@@ -41,6 +41,7 @@ class RoleConformanceTest {
         "transactions, false",
         "transactions, true"
     })
+    @Tag("ci")
     void respondsAsCassandra(String script, boolean prepared) throws IOException {
         assertThat(differences(script, prepared)).isEmpty();
     }

@@ -13,6 +13,7 @@ import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.StoredSchema;
 import io.helenus.engine.schema.system.SystemSchema;
+import io.helenus.testing.Effort;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -189,7 +190,7 @@ final class SchemaReplayPropertyTest {
     }
 
     private static void everyDamage(byte[] bytes, int oneIn, Consumer<ByteBuffer> decoder) {
-        for (int at = 0; at < bytes.length; at += oneIn) {
+        for (int at = 0; at < bytes.length; at += oneIn * Effort.stride()) {
             byte[] flipped = bytes.clone();
             flipped[at] ^= (byte) (1 << (at % 8));
             for (byte[] damaged : List.of(flipped, Arrays.copyOf(bytes, at))) {

@@ -25,12 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Point reads that arrive together are prefetched, on a real node with a table that is large enough for that.
 @Timeout(300)
+@Tag("ci")
 final class PipelinedReadsTest {
     private static final int ROWS = 24_000;
     private static final int BURST = 100;

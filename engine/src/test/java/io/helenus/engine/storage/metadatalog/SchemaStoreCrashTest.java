@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.schema.Schema;
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Cuts, flips and failures of the metadata log.
@@ -18,11 +20,12 @@ final class SchemaStoreCrashTest {
     }
 
     /// All bytes matter, and those in the middle of the first state, which is long, matter alike.
-    private static int after(int at, int begun) {
-        return at > 200 && at + 200 < begun ? at + 97 : at + 1;
+    private static int after(int at, int begun, int step) {
+        return at > 200 && at + 200 < begun ? at + 97 : at + step;
     }
 
     @Test
+    @Tag("ci")
     void everyCutGivesTheSchemaOfAnEarlierEpoch() throws IOException {
         MemoryMetadataFiles files = new MemoryMetadataFiles();
         List<String> statements = MetadataFixture.STATEMENTS.subList(0, 6);
@@ -34,7 +37,7 @@ final class SchemaStoreCrashTest {
         }
         byte[] log = files.content(MetadataLog.NAME);
         long before = 0;
-        for (int length = 0; length <= log.length; length = after(length, begun)) {
+        for (int length = 0; length <= log.length; length = after(length, begun, 1)) {
             MemoryMetadataFiles cut = with(Arrays.copyOf(log, length));
             if (length < RecordFormat.HEADER_BYTES) {
                 assertThatThrownBy(() -> MetadataFixture.open(cut))
@@ -71,7 +74,7 @@ final class SchemaStoreCrashTest {
             whole = store.run(MetadataFixture.STATEMENTS).getLast();
         }
         byte[] log = files.content(MetadataLog.NAME);
-        for (int at = 0; at < log.length; at = after(at, begun)) {
+        for (int at = 0; at < log.length; at = after(at, begun, Effort.stride())) {
             byte[] damaged = log.clone();
             damaged[at] ^= (byte) (1 << (at % 8));
             if (at >= log.length - RecordFormat.SEAL_BYTES) { // of the last seal: nothing is lost
@@ -192,6 +195,7 @@ final class SchemaStoreCrashTest {
     }
 
     @Test
+    @Tag("ci")
     void theLogIsWrittenAnewBeforeItGrowsForEver() throws IOException {
         MemoryMetadataFiles files = new MemoryMetadataFiles();
         Schema last;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `helenus backup` against single nodes and a directory.
 @Timeout(600)
+@Tag("ci")
 final class BackupToolTest {
     private static final String KEYSPACE =
             "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};";
@@ -116,7 +117,6 @@ final class BackupToolTest {
     }
 
     @Test
-    @Tag("ci")
     void withoutTheAdminPortTheToolLoadsTheSSTablesAndCountsNoIncrementTwice() throws IOException {
         var _ = source(EVERYTHING).run(0, "create --name first");
         BackupNode target = start();
@@ -181,7 +181,6 @@ final class BackupToolTest {
     }
 
     @Test
-    @Tag("ci")
     void anExistingTableIsOnlyMergedIntoOrResumed() throws IOException {
         BackupNode node = source(ITEMS + "CREATE TABLE shop.other (id int PRIMARY KEY)");
         var _ = node.run(0, "create --name first");
@@ -208,7 +207,6 @@ final class BackupToolTest {
     }
 
     @Test
-    @Tag("ci")
     void aMergeResetsOnlyTheGracePeriodOfAnInterruptedRestore() throws Exception {
         BackupNode node = source(ITEMS + "ALTER TABLE shop.items WITH gc_grace_seconds = 777");
         node.node().storage().flushAll().get();
@@ -232,7 +230,6 @@ final class BackupToolTest {
     }
 
     @Test
-    @Tag("ci")
     void anEncryptedBackupHasNoPlainTextAndNeedsItsKey() throws IOException {
         Path key = directory.resolve("key");
         Files.writeString(
@@ -262,7 +259,6 @@ final class BackupToolTest {
     }
 
     @Test
-    @Tag("ci")
     void aCorruptSSTableFailsTheBackup() throws Exception {
         BackupNode node = source(ITEMS);
         node.node().storage().flushAll().get();
@@ -281,7 +277,6 @@ final class BackupToolTest {
     }
 
     @Test
-    @Tag("ci")
     void theScheduleTakesBackupsAndDeletesOldOnes() throws Exception {
         BackupNode node = source(ITEMS, "backup_interval=1s", "backup_retention=1ms");
         var _ = node.run(0, "create --name manual");
@@ -303,7 +298,6 @@ final class BackupToolTest {
     }
 
     @Test
-    @Tag("ci")
     void aColdTableIsBackedUpWithoutAnUploadAndOutlivesItsBackups() throws Exception {
         BackupNode node =
                 source(
@@ -329,7 +323,6 @@ final class BackupToolTest {
     }
 
     @Test
-    @Tag("ci")
     void aRunningBackupShowsProgressAndKeepsItsObjectsUntilItIsCancelled() throws Exception {
         BackupNode fast = source(ITEMS);
         var _ = fast.run(0, "create --name done");

@@ -18,11 +18,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// `helenus bulk export`, and importing what it and `COPY` write.
+@Tag("ci")
 class BulkExportTest extends BulkToolFixture {
 
     /// A table with every type: what is exported, written and loaded is exported the same.

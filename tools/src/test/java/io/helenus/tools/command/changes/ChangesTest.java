@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the command against one node. `test/cluster/changes.py` covers logins, node failures and `kill -9`.
+/// Runs the command against one node. `test/cluster/shared/test_changes.py` covers logins, node failures and `kill -9`.
 @Tag("ci")
 @SuppressWarnings("NullAway.Init")
 class ChangesTest {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -78,6 +79,7 @@ class VectorSetTest {
 
     @ParameterizedTest
     @EnumSource(Similarity.class)
+    @Tag("ci")
     void graphsLeadToTheNearest(Similarity similarity) throws IOException {
         byte[][] vectors = vectors(COUNT);
         VectorCode kind = new VectorCode(similarity, DIMENSION);
