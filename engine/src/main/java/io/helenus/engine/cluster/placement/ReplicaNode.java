@@ -108,13 +108,13 @@ public final class ReplicaNode {
         return 2 * here + DIFFERENCE_NANOS_MIN < other.readNanos(nowNanos);
     }
 
-    /// It has not responded in time to a write that it had to forward in its data centre.
+    /// It has not responded in time to a forwarded statement, or to a write that it had to forward in its data centre.
     public void wasSlowToForward(long nowNanos) {
         slowToForwardAtNanos = nowNanos;
         wasSlowToForward = true;
     }
 
-    /// Whether another replica had better forward writes for now.
+    /// Whether another replica had better forward writes, or be in a bare Paxos quorum, for now.
     public boolean isSlowToForward(long nowNanos) {
         return wasSlowToForward && nowNanos - slowToForwardAtNanos <= REMEMBERED_NANOS;
     }

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Chooses the preferred replica, sends statements to it, and notices when it falls silent. Any thread.
 public final class Forwarder {
-    private static final long PING_NANOS = 100_000_000;
+    private static final long PING_NANOS = 50_000_000;
 
     /// Longer than a ping interval and a round trip between data centres.
-    private static final long SILENCE_NANOS = 500_000_000;
+    private static final long SILENCE_NANOS = 400_000_000;
 
     /// Two monotonic clocks drift apart by a few milliseconds in this time.
     private static final long READING_NANOS = 10_000_000_000L;
@@ -38,7 +38,7 @@ public final class Forwarder {
     private record Reading(long run, long remoteNanos, long localNanos) {}
 
     private final CoordinatorEnvironment environment;
-    private final Map<Endpoint, Peer> peers = new ConcurrentHashMap<>();
+    private final Map<ReplicaNode, Peer> peers = new ConcurrentHashMap<>();
 
     public Forwarder(CoordinatorEnvironment environment) {
         this.environment = environment;
@@ -70,7 +70,7 @@ public final class Forwarder {
     }
 
     private boolean isResponsive(ReplicaNode node) {
-        Peer peer = peers.get(node.endpoint());
+        Peer peer = peers.get(node);
         if (peer == null || !peer.isSuspected) {
             return true;
         }
@@ -86,7 +86,7 @@ public final class Forwarder {
             ForwardedStatement statement,
             long deadlineNanos,
             RegisterSession session) {
-        Peer peer = peers.computeIfAbsent(to.endpoint(), Peer::new);
+        Peer peer = peers.computeIfAbsent(to, Peer::new);
         if (peer.recentReading() == null) {
             var _ = peer.call(new ByteWriter(0), session);
         }
@@ -114,13 +114,13 @@ public final class Forwarder {
     }
 
     private final class Peer {
-        private final Endpoint endpoint;
+        private final ReplicaNode node;
         private volatile @Nullable Reading reading;
         private volatile long pingedNanos = now() - PING_NANOS;
         private volatile boolean isSuspected;
 
-        Peer(Endpoint endpoint) {
-            this.endpoint = endpoint;
+        Peer(ReplicaNode node) {
+            this.node = node;
         }
 
         @Nullable Reading recentReading() {
@@ -142,6 +142,7 @@ public final class Forwarder {
                 Reading last = reading;
                 if (now() - sentNanos >= SILENCE_NANOS
                         && (last == null || now() - last.localNanos() >= SILENCE_NANOS)) {
+                    node.wasSlowToForward(now());
                     isSuspected = true;
                 }
                 if (isSuspected) {
@@ -187,7 +188,7 @@ public final class Forwarder {
             environment
                     .messenger()
                     .request(
-                            endpoint,
+                            node.endpoint(),
                             Verb.FORWARD,
                             MessagingVersion.V8,
                             Binary.wrap(payload),

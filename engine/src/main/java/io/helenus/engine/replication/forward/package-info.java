@@ -9,7 +9,7 @@
 /// | `ForwardServer` | receives on an event loop, and starts a virtual thread for each statement |
 /// | `ForwardedStatement`, `StatementId`, `ForwardResponse` | the messages |
 ///
-/// A waiting coordinator pings the replica every 100 ms. After 500 ms of silence it resolves its statements itself, and prefers
+/// A waiting coordinator pings the replica every 50 ms. After 400 ms of silence it resolves its statements itself, and prefers
 /// the next replica until a ping is answered.
 ///
 /// A statement that was delayed in the network must not be evaluated after its client has got an error, as a serial read

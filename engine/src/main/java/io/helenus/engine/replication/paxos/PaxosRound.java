@@ -95,6 +95,11 @@ final class PaxosRound
                     others.add(node);
                 }
             }
+            for (ReplicaNode node : participants) {
+                if (node.isSlowToForward(now) && others.remove(node)) {
+                    others.add(node);
+                }
+            }
             asked = asksHere ? 1 : 0;
             while (asked < count && !others.isEmpty()) {
                 first.add(others.remove());

@@ -158,6 +158,7 @@ final class Attempt {
         if (isBegun) {
             awaitHome();
         } else {
+            conflicts.yieldToPreferredReplica();
             OpenBallot standing = chain.take();
             prepared = others.isEmpty() ? standing : lockOthers();
         }

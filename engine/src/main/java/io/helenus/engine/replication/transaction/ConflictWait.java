@@ -21,6 +21,13 @@ final class ConflictWait {
     /// After this, another request's proposal is preempted and finished.
     private static final long PROPOSAL_NANOS_MAX = 200_000_000;
 
+    /// Ends an attempt that has no proposal in doubt.
+    static final class YieldException extends RuntimeException {
+        private YieldException() {
+            super("The statement is left to the preferred replica", null, false, false);
+        }
+    }
+
     private final TransactionServices services;
     private final RegisterSession session;
     private final TransactionPlan plan;
@@ -68,6 +75,10 @@ final class ConflictWait {
         } else {
             services.statistics().add(Event.CONFLICT);
         }
+        noteContention(member);
+        if (!hasProposed) {
+            yieldToPreferredReplica();
+        }
         RegisterRequest request = member.request;
         long version = request.register().version();
         long changedNanos = services.nanoTime();
@@ -75,8 +86,7 @@ final class ConflictWait {
         long heldNanos = changedNanos;
         while (true) {
             requireTime();
-            services.hot().contended(member.key());
-            services.hot().contended(plan.home().key());
+            noteContention(member);
             request.peek(priority);
             session.await(List.of(request));
             CqlException failure = request.failure();
@@ -107,6 +117,20 @@ final class ConflictWait {
             }
             long interval = (now - changedNanos) / POLL_DIVISOR;
             session.backOff(Math.clamp(interval, POLL_NANOS_MIN, POLL_NANOS_MAX));
+        }
+    }
+
+    private void noteContention(Member member) {
+        services.hot().contended(member.key());
+        services.hot().contended(plan.home().key());
+    }
+
+    /// @throws YieldException if a statement should be forwarded instead of contending here
+    void yieldToPreferredReplica() {
+        for (SerialStatement statement : plan.statements()) {
+            if (!statement.hasOutcome() && statement.shouldForward.getAsBoolean()) {
+                throw new YieldException();
+            }
         }
     }
 

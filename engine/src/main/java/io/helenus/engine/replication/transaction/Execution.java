@@ -72,6 +72,8 @@ final class Execution {
         try {
             awaitLocalLwts();
             response = runAttempts();
+        } catch (ConflictWait.YieldException _) {
+            response = statement -> statement.end(new Deferred());
         } catch (RuntimeException e) {
             response = statement -> fail(statement, e);
         } finally {

@@ -45,6 +45,11 @@ final class Forwarding {
 
     /// Executes a plan's only statement, here or on the preferred replica.
     TransactionResult run(TransactionPlan plan) {
+        TransactionResult result =
+                shouldForward(plan) ? null : runner.runUnless(plan, () -> shouldForward(plan));
+        if (result != null) {
+            return result;
+        }
         SerialStatement statement = plan.first();
         ReplicaNode replica = preferred(plan);
         byte[] encoded =
@@ -66,6 +71,12 @@ final class Forwarding {
         } finally {
             services.hot().close(statement.home(), id);
         }
+    }
+
+    /// Does not block.
+    boolean shouldForward(TransactionPlan plan) {
+        ReplicaNode replica = preferred(plan);
+        return replica != null && !replica.isSelf();
     }
 
     private static boolean hasLocalLevel(SerialStatement statement) {

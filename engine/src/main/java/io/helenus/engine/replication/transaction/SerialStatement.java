@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ final class SerialStatement {
 
     record Failed(RuntimeException cause) implements Outcome {}
 
-    /// It has not been applied, and queues again.
+    /// It has not been applied, and queues again or is forwarded.
     record Deferred() implements Outcome {}
 
     final Transaction transaction;
@@ -51,6 +52,9 @@ final class SerialStatement {
     boolean hasQueued;
     @Nullable RequestAccount account;
     Runnable wake = () -> {};
+
+    /// Whether its partition has become contended, and it should be forwarded after all.
+    BooleanSupplier shouldForward = () -> false;
 
     /// Null unless it has been forwarded: to this node, or by this node without a response.
     @Nullable StatementId id;

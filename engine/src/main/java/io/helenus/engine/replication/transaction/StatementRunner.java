@@ -11,6 +11,8 @@ import io.helenus.engine.replication.transaction.SerialStatement.Outcome;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,13 +35,20 @@ final class StatementRunner {
         return queue.isInUse(key);
     }
 
-    /// Blocks until a plan's only statement has an outcome.
+    /// Blocks until a plan's only statement has an outcome on this node.
     TransactionResult run(TransactionPlan plan) {
+        return Objects.requireNonNull(runUnless(plan, () -> false));
+    }
+
+    /// @param shouldForward see [SerialStatement#shouldForward]
+    /// @return null if it should be forwarded
+    @Nullable TransactionResult runUnless(TransactionPlan plan, BooleanSupplier shouldForward) {
         if (!wasUsed) {
             wasUsed = true;
         }
         SerialStatement statement = plan.first();
         statement.wake = plan.session().waiter()::wake;
+        statement.shouldForward = shouldForward;
         statement.account = Charge.requestAccount();
         while (true) {
             switch (queueOnce(plan)) {
@@ -48,6 +57,9 @@ final class StatementRunner {
                 }
                 case Failed(var cause) -> throw cause;
                 case Deferred _ -> statement.reset();
+            }
+            if (shouldForward.getAsBoolean()) {
+                return null;
             }
         }
     }
@@ -123,8 +135,11 @@ final class StatementRunner {
 
     /// See [Transactions#tryOnLoop].
     boolean tryOnLoop(
-            SerialStatement statement, long timeoutNanos, Transactions.LoopCaller caller) {
-        OnLoop steps = new OnLoop(caller);
+            SerialStatement statement,
+            long timeoutNanos,
+            Transactions.LoopCaller caller,
+            Forwarding forwarding) {
+        OnLoop steps = new OnLoop(caller, forwarding);
         TransactionPlan plan =
                 new TransactionPlan(
                         services,
@@ -136,6 +151,7 @@ final class StatementRunner {
                         ? null
                         : queue.tryStart(statement.home(), statement);
         if (ticket != null) {
+            statement.shouldForward = () -> forwarding.shouldForward(plan);
             steps.running = new Running(plan, new Execution(services, plan, ticket));
             steps.run();
         }
@@ -147,9 +163,11 @@ final class StatementRunner {
     /// Continues an execution after each round on its event loop, and on a thread once it has to wait for anything else.
     private final class OnLoop implements Runnable {
         private final Transactions.LoopCaller caller;
+        private final Forwarding forwarding;
         private @Nullable Running running; // null once the loop is done with it
 
-        OnLoop(Transactions.LoopCaller caller) {
+        OnLoop(Transactions.LoopCaller caller, Forwarding forwarding) {
+            this.forwarding = forwarding;
             this.caller = caller;
         }
 
@@ -177,13 +195,22 @@ final class StatementRunner {
 
         private void finish(Running lwt) {
             lwt.execution().run();
-            switch (leave(lwt.plan(), () -> services.timeout(0))) {
-                case Done(var result) -> caller.done(result);
-                case Failed(var cause) ->
-                        caller.failed(StatementErrors.forClient(services, lwt.plan(), cause));
-                case Deferred _ ->
-                        throw new IllegalStateException("Only a group defers a statement");
+            TransactionResult result;
+            try {
+                result =
+                        switch (leave(lwt.plan(), () -> services.timeout(0))) {
+                            case Done done -> done.result();
+                            case Failed(var cause) -> throw cause;
+                            case Deferred _ -> { // after a conflict, and so off the loop
+                                lwt.plan().first().reset();
+                                yield forwarding.run(lwt.plan());
+                            }
+                        };
+            } catch (RuntimeException e) {
+                caller.failed(StatementErrors.forClient(services, lwt.plan(), e));
+                return;
             }
+            caller.done(result);
         }
     }
 }

@@ -156,7 +156,8 @@ public final class Transactions implements AutoCloseable {
         SerialStatement statement = new SerialStatement(lwt);
         return !statement.hasChangeFeed
                 && !services.hot().isHot(statement.home())
-                && runner.tryOnLoop(statement, setDeadline(statement, deadline), caller);
+                && runner.tryOnLoop(
+                        statement, setDeadline(statement, deadline), caller, forwarding);
     }
 
     /// @return the time until then

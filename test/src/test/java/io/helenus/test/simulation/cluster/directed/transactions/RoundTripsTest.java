@@ -21,6 +21,7 @@ import io.helenus.test.simulation.cluster.directed.Script;
 import io.helenus.test.simulation.machine.Host;
 import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +45,11 @@ final class RoundTripsTest {
                 createTable("y") + FULL,
                 "CREATE TABLE wide (p int, c int, v int, pad text, PRIMARY KEY (p, c))" + FULL,
                 createTable("mixed") + " WITH transactional_mode = 'mixed_reads'");
+        separate(script, ROUND_TRIP);
+    }
+
+    /// Delays the messages between nodes.
+    static void separate(Script script, long roundTripNanos) {
         script.nodes().forEach(node -> script.insert(node, ALL, 1)); // opens the connections
         script.world.network.setDistance((from, to) ->
                 script.nodes().stream()
@@ -51,7 +57,7 @@ final class RoundTripsTest {
                                                 node.host.equals(from) || node.host.equals(to))
                                         .count()
                                 == 2
-                        ? ROUND_TRIP / 2
+                        ? roundTripNanos / 2
                         : 0);
     }
 
@@ -85,6 +91,34 @@ final class RoundTripsTest {
             script.sleep(SECOND);
         }
         assertThat(roundTrips(script, 0, QUORUM, transaction(1, 2, "x", "y"))).isEqualTo(4);
+    }
+
+    @Test
+    void aRepeatedWriteTakesOneRoundTrip(Script script) {
+        start(script);
+        List<Long> taken = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            taken.add(roundTrips(script, 0, QUORUM, append("x", 0, i)));
+        }
+        taken.add(roundTrips(script, 0, QUORUM, "UPDATE x SET l = [5] WHERE p = 0 AND c = 1"));
+        taken.add(roundTrips(script, 0, QUORUM, append("x", 0, 4) + " IF last = 3"));
+        taken.add(roundTrips(script, 0, SERIAL, "SELECT l FROM x WHERE p = 0"));
+        // The second waits for the commit of the first, and gets the standing promise.
+        assertThat(taken).containsExactly(2L, 3L, 1L, 1L, 1L, 1L, 1L);
+        assertThat(ListTables.scan(script, "x")).containsExactly(0, 1, 2, 3, 4, 5);
+        script.sleep(4 * SECOND);
+        assertThat(roundTrips(script, 1, SERIAL, "SELECT l FROM x WHERE p = 0"))
+                .as("after the promise is withdrawn")
+                .isOne();
+    }
+
+    @Test
+    void aFailedConditionTakesOneRoundTrip(Script script) {
+        start(script);
+        for (int node : List.of(0, 0, 1)) {
+            assertThat(roundTrips(script, node, QUORUM, "UPDATE kv SET v = 1 WHERE k = 0 IF v = 9"))
+                    .isOne();
+        }
     }
 
     @Test
