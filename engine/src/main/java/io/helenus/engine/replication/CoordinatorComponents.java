@@ -16,6 +16,7 @@ import io.helenus.engine.replication.paxos.PaxosAcceptor;
 import io.helenus.engine.replication.paxos.PaxosRequests;
 import io.helenus.engine.replication.paxos.PaxosStatistics;
 import io.helenus.engine.replication.paxos.RegisterWatchList;
+import io.helenus.engine.replication.paxos.StandingPromises;
 import io.helenus.engine.replication.ratelimit.PartitionRateLimiter;
 import io.helenus.engine.replication.replica.CounterClock;
 import io.helenus.engine.replication.replica.PartitionLocks;
@@ -188,7 +189,8 @@ final class CoordinatorComponents {
                 environment.readers(),
                 environment.clock(),
                 environment.timer(),
-                new RegisterWatchList(environment.nanoTime()));
+                new RegisterWatchList(environment.nanoTime()),
+                new StandingPromises(environment.nanoTime()));
     }
 
     private PaxosRequests newPaxos(PaxosAcceptor acceptor) {

@@ -70,6 +70,7 @@ public final class PaxosAcceptor {
     private final PartitionLocks turns;
     private final PromiseLimit limit;
     private final RegisterWatchList watchList;
+    private final StandingPromises standing;
     private final Queue<Buffers> idle = new ConcurrentLinkedQueue<>();
 
     /// @param ranges reads the rows that are wanted with a promise
@@ -82,7 +83,9 @@ public final class PaxosAcceptor {
             Executor readers,
             ClockGuard clock,
             Timer timer,
-            RegisterWatchList watchList) {
+            RegisterWatchList watchList,
+            StandingPromises standing) {
+        this.standing = standing;
         this.watchList = watchList;
         this.storage = storage;
         this.ranges = ranges;
@@ -91,6 +94,11 @@ public final class PaxosAcceptor {
         this.timer = timer;
         limit = new PromiseLimit(clock);
         turns = locks;
+    }
+
+    /// Those that this node has as a proposer.
+    public StandingPromises standing() {
+        return standing;
     }
 
     public RegisterWatchList watchList() {
@@ -256,12 +264,14 @@ public final class PaxosAcceptor {
                     accepted = accepted.withoutValue();
                 }
             }
+            // A write that ended before a read began cannot be in a ballot that is still unused.
+            long unused = question.ballot().isNone() ? standing.unusedMicros(key()) : 0;
             return new PaxosState(
                     state.promised(),
                     accepted,
                     state.committed(),
                     state.register(),
-                    question.isExtended() ? state.withdrawnMicros() : 0);
+                    question.isExtended() ? Math.max(state.withdrawnMicros(), unused) : 0);
         }
 
         /// The commit of an accepted proposal is usually on its way, and waiting for it is quicker than a second round. A read

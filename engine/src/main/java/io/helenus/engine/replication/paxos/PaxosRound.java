@@ -33,6 +33,9 @@ final class PaxosRound
     /// A vote is forced to a disk first.
     private static final long LATE_NANOS = 20_000_000;
 
+    /// How long a read waits for the owner of an open promise once a quorum has responded.
+    private static final long OWNER_NANOS = 50_000_000;
+
     private final ReplicaClient calls;
     private final PaxosAcceptor here;
     private final byte[] question;
@@ -51,6 +54,7 @@ final class PaxosRound
     private int asked;
     private int open;
     private int granted;
+    private boolean seeksOwner;
     private boolean isToldOver;
     private boolean isToldComplete;
 
@@ -72,6 +76,33 @@ final class PaxosRound
         this.isVote = isVote;
         payload = ByteBuffer.wrap(question);
         this.wake = wake;
+    }
+
+    /// For a serial read, before [#begin]: asks all replicas if one has an open promise. Its owner may be among them, and report a
+    /// standing promise as unused.
+    synchronized void seekOwner() {
+        seeksOwner = true;
+    }
+
+    private synchronized boolean awaitsOwner() {
+        if (!seeksOwner) {
+            return false;
+        }
+        long promised = 0;
+        long ended = 0;
+        for (Promise answer : answers) {
+            PaxosState state = answer.state();
+            promised = Math.max(promised, state.promised().micros());
+            ended = Math.max(ended, Math.max(state.committed().micros(), state.withdrawnMicros()));
+        }
+        return promised > ended;
+    }
+
+    private void stopSeeking() {
+        synchronized (this) {
+            seeksOwner = false;
+        }
+        wake.run();
     }
 
     /// Asks those that are up. Others first: they need longer.
@@ -183,12 +214,23 @@ final class PaxosRound
             askOthers();
         }
         boolean isNews;
+        boolean needsOwner;
+        boolean completesQuorum;
         synchronized (this) {
             answers.add(answer);
             answered.add(from);
             granted += answer.isGranted() ? 1 : 0;
             open--;
             isNews = isNews();
+            needsOwner = awaitsOwner();
+            completesQuorum = answers.size() == required;
+            seeksOwner &= !isOver(); // a later response must not reopen the round
+        }
+        if (needsOwner) {
+            askOthers();
+            if (completesQuorum) {
+                calls.admission().timer().after(OWNER_NANOS, this::stopSeeking);
+            }
         }
         if (isNews) {
             wake.run();
@@ -239,7 +281,9 @@ final class PaxosRound
     /// Whether enough have said yes, or others are in the way, or nobody is left who could say something.
     synchronized boolean isOver() {
         int answered = answers.size();
-        return granted >= required || open == 0 || answered >= required && granted < answered;
+        return granted >= required && !awaitsOwner()
+                || open == 0
+                || answered >= required && granted < answered;
     }
 
     /// Whether enough have said yes, or all have said something. Who has not may have said yes all the same.

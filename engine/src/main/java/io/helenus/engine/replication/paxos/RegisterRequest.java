@@ -1,7 +1,6 @@
 package io.helenus.engine.replication.paxos;
 
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
-import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
@@ -16,7 +15,6 @@ import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -59,10 +57,12 @@ public final class RegisterRequest {
     private final @Nullable ReplicatedTable table;
 
     private final ConsistencyLevel level;
+    private final RegisterRounds rounds;
     private ConsistencyLevel commitLevel;
     private int responseBytesMax = RESPONSE_BYTES_MAX;
 
     private long priority;
+    private boolean seeksOwner;
     private boolean isUnlimited;
     private Ballot nextBallot = Ballot.NONE;
     private boolean isNextPromised;
@@ -98,7 +98,8 @@ public final class RegisterRequest {
             @Nullable ReplicatedTable table,
             ConsistencyLevel level) {
         this.level = level;
-        commitLevel = quorum();
+        rounds = new RegisterRounds(session, key, keyspace, table, level);
+        commitLevel = rounds.quorum();
         this.session = session;
         this.key = key;
         this.keyspace = keyspace;
@@ -141,7 +142,7 @@ public final class RegisterRequest {
         required = 1;
         priority = NO_PRIORITY;
         startTimeout();
-        PaxosRound round = send(prepareMessage(Ballot.NONE, null), false);
+        PaxosRound round = send(rounds.prepare(Ballot.NONE, null), false);
         when(
                 round::isOver,
                 () -> {
@@ -168,6 +169,11 @@ public final class RegisterRequest {
         OpenBallot unused = Objects.requireNonNull(takeOpenBallot());
         assert hasEnded(promisedBefore()) : "A withdrawal would hide an open ballot of " + key;
         paxos.withdraw(key, table, unused, level, priority);
+    }
+
+    /// See [PaxosRound#seekOwner]; for all reads from now on.
+    public void seekOwnerOfPromises() {
+        seeksOwner = true;
     }
 
     /// From now on, a synced update waits for this level instead of a quorum.
@@ -329,10 +335,6 @@ public final class RegisterRequest {
                         + Math.min(session.nanosLeft(), calls.timeouts().conditional().toNanos());
     }
 
-    private ConsistencyLevel quorum() {
-        return level.isLocal() ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM;
-    }
-
     /// Whether it is receiving responses of any size, or waits to.
     boolean isUnlimited() {
         return isUnlimited && next != null;
@@ -390,25 +392,20 @@ public final class RegisterRequest {
         }
     }
 
-    private byte[] prepareMessage(Ballot ballot, byte @Nullable [] read) {
-        return PaxosMessage.encode(
-                key.table(), PaxosCommit.keptSeconds(table), key.partition(), ballot, read);
-    }
-
     private PaxosRound send(byte[] message, boolean isProposal) {
         int bytesMax = isUnlimited ? Integer.MAX_VALUE : responseBytesMax;
-        byte[] request =
-                session.isUnified()
-                        ? PaxosMessage.ofRegister(message, priority, bytesMax, nextBallot)
-                        : PaxosMessage.ofRegister(message, priority);
+        byte[] request = rounds.request(message, priority, bytesMax, nextBallot);
         PaxosRound round =
                 new PaxosRound(
                         calls,
                         paxos.server(),
-                        PaxosMessage.withIncarnation(request, table),
+                        request,
                         required,
                         isProposal,
                         session.waiter()::wake);
+        if (seeksOwner && update == null && !isPeek) {
+            round.seekOwner();
+        }
         round.begin(replicas, level, required, Math.max(nanosLeft(), ROUND_NANOS_MIN));
         return round;
     }
@@ -420,7 +417,7 @@ public final class RegisterRequest {
                         : new ReplicaReadMerger(calls, wanted, level, session.waiter());
         ReadRound reader = merger == null ? null : merger.unasked();
         byte[] message =
-                prepareMessage(proposer.ballot(), reader == null ? null : reader.question());
+                rounds.prepare(proposer.ballot(), reader == null ? null : reader.question());
         count(PaxosStatistics.Event.PREPARE);
         PaxosRound round = send(message, false);
         when(round::isOver, () -> promised(round, merger, reader));
@@ -473,16 +470,11 @@ public final class RegisterRequest {
     }
 
     private boolean hasFailed(PaxosRound round) {
-        Map<ReplicaNode, RuntimeException> errors = round.blockingFailures();
-        RuntimeException local = round.localFailure();
-        if (!errors.isEmpty()) {
-            fail(
-                    calls.failures()
-                            .writeFailure(level, WriteType.CAS, round.granted(), required, errors));
-        } else if (replicas == null && local != null) {
-            fail(calls.failures().refused(local, level, WriteType.CAS));
+        CqlException why = rounds.failureOf(round, required, replicas == null);
+        if (why != null) {
+            fail(why);
         }
-        return failure != null;
+        return why != null;
     }
 
     private void decide() {
@@ -511,14 +503,9 @@ public final class RegisterRequest {
     }
 
     private void propose() {
-        byte[] message =
-                PaxosMessage.encode(
-                        key.table(),
-                        PaxosCommit.keptSeconds(table),
-                        key.partition(),
-                        proposer.proposal());
+
         count(PaxosStatistics.Event.PROPOSE);
-        PaxosRound round = send(message, true);
+        PaxosRound round = send(rounds.propose(proposer.proposal()), true);
         when(
                 round::isOver,
                 () -> {
@@ -542,7 +529,7 @@ public final class RegisterRequest {
     /// Commits the proposal of an earlier request to a quorum.
     private void finishEarlier() {
         count(PaxosStatistics.Event.UNFINISHED_COMMIT);
-        CommitRound commit = sendCommit(quorum());
+        CommitRound commit = sendCommit(rounds.quorum());
         when(
                 commit::isOver,
                 () -> {
@@ -571,7 +558,7 @@ public final class RegisterRequest {
                             replicas,
                             null);
         }
-        CommitRound round = sendCommit(decided.isSynced() ? commitLevel : quorum());
+        CommitRound round = sendCommit(decided.isSynced() ? commitLevel : rounds.quorum());
         if (decided.isSynced()) {
             syncedCommit = round;
             when(
@@ -580,16 +567,7 @@ public final class RegisterRequest {
         }
     }
 
-    /// Sends the decided proposal to all replicas.
     private CommitRound sendCommit(ConsistencyLevel consistency) {
-        CommitRound round = new CommitRound(session);
-        round.begin(
-                PaxosCommit.payload(key, table, proposer.proposal(), replicas),
-                keyspace,
-                replicas,
-                consistency,
-                table == null ? 0 : table.graceSeconds(),
-                Math.max(0, -nanosLeft()));
-        return round;
+        return rounds.commit(proposer.proposal(), replicas, consistency, Math.max(0, -nanosLeft()));
     }
 }

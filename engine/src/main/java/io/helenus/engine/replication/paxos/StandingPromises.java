@@ -3,6 +3,7 @@ package io.helenus.engine.replication.paxos;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.read.PartitionBuffer;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,20 +55,20 @@ public final class StandingPromises {
         }
     }
 
-    private final PaxosRequests paxos;
+    private final MonotonicClock nanoTime;
     private final Map<PaxosKey, Entry> entries =
             new LinkedHashMap<>(); // guarded by this; oldest first
     private long bytes; // likewise
 
-    public StandingPromises(PaxosRequests paxos) {
-        this.paxos = paxos;
+    public StandingPromises(MonotonicClock nanoTime) {
+        this.nanoTime = nanoTime;
     }
 
     /// Whether an entry with these rows should be kept. Attempts that ask at the same time can each exceed the limit once.
     public synchronized boolean admits(PartitionBuffer rows, long readNanos) {
         return bytes < BYTES_MAX
                 && rows.bytes() <= ROW_BYTES_MAX
-                && paxos.nanoTime().getAsLong() - readNanos < ROWS_NANOS_MAX;
+                && nanoTime.getAsLong() - readNanos < ROWS_NANOS_MAX;
     }
 
     public synchronized void put(PaxosKey key, Entry entry) {
@@ -82,15 +83,15 @@ public final class StandingPromises {
         return entry;
     }
 
-    /// Whether this node has a ballot, and has proposed nothing in it so far.
-    public synchronized boolean isUnused(PaxosKey key, Ballot ballot) {
+    /// The time of the ballot that this node has and has not used so far; 0 without one.
+    synchronized long unusedMicros(PaxosKey key) {
         Entry entry = entries.get(key);
-        return entry != null && entry.ballot().ballot().equals(ballot);
+        return entry == null ? 0 : entry.ballot().ballot().micros();
     }
 
-    /// Withdraws the idle ballots, for which the serial reads of other nodes need a ballot of their own. To be called every
+    /// Withdraws the idle ballots, so that serial reads need not ask this node. To be called every
     /// second or so.
-    public void expire() {
+    public void expire(PaxosRequests paxos) {
         takeIdle()
                 .forEach((key, entry) ->
                         paxos.withdraw(
@@ -102,7 +103,7 @@ public final class StandingPromises {
     }
 
     private synchronized Map<PaxosKey, Entry> takeIdle() {
-        long now = paxos.nanoTime().getAsLong();
+        long now = nanoTime.getAsLong();
         Map<PaxosKey, Entry> idle = new LinkedHashMap<>(entries);
         idle.values().removeIf(entry -> now - entry.usedNanos() < IDLE_NANOS);
         idle.keySet().forEach(this::take);

@@ -5,7 +5,7 @@
 ///
 /// | class | job |
 /// |---|---|
-/// | `RegisterRequest`, `RegisterChoice` | reads or updates one register; picks the current copy among the responses |
+/// | `RegisterRequest`, `RegisterRounds`, `RegisterChoice` | reads or updates one register; builds its messages; picks the current copy among the responses |
 /// | `RegisterSession`, `RegisterSessions` | runs several requests on one thread; opens sessions, and ends their waits at shutdown |
 /// | `LocalQueue`, `StandingPromises` | give a partition to one of this node's requests at a time; keep the ballots that it may still use |
 /// | `Proposer` | the proposer's state machine, without I/O |
@@ -45,7 +45,8 @@
 /// - A proposal can ask for a *standing promise* of a later ballot, which the acceptor stores in the same record.
 ///
 /// A promise that no commit has followed is *open*: a minority may have accepted a proposal in it. An owner that has found no open
-/// promise before its own, and proposes nothing, *withdraws* its ballot. That needs no fsync.
+/// promise before its own, and proposes nothing, *withdraws* its ballot. That needs no fsync. To a read, the acceptor
+/// on the owner's node reports an unused standing promise as withdrawn.
 ///
 /// # Example
 ///

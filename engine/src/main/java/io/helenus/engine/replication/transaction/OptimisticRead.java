@@ -37,6 +37,9 @@ final class OptimisticRead {
         this.plan = plan;
         session = plan.session();
         members = List.copyOf(plan.members().values());
+        if (!plan.isPlain() && plan.first().transaction.consistency().isSerial()) {
+            members.forEach(member -> member.request.seekOwnerOfPromises());
+        }
     }
 
     /// @return null if writers were in the way, or the result holds only if the registers change
@@ -95,8 +98,7 @@ final class OptimisticRead {
         for (Member member : members) {
             Ballot earlier = promised.putIfAbsent(member.key(), member.request.promisedBefore());
             Ballot open = earlier == null ? member.request.promisedBefore() : earlier;
-            if (!member.request.hasEnded(open)
-                    && !services.standing().isUnused(member.key(), open)) {
+            if (!member.request.hasEnded(open)) {
                 areSettled = false;
                 needsBallot |= earlier != null;
             }

@@ -14,7 +14,6 @@ import io.helenus.engine.replication.paxos.PaxosRequest;
 import io.helenus.engine.replication.paxos.PaxosRequests;
 import io.helenus.engine.replication.paxos.RegisterSession;
 import io.helenus.engine.replication.paxos.RegisterSessions;
-import io.helenus.engine.replication.paxos.StandingPromises;
 import io.helenus.engine.replication.replica.PartitionLocks;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.request.RequestDeadline;
@@ -69,7 +68,7 @@ public final class Transactions implements AutoCloseable {
                         new ConcurrentLinkedQueue<>(),
                         run,
                         new HotPartitions(environment.timing(), run),
-                        new StandingPromises(paxos),
+                        paxos.server().standing(),
                         locks);
         sweep = new RecoverySweep(services);
         runner = new StatementRunner(services);
@@ -175,7 +174,7 @@ public final class Transactions implements AutoCloseable {
     public void recover() {
         sweep.start();
         forwarding.expire();
-        services.standing().expire();
+        services.standing().expire(services.paxos());
     }
 
     /// Fails the transactions that are waiting, and all later ones. Their timers and responses end with the node.

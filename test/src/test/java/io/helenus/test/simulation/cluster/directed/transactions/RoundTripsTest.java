@@ -102,9 +102,11 @@ final class RoundTripsTest {
         }
         taken.add(roundTrips(script, 0, QUORUM, "UPDATE x SET l = [5] WHERE p = 0 AND c = 1"));
         taken.add(roundTrips(script, 0, QUORUM, append("x", 0, 4) + " IF last = 3"));
-        taken.add(roundTrips(script, 0, SERIAL, "SELECT l FROM x WHERE p = 0"));
+        for (int reader = 0; reader < 3; reader++) {
+            taken.add(roundTrips(script, reader, SERIAL, "SELECT l FROM x WHERE p = 0"));
+        }
         // The second waits for the commit of the first, and gets the standing promise.
-        assertThat(taken).containsExactly(2L, 3L, 1L, 1L, 1L, 1L, 1L);
+        assertThat(taken).containsExactly(2L, 3L, 1L, 1L, 1L, 1L, 1L, 1L, 1L);
         assertThat(ListTables.scan(script, "x")).containsExactly(0, 1, 2, 3, 4, 5);
         script.sleep(4 * SECOND);
         assertThat(roundTrips(script, 1, SERIAL, "SELECT l FROM x WHERE p = 0"))

@@ -1,0 +1,76 @@
+package io.helenus.engine.replication.paxos;
+
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.request.ClientErrors;
+import io.helenus.engine.replication.request.WriteType;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the messages and the commit of one register's requests, and the errors of their rounds.
+///
+/// @param table null if it has been dropped
+record RegisterRounds(
+        RegisterSession session,
+        PaxosKey key,
+        KeyspaceReplicas keyspace,
+        @Nullable ReplicatedTable table,
+        ConsistencyLevel level) {
+    /// The level of a commit that reaches a quorum of the acceptors.
+    ConsistencyLevel quorum() {
+        return level.isLocal() ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM;
+    }
+
+    byte[] prepare(Ballot ballot, byte @Nullable [] read) {
+        return PaxosMessage.encode(
+                key.table(), PaxosCommit.keptSeconds(table), key.partition(), ballot, read);
+    }
+
+    byte[] propose(Proposal proposal) {
+        return PaxosMessage.encode(
+                key.table(), PaxosCommit.keptSeconds(table), key.partition(), proposal);
+    }
+
+    /// Adds the fields of a register request that all nodes know.
+    byte[] request(byte[] message, long priority, int responseBytesMax, Ballot next) {
+        byte[] request =
+                session.isUnified()
+                        ? PaxosMessage.ofRegister(message, priority, responseBytesMax, next)
+                        : PaxosMessage.ofRegister(message, priority);
+        return PaxosMessage.withIncarnation(request, table);
+    }
+
+    /// Null unless a retry would not help.
+    @Nullable CqlException failureOf(PaxosRound round, int required, boolean isAlone) {
+        ClientErrors errors = session.paxos().calls().failures();
+        Map<ReplicaNode, RuntimeException> failures = round.blockingFailures();
+        if (!failures.isEmpty()) {
+            return errors.writeFailure(level, WriteType.CAS, round.granted(), required, failures);
+        }
+        RuntimeException local = isAlone ? round.localFailure() : null;
+        return local == null ? null : errors.refused(local, level, WriteType.CAS);
+    }
+
+    /// Sends a decided proposal to all replicas.
+    ///
+    /// @param lateNanos taken from the write timeout
+    CommitRound commit(
+            Proposal decided,
+            @Nullable ReplicaSet replicas,
+            ConsistencyLevel consistency,
+            long lateNanos) {
+        CommitRound round = new CommitRound(session);
+        round.begin(
+                PaxosCommit.payload(key, table, decided, replicas),
+                keyspace,
+                replicas,
+                consistency,
+                table == null ? 0 : table.graceSeconds(),
+                lateNanos);
+        return round;
+    }
+}
