@@ -32,6 +32,7 @@ import java.util.function.IntConsumer;
 /// updates, logged batches and writes to a table with a view, all at QUORUM with the driver's default retry
 /// policy. The first failed request or wrong result ends the process with exit code 1.
 /// With `-Dlevel=5`, the old release's feature level, another thread runs transactions, and a table has a change feed.
+/// [ContendedVersions] adds contended LWTs and transactions. Only these may time out or end unknown, until the step `risen`.
 ///
 /// A driver cannot retry an LWT, a transaction or a counter update whose connection closes under it, so these avoid a
 /// coordinator that is about to stop. All other requests go wherever the driver sends them.
@@ -47,12 +48,15 @@ import java.util.function.IntConsumer;
 /// | `old ADDRESS TEXT`, `new ADDRESS TEXT` | nothing: it names the release of that node |
 /// | `down TEXT` | every workload has made progress |
 /// | `up TEXT` | every node reaches all others, has coordinated DDL, and every workload has made progress |
+/// | `rising TEXT` | nothing: the contended workloads hardly pause, so that the feature level rises amid their requests |
+/// | `risen TEXT` | nothing: they pause again, and their further requests must succeed |
 /// | `end TEXT` | the load has stopped, and every node returns all that was acknowledged |
 /// | `restore TEXT` | after `end`: `RESTORE TABLE` has returned the same rows |
 public final class UpgradeLoad {
     private static final int ROUNDS_PER_STEP = Integer.getInteger("rounds", 30);
     private static final int OLD_LEVEL = Integer.getInteger("level", 1);
     private static final int VIEW_ROWS = 20;
+    private static final int ROUNDS_PER_RACE = 20;
     private static final Duration PAUSE = Duration.ofMillis(Integer.getInteger("pause.millis", 10));
     private static final Duration WAIT_MAX = Duration.ofSeconds(90);
 
@@ -61,15 +65,19 @@ public final class UpgradeLoad {
     private final Map<String, Workload> workloads = new TreeMap<>();
     private final AtomicLong slowestNanos = new AtomicLong();
     private final Set<Node> oldRelease = ConcurrentHashMap.newKeySet();
+    private final List<ContendedVersions> contended = new ArrayList<>();
     private int tables;
     private volatile List<Node> coordinators = nodes; // of requests that are not idempotent
     private volatile boolean stopping;
+    private volatile boolean isLevelRising;
 
     /// At full speed, the load would leave a starting JVM little of a small machine.
     private volatile boolean isNodeStarting;
 
     /// Runs rounds 1, 2, 3... of one kind of request.
-    private record Workload(Thread thread, AtomicInteger acknowledged) {}
+    ///
+    /// @param weight how many ordinary rounds one of its rounds counts as in a step
+    private record Workload(Thread thread, int weight, AtomicInteger acknowledged) {}
 
     private UpgradeLoad(CqlSession session, List<InetSocketAddress> addresses) {
         this.session = session;
@@ -110,6 +118,11 @@ public final class UpgradeLoad {
                     load.coordinators = load.nodes;
                     load.changeSchema();
                     load.awaitProgress(ROUNDS_PER_STEP);
+                }
+                case "rising" -> load.isLevelRising = true;
+                case "risen" -> {
+                    load.isLevelRising = false;
+                    load.contended.forEach(ContendedVersions::forbidErrors);
                 }
                 case "end" -> load.verify();
                 case "restore" -> load.verifyRestores();
@@ -154,6 +167,7 @@ public final class UpgradeLoad {
             session.execute("CREATE TABLE up.pairs (k int PRIMARY KEY, v int) WITH transactional_mode = 'full'");
             session.execute("ALTER TABLE up.debits WITH cdc = {'enabled': true}");
         }
+        ContendedVersions.createTables(session, OLD_LEVEL >= 5);
         awaitAllUp();
         session.execute("INSERT INTO up.lwt (k, v) VALUES (0, 0) IF NOT EXISTS");
     }
@@ -186,7 +200,23 @@ public final class UpgradeLoad {
                             "BEGIN TRANSACTION INSERT INTO up.pairs (k, v) VALUES (?, ?);"
                                     + " INSERT INTO up.pairs (k, v) VALUES (?, ?); COMMIT TRANSACTION");
             start("transaction", n -> session.execute(pair.bind(n, n, -n, n).setNode(coordinator(n))));
+            startRaces("transaction race", new ContendedVersions(session, true));
         }
+        startRaces("LWT race", new ContendedVersions(session, false));
+    }
+
+    private void startRaces(String name, ContendedVersions versions) {
+        contended.add(versions);
+        AtomicInteger counterRounds = workloads.get("counter").acknowledged();
+        // Pacing by another workload keeps the races a small share of the load on a slow machine too.
+        Runnable rest =
+                () -> {
+                    int due = counterRounds.get() + ROUNDS_PER_RACE;
+                    do {
+                        pause(PAUSE);
+                    } while (counterRounds.get() < due && !isLevelRising && !stopping);
+                };
+        start(name, ROUNDS_PER_RACE, n -> versions.race(client -> coordinator(n + client)), rest);
     }
 
     private void executeBatch(BoundStatement batch) {
@@ -208,6 +238,10 @@ public final class UpgradeLoad {
     }
 
     private void start(String name, IntConsumer round) {
+        start(name, 1, round, () -> pause(isNodeStarting ? PAUSE.multipliedBy(20) : PAUSE));
+    }
+
+    private void start(String name, int weight, IntConsumer round, Runnable rest) {
         AtomicInteger acknowledged = new AtomicInteger();
         Runnable loop =
                 () -> {
@@ -216,10 +250,10 @@ public final class UpgradeLoad {
                         round.accept(acknowledged.get() + 1);
                         slowestNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
                         acknowledged.incrementAndGet();
-                        pause(isNodeStarting ? PAUSE.multipliedBy(20) : PAUSE);
+                        rest.run();
                     }
                 };
-        workloads.put(name, new Workload(Thread.ofPlatform().name(name).start(loop), acknowledged));
+        workloads.put(name, new Workload(Thread.ofPlatform().name(name).start(loop), weight, acknowledged));
     }
 
     private Map<String, Integer> rounds() {
@@ -240,8 +274,10 @@ public final class UpgradeLoad {
     }
 
     private void awaitProgress(int count) {
-        rounds().forEach((name, before) ->
-                await(name + " makes progress", () -> rounds().get(name) >= before + count));
+        rounds().forEach((name, before) -> {
+            int goal = before + Math.ceilDiv(count, workloads.get(name).weight());
+            await(name + " makes progress", () -> rounds().get(name) >= goal);
+        });
     }
 
     /// What an operator waits for before the next restart. These probes at ALL may fail.
@@ -294,6 +330,7 @@ public final class UpgradeLoad {
             expect("lwt", Map.of(0, rounds.get("LWT")), rows(node, "lwt"));
             expect("counts", Map.of(0, rounds.get("counter")), rows(node, "counts"));
             expect("base", base, rows(node, "base"));
+            contended.forEach(versions -> versions.verify(node));
             if (OLD_LEVEL >= 5) {
                 Map<Integer, Integer> pairs = series(rounds.get("transaction"), 1);
                 pairs.putAll(series(rounds.get("transaction"), -1));
@@ -308,6 +345,7 @@ public final class UpgradeLoad {
             }
         }
         expect("schema agreement", true, session.checkSchemaAgreement());
+        contended.forEach(versions -> System.err.println("Linearizable: " + versions.outcomes()));
     }
 
     private Map<Integer, Integer> changedRows(Node node, String table) {

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Upgrades three nodes of an earlier release to this checkout, one at a time, under load at QUORUM (UpgradeLoad.java).
-# The first node is also rolled back once. Exits with 1 if a request fails, a write is lost, the feature level
-# rises too early or not at all, or the old release can still enter the upgraded cluster.
+# The first node is also rolled back once. Exits with 1 if a request fails, a write is lost, a history of contended
+# LWTs or transactions is not linearizable, the feature level rises too early or not at all, or the old release can
+# still enter the upgraded cluster.
 #
 #   test/cluster/upgrade.sh [--release 0.2|0.3|1.0] [--old DIRECTORY] [--first-address IP]
 #
@@ -61,10 +62,12 @@ restart_as 1 "$root" new
 shown=$(describe 0)
 grep -qx "Feature level: $level" <<<"$shown" || fail "The feature level rose before the last upgrade: $shown"
 
+step 'rising the last node is next' >/dev/null
 restart_as 2 "$root" new
 for i in 0 1 2; do
   await_output "$i" "feature level rose from $level" "$work/$i/logs/helenus.log"
 done
+step 'risen contended requests must succeed' >/dev/null
 shown=$(describe 2)
 grep -E 'supports feature level|^Feature level' <<<"$shown"
 if grep -q "supports feature level $level)" <<<"$shown" || grep -qx "Feature level: $level" <<<"$shown"; then
