@@ -26,6 +26,7 @@ cores                4  cores.sh
 tls                  8  tls.sh --warmup 10 --seconds 15 --peer PEER --results RESULTS
 replicated          15  replicated.sh --warmup 10 --max-warmup 60 --seconds 10 --peer PEER --results RESULTS
 transactions         8  transactions.sh --sizes 2 --max-warmup 40 --peer PEER --results RESULTS
+contention          10  contention.py --servers helenus,baseline,cassandra
 round-trips          5  round_trips.py --cassandra --repetitions 5
 first-minute         3  first-minute.sh --results RESULTS
 projection           2  projection.py --rounds 15

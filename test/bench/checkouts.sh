@@ -7,7 +7,7 @@
 set -euo pipefail
 start=$PWD
 cd "${BASH_SOURCE[0]%/*}/../.."
-baseline='' rounds=3 slices=300 start_rounds=3 network=127.0.0
+baseline='' rounds=4 slices=300 start_rounds=3 network=127.0.0
 . test/bench/options.sh
 take_options 'rounds slices start-rounds network baseline' '' "$@"
 [ -n "$baseline" ] || { echo "--baseline must name a release, a commit or a checkout" >&2; exit 2; }
@@ -19,9 +19,16 @@ baseline=$(checkout_of "$baseline")
 "$baseline/tools/bin/helenus" version >&2
 tools/bin/helenus version >&2
 
-for _ in $(seq "$rounds"); do
-  start_node "$baseline" "$network.1"
-  start_node . "$network.2"
+for round in $(seq "$rounds"); do
+  # The node that starts first tends to cost more, so the order alternates.
+  if ((round % 2)); then
+    start_node "$baseline" "$network.1"
+    start_node . "$network.2"
+  else
+    start_node . "$network.2"
+    start_node "$baseline" "$network.1"
+    pids=("${pids[1]}" "${pids[0]}")
+  fi
   for node in 1 2; do
     HOME=$work tools/bin/cqlsh "$network.$node" -e "$schema"
   done

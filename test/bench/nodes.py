@@ -1,6 +1,7 @@
 """Starts the nodes of a benchmark, sends them requests and reads their CPU time."""
 
 import json
+import os
 import socket
 import struct
 import subprocess
@@ -12,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 LAUNCHER = str(Path(__file__).resolve().parents[2] / "tools/bin/helenus")
+PEER = Path(__file__).resolve().parent / "peer"
 
 
 def start_node(stack: ExitStack, helenus: str, work: Path, address: str, seed: str, *settings: str) -> int:
@@ -27,6 +29,19 @@ def start_node(stack: ExitStack, helenus: str, work: Path, address: str, seed: s
             sys.exit(log.read_text())
         time.sleep(0.1)
     return node.pid
+
+
+def start_accord_node(stack: ExitStack, number: int, address: str, seed: str, yaml: str = "",
+                      jvm_options: str = "") -> int:
+    """Starts a node of Cassandra 6 with Paxos v2 and Accord."""
+    env = os.environ | {
+        "PEER_VERSION": "6.0-alpha2", "PEER_PROFILE": "accord", "PEER_NODE": address, "PEER_HEAP": "1G",
+        "PEER_ADDR": address, "PEER_SEED": seed, "PEER_JMX_PORT": str(7310 + number),
+        "PEER_SKIP_GOSSIP_WAIT": "0", "PEER_YAML_EXTRA": yaml,
+        "PEER_JVM_EXTRA": f"{jvm_options} -Dcassandra.ring_delay_ms=5000 {os.getenv('PEER_JVM_EXTRA', '')}",
+    }
+    stack.callback(lambda: subprocess.run(PEER / "cassandra-stop.sh", env=env))
+    return json.loads(subprocess.check_output([PEER / "cassandra-start.sh", "--fresh"], env=env))["pid"]
 
 
 def cpu_nanos(pids: list[int]) -> dict[Path, int]:

@@ -7,9 +7,7 @@ is measured as well, with Paxos v2 and Accord. Exits with 1 if Helenus needs mor
 import argparse
 import asyncio
 import itertools
-import os
 import statistics
-import subprocess
 import sys
 import tempfile
 import threading
@@ -18,12 +16,11 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 from typing import NamedTuple
 
-from nodes import LAUNCHER, Cql, start_node
+from nodes import LAUNCHER, Cql, start_accord_node, start_node
 
 QUORUM, LOCAL_QUORUM, SERIAL = 4, 6, 8
 INTERNODE_PORT = 7000
 KEYS_MAX = 100
-PEER = Path(__file__).resolve().parent / "peer"
 
 
 class Operation(NamedTuple):
@@ -33,7 +30,7 @@ class Operation(NamedTuple):
     limit: int
     statement: str
     level: int = QUORUM
-    before: str = ""
+    before: tuple[str, ...] = ()
 
 
 def transaction(*tables: str) -> str:
@@ -48,9 +45,10 @@ OPERATIONS = [
     Operation("write at QUORUM", 1, "UPDATE bench.plain SET v = 1 WHERE k = {0}"),
     Operation("LWT, committed at LOCAL_QUORUM", 2, LWT, LOCAL_QUORUM),
     Operation("LWT, committed at QUORUM", 3, LWT),
-    Operation("SERIAL read after an LWT", 1, "SELECT v FROM bench.plain WHERE k = {0}", SERIAL, LWT),
-    Operation("transactional read after a write", 1, "SELECT v FROM bench.a WHERE k = {0}", before=WRITE),
+    Operation("SERIAL read after an LWT", 1, "SELECT v FROM bench.plain WHERE k = {0}", SERIAL, (LWT,)),
+    Operation("transactional read after a write", 1, "SELECT v FROM bench.a WHERE k = {0}", before=(WRITE,)),
     Operation("transactional write", 2, WRITE),
+    Operation("repeated transactional write", 1, WRITE, before=(WRITE, WRITE)),
     Operation("transaction over 2 partitions", 3, transaction(*"aa")),
     Operation("transaction over 10 partitions", 4, transaction(*"a" * 10)),
     Operation("transaction over 100 partitions", 4, transaction(*"a" * KEYS_MAX)),
@@ -87,16 +85,9 @@ class Proxy:
 def start_cassandra(stack: ExitStack, work: Path, number: int, address: str, public: str, seed: str) -> None:
     location = work / f"dc{number}.properties"
     location.write_text(f"dc=dc{number}\nrack=rack1\n")
-    env = os.environ | {
-        "PEER_VERSION": "6.0-alpha2", "PEER_PROFILE": "accord", "PEER_NODE": address, "PEER_HEAP": "1G",
-        "PEER_ADDR": address, "PEER_SEED": seed, "PEER_JMX_PORT": str(7310 + number),
-        "PEER_SKIP_GOSSIP_WAIT": "0",
-        "PEER_YAML_EXTRA": f"broadcast_address: {public}\nendpoint_snitch: GossipingPropertyFileSnitch",
-        "PEER_JVM_EXTRA": f"-Dcassandra-rackdc.properties={location.as_uri()} -Dcassandra.ring_delay_ms=5000 "
-                          + os.environ.get("PEER_JVM_EXTRA", ""),
-    }
-    stack.callback(lambda: subprocess.run(PEER / "cassandra-stop.sh", env=env))
-    subprocess.run([PEER / "cassandra-start.sh", "--fresh"], env=env, check=True, stdout=subprocess.DEVNULL)
+    start_accord_node(stack, number, address, seed,
+                      f"broadcast_address: {public}\nendpoint_snitch: GossipingPropertyFileSnitch",
+                      f"-Dcassandra-rackdc.properties={location.as_uri()}")
 
 
 def measure(address: str, proxy: Proxy, round_trip: float, repetitions: int) -> list[float]:
@@ -110,8 +101,8 @@ def measure(address: str, proxy: Proxy, round_trip: float, repetitions: int) -> 
 
     def seconds(operation: Operation) -> float:
         keys = list(itertools.islice(unused, KEYS_MAX))
-        if operation.before:
-            cql.query(operation.before.format(*keys), QUORUM)
+        for statement in operation.before:
+            cql.query(statement.format(*keys), QUORUM)
         began = time.monotonic()
         cql.query(operation.statement.format(*keys), operation.level)
         return time.monotonic() - began
