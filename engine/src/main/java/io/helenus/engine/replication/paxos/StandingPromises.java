@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 /// removes the entry of its partition, so a ballot is used at most once, and any failure discards it. Any thread.
 public final class StandingPromises {
     /// For how long an unused promise is kept, and how soon a write has to follow the last to ask for one.
-    public static final long IDLE_NANOS = 2_000_000_000L;
+    public static final long IDLE_NANOS = 5_000_000_000L;
 
     /// A replica that has missed a bulk load reads the rows at quorum again after this.
-    private static final long ROWS_NANOS_MAX = 10_000_000_000L;
+    private static final long ROWS_NANOS_MAX = 30_000_000_000L;
 
     private static final int ROW_BYTES_MAX = 128 << 10;
     private static final int ENTRY_BYTES = 2 << 10;

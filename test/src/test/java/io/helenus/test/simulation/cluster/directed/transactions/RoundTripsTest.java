@@ -108,7 +108,7 @@ final class RoundTripsTest {
         // The second waits for the commit of the first, and gets the standing promise.
         assertThat(taken).containsExactly(2L, 3L, 1L, 1L, 1L, 1L, 1L, 1L, 1L);
         assertThat(ListTables.scan(script, "x")).containsExactly(0, 1, 2, 3, 4, 5);
-        script.sleep(4 * SECOND);
+        script.sleep(7 * SECOND);
         assertThat(roundTrips(script, 1, SERIAL, "SELECT l FROM x WHERE p = 0"))
                 .as("after the promise is withdrawn")
                 .isOne();
