@@ -73,6 +73,7 @@ final class BatchRun {
     private final long micros;
     private long now;
     private long timestamp;
+    private long latestOfConditions;
     private @Nullable StoredValueReader stored;
     private byte @Nullable [] decided; // the partition, if there are conditions
     private @Nullable Snapshot snapshot; // if it is a transaction
@@ -182,6 +183,7 @@ final class BatchRun {
         if (latest == null) {
             return false;
         }
+        latestOfConditions = latest;
         // An applied write is seen, whatever is there.
         timestamp =
                 latest == Long.MAX_VALUE
@@ -354,7 +356,8 @@ final class BatchRun {
     /// @param partitions of each statement
     MutationBatch change(Snapshot before, List<List<byte[]>> partitions) {
         snapshot = before;
-        timestamp = before.timestamp(isConditional ? timestamp : clock.next());
+        // The register of a plain table would not record a timestamp from this node's write clock.
+        timestamp = before.timestamp(isConditional ? latestOfConditions : clock.next());
         for (int i = 0; i < partitions.size(); i++) {
             BatchPart part = batch.parts().get(i);
             add(part.write(), worker.inOrder(part.bound(), part.given()), partitions.get(i));

@@ -65,6 +65,12 @@ public final class HotPartitions {
         return new StatementId(coordinator, lastSequence, open.first());
     }
 
+    /// See [StatementId#floor].
+    public synchronized long floor(PaxosKey key) {
+        Entry entry = entries.get(key);
+        return entry == null || entry.open.isEmpty() ? lastSequence + 1 : entry.open.first();
+    }
+
     public synchronized void close(PaxosKey key, StatementId id) {
         entry(key).open.remove(id.sequence());
     }

@@ -41,7 +41,7 @@ public final class LocalQueue<T> {
         private final List<PaxosKey> keys;
         private final T statement;
         private final Runnable wake;
-        private final long arrival = arrivals++;
+        private long arrival = arrivals++; // negative if it has overtaken the others
         private @Nullable Start state; // null while it waits
         private volatile int blocked; // queues in which it is not first; written under the lock
 
@@ -161,6 +161,19 @@ public final class LocalQueue<T> {
             queue.add(ticket);
         }
         ticket.blocked = blocked;
+        return ticket;
+    }
+
+    /// As [#join], but directly behind the first ticket if it has one key. With several that could deadlock.
+    public synchronized Ticket joinAhead(Collection<PaxosKey> keys, T statement, Runnable wake) {
+        Ticket ticket = join(keys, statement, wake);
+        if (keys.size() == 1 && !ticket.isFirst()) {
+            Deque<Ticket> queue = queue(ticket.keys.getFirst());
+            Ticket first = queue.removeFirst();
+            queue.addFirst(queue.removeLast());
+            queue.addFirst(first);
+            ticket.arrival += Long.MIN_VALUE;
+        }
         return ticket;
     }
 

@@ -56,15 +56,12 @@ public record PaxosRequests(
             long priority) {
         byte[] message =
                 PaxosMessage.withdrawal(key, PaxosCommit.keptSeconds(table), unused.ballot());
-        ReplicaSet replicas = unused.replicas();
-        PaxosRound round =
-                new PaxosRound(
-                        calls,
-                        server,
-                        PaxosMessage.ofRegister(message, priority),
-                        1,
-                        false,
-                        () -> {});
+        sendToAll(PaxosMessage.ofRegister(message, priority), unused.replicas(), level);
+    }
+
+    /// Sends a request whose responses are not needed.
+    void sendToAll(byte[] request, @Nullable ReplicaSet replicas, ConsistencyLevel level) {
+        PaxosRound round = new PaxosRound(calls, server, request, 1, false, () -> {});
         round.begin(
                 replicas,
                 level,

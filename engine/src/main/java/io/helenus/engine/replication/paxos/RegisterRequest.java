@@ -176,6 +176,13 @@ public final class RegisterRequest {
         seeksOwner = true;
     }
 
+    /// Keeps younger requests from preempting the update that follows, until the result is cancelled.
+    public ClaimRenewal renewClaim(long claim) {
+        ReplicaSet acceptors = replicas;
+        byte[] peek = rounds.request(rounds.prepare(Ballot.NONE, null), claim, 0, Ballot.NONE);
+        return ClaimRenewal.start(paxos, () -> paxos.sendToAll(peek, acceptors, level));
+    }
+
     /// From now on, a synced update waits for this level instead of a quorum.
     public void commitAt(ConsistencyLevel consistency) {
         commitLevel = consistency;

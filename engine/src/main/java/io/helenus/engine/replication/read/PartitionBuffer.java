@@ -67,6 +67,19 @@ public final class PartitionBuffer {
         }
     }
 
+    /// As [#load] at quorum, for a command that also has slices, which are left out.
+    public void loadWithoutSlices(ReadCommand command, RowAccess source, int bytesMax) {
+        boolean fits =
+                !command.table().hasStatic()
+                        || load(STATICS.start(), source.statics(0), true, bytesMax);
+        List<PositionRange> ranges = command.positions(0);
+        for (int i = 0; fits && i < ranges.size(); i++) {
+            fits =
+                    !ranges.get(i).isRow()
+                            || load(ranges.get(i).start(), source.range(0, i), true, bytesMax);
+        }
+    }
+
     private boolean load(byte[] position, RowCursor source, boolean isOfQuorum, int bytesMax) {
         Row row = rows.remove(position);
         if (row == null) {

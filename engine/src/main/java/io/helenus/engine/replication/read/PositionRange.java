@@ -65,6 +65,11 @@ public final class PositionRange {
         return union;
     }
 
+    /// Whether it has the form of [#row], which no slice has.
+    public boolean isRow() {
+        return Arrays.equals(asRow(), start) && start[start.length - 1] == RowKeys.ROW_END;
+    }
+
     /// The position of the row that it selects, if it has the form of [#row], or lies between the two bounds of one
     /// clustering prefix; otherwise null. The caller has to know whether that prefix is a whole clustering.
     public byte @Nullable [] asRow() {

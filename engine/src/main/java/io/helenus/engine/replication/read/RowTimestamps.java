@@ -5,10 +5,13 @@ import io.helenus.sstable.model.RowView;
 
 /// Finds the write timestamp that a write has to exceed to supersede stored rows.
 public final class RowTimestamps {
+    /// Fits a replica's first response, so that an LWT deletes a range of any size without another round trip.
+    private static final int PLAIN_BYTES_MAX = 128 << 10;
+
     private RowTimestamps() {}
 
     /// The latest timestamp of the cells and tombstones of one partition's command, in at most [ReadCommand#rowsMax] rows of
-    /// each range; `known` if that is later.
+    /// each range, and fewer of a plain table if they are large; `known` if that is later.
     ///
     /// @param stepsMax see [WatchedCursor]
     public static long latest(ReadCommand command, RowAccess rows, long known, int stepsMax) {
@@ -20,18 +23,28 @@ public final class RowTimestamps {
             return Math.max(known, WatchedCursor.latestIn(row));
         }
         long latest =
-                command.table().hasStatic() ? latest(rows.statics(0), 1, known, stepsMax) : known;
+                command.table().hasStatic()
+                        ? inRange(command, rows.statics(0), known, stepsMax)
+                        : known;
         for (int range = 0; range < command.positions(0).size(); range++) {
-            latest = latest(rows.range(0, range), command.rowsMax(), latest, stepsMax);
+            latest = inRange(command, rows.range(0, range), latest, stepsMax);
         }
         return latest;
     }
 
-    private static long latest(RowCursor source, int rowsMax, long known, int stepsMax) {
+    private static long inRange(ReadCommand command, RowCursor source, long known, int stepsMax) {
+        boolean isPlain = !command.table().isTransactional();
+        int rowsLeft = command.rowsMax() + (isPlain ? 0 : 1);
+        long bytesLeft = isPlain ? PLAIN_BYTES_MAX : Long.MAX_VALUE;
         try (WatchedCursor cursor = new WatchedCursor(source, known, stepsMax)) {
-            int rows = 0;
-            while (rows <= rowsMax && cursor.next() != RowCursor.Kind.END) {
-                rows += cursor.kind() == RowCursor.Kind.ROW ? 1 : 0;
+            for (var kind = cursor.next(); kind != RowCursor.Kind.END; kind = cursor.next()) {
+                if (kind == RowCursor.Kind.ROW && (--rowsLeft == 0 || bytesLeft < 0)) {
+                    break;
+                }
+                bytesLeft -=
+                        kind == RowCursor.Kind.BOUNDARY
+                                ? 0
+                                : cursor.keyLength() + cursor.valueLength();
             }
             return cursor.latest();
         }

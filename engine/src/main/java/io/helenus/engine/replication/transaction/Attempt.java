@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.transaction;
 
+import io.helenus.engine.replication.paxos.ClaimRenewal;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.paxos.Ballot;
 import io.helenus.engine.replication.paxos.OpenBallot;
@@ -56,6 +57,7 @@ final class Attempt {
     private @Nullable RuntimeException failureOnLoop;
     private @Nullable Pending pending;
     private @Nullable End end;
+    private @Nullable ClaimRenewal claim;
 
     Attempt(
             TransactionServices services,
@@ -143,6 +145,9 @@ final class Attempt {
         } catch (RuntimeException e) {
             failureOnLoop = e;
             return true;
+        } catch (AssertionError | StackOverflowError e) { // the partition's queue has to go on
+            failureOnLoop = new IllegalStateException(e);
+            return true;
         }
         if (home.request.outcome() != Outcome.WRITTEN && !(end instanceof Committed)) {
             throw BlockNotCachedException.INSTANCE;
@@ -164,6 +169,7 @@ final class Attempt {
         }
         while (end == null) {
             conflicts.requireTime();
+            claim = prepared != null ? null : conflicts.renewClaim();
             home.request.update(conflicts.priority(), home.command, prepared, this::decide);
             prepared = null;
             awaitHome();
@@ -171,8 +177,18 @@ final class Attempt {
         return end;
     }
 
+    private void cancelClaim() {
+        if (claim != null) {
+            claim.cancel();
+        }
+    }
+
     private void awaitHome() {
-        session.await(List.of(home.request));
+        try {
+            session.await(List.of(home.request));
+        } finally {
+            cancelClaim();
+        }
         if (end == null) {
             requireNoFailure(home);
         }
@@ -300,6 +316,7 @@ final class Attempt {
             // An LWT below feature level 7 commits without changing the register.
             if (register.version() == earlier.base().version()
                     && !home.request.lastCommitted().isAfter(earlier.ballot())) {
+                cancelClaim();
                 return earlier.change();
             }
             if (state.hasCommitted(id)
@@ -323,6 +340,7 @@ final class Attempt {
         plan.requireCurrentTables();
         home.rows = home.request.rows();
         pending = evaluate(register, state);
+        cancelClaim(); // the proposal ends it on the acceptors
         return pending == null ? null : pending.change();
     }
 

@@ -1,5 +1,7 @@
 package io.helenus.engine.replication.transaction;
 
+import org.jspecify.annotations.Nullable;
+import io.helenus.engine.replication.paxos.ClaimRenewal;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.paxos.PaxosStatistics;
 import io.helenus.engine.replication.paxos.RegisterRequest;
@@ -49,6 +51,13 @@ final class ConflictWait {
         boolean bypasses = isResuming;
         isResuming = false;
         return bypasses ? RegisterWatchList.bypassing(priority) : priority;
+    }
+
+    /// Keeps the home claimed for an evaluation, if the plan has met others. A read that needs an attempt usually has.
+    @Nullable ClaimRenewal renewClaim() {
+        RegisterRequest home = plan.home().request;
+        boolean hasMetOthers = conflicts > 0 || plan.first().transaction.isReadOnly();
+        return hasMetOthers && home.replicas() != null ? home.renewClaim(priority) : null;
     }
 
     /// Extends the session once, so that the outcome of a proposal is resolved even after the statements' deadlines.

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.transaction;
 
+import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.forward.StatementId;
 import io.helenus.engine.replication.paxos.MutationList;
@@ -20,6 +21,9 @@ import java.util.TreeMap;
 final class GroupEvaluation {
     /// The history keeps the result of a forwarded statement, so a larger one is left to its coordinator.
     private static final int RESULT_BYTES_MAX = 512;
+
+    /// After this fraction of an LWT's timeout, the statements that need a read of their own wait for the next group.
+    private static final int READ_TIME_DIVISOR = 8;
 
     private record Writes(MutationBatch batch, List<PaxosKey> keys) {}
 
@@ -63,8 +67,12 @@ final class GroupEvaluation {
                 var _ = rows.buffer(member);
             }
         }
+        long readsEndNanos = services.nanoTime() + services.lwtTimeoutNanos() / READ_TIME_DIVISOR;
         for (SerialStatement statement : plan.statements()) {
             statement.evaluate(() -> outcomeOf(statement));
+            if (plan.isGroup() && services.nanoTime() - readsEndNanos > 0) {
+                rows.refuseQuorumReads();
+            }
         }
     }
 
@@ -89,6 +97,9 @@ final class GroupEvaluation {
             }
             return bytes >= services.groupBytesMax() ? new Deferred() : evaluate(statement);
         } catch (RuntimeException e) {
+            if (e instanceof BlockNotCachedException && plan.isGroup()) {
+                return new Deferred();
+            }
             // An error can depend on writes that are not decided, or on outdated rows.
             if (isBuffered || statement.isTakenBack) {
                 return new Failed(e);
@@ -191,7 +202,9 @@ final class GroupEvaluation {
         }
         if (plan.session().isUnified()) {
             histories.computeIfPresent(
-                    plan.home().key(), (_, history) -> history.with(services.run(), attempt));
+                    plan.home().key(),
+                    (key, history) ->
+                            history.with(services.run(), attempt, () -> services.hot().floor(key)));
         }
         List<Holder.Write> all = new ArrayList<>(plan.members().size());
         for (Member member : plan.members().values()) {

@@ -43,10 +43,10 @@ public record Participant(
     static Participant union(List<Participant> participants) {
         List<PositionRange> rows = new ArrayList<>();
         for (Participant each : participants) {
-            if (each.rows != null && each.namesRows) {
+            if (each.rows != null) {
                 for (PositionRange range : PartitionBuffer.ranges(each.rows, 0)) {
-                    byte[] position = range.asRow();
-                    if (position != null) { // otherwise a paging state has cut it
+                    byte[] position = each.namesRows || range.isRow() ? range.asRow() : null;
+                    if (position != null) { // otherwise a slice, or cut by a paging state
                         rows.add(PositionRange.row(position));
                     }
                 }

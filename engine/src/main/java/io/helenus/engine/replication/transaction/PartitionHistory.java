@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.transaction;
 
+import java.util.function.LongSupplier;
 import io.helenus.engine.replication.forward.StatementId;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
@@ -104,15 +105,24 @@ public record PartitionHistory(
                         statements));
     }
 
-    PartitionHistory with(long coordinator, AttemptId attempt) {
+    /// @param currentFloor see [StatementId]; the coordinator's statements below it are dropped
+    PartitionHistory with(long coordinator, AttemptId attempt, LongSupplier currentFloor) {
         Entry old = entry(coordinator);
+        long floor =
+                old.statements().isEmpty()
+                        ? old.floor()
+                        : Math.max(old.floor(), currentFloor.getAsLong());
         return with(
                 new Entry(
                         coordinator,
                         Math.max(old.micros(), attempt.number()),
                         attempt.nonce(),
-                        old.floor(),
-                        old.statements()));
+                        floor,
+                        floor == old.floor()
+                                ? old.statements()
+                                : old.statements().stream()
+                                        .filter(each -> each.sequence() >= floor)
+                                        .toList()));
     }
 
     /// Puts an entry first, and forgets the old ones.

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.transaction;
 
+import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.paxos.RegisterSession;
@@ -28,16 +29,20 @@ final class PartitionRows implements AutoCloseable {
     /// Of all buffers, and again of the responses that are kept for a second read.
     private static final int KEPT_BYTES_MAX = 1 << 20;
 
+    private static final int KEPT_READS_MAX = 128;
     private static final int IDLE_READERS_MAX = 64;
     private static final int IDLE_READER_BYTES_MAX = 1 << 20;
+
+    private record QuorumRead(ReadCommand command, ReplicaReadMerger rows) {}
 
     private final TransactionServices services;
     private final TransactionPlan plan;
     private final RegisterSession session;
     private final Map<PaxosKey, PartitionBuffer> buffers = new TreeMap<>();
-    private final Map<PaxosKey, ReplicaReadMerger> separate = new TreeMap<>();
+    private final List<QuorumRead> kept = new ArrayList<>();
     private @Nullable ReadExecutor reader;
     private boolean hasReadAtQuorum;
+    private boolean refusesQuorumReads;
 
     PartitionRows(TransactionServices services, TransactionPlan plan) {
         this.services = services;
@@ -57,9 +62,14 @@ final class PartitionRows implements AutoCloseable {
         PartitionBuffer buffer = buffers.get(member.key());
         if (buffer == null) {
             buffer = new PartitionBuffer(member.key().partition());
-            if (member.command != null && readsWholeRows(member)) {
+            if (member.command != null && readsWholeRows()) {
                 try (RowAccess rows = stored(member.command)) {
-                    buffer.load(member.command, rows, true, KEPT_BYTES_MAX / plan.members().size());
+                    int bytesMax = KEPT_BYTES_MAX / plan.members().size();
+                    if (plan.isGroup() || member.participants.getFirst().namesRows()) {
+                        buffer.load(member.command, rows, true, bytesMax);
+                    } else {
+                        buffer.loadWithoutSlices(member.command, rows, bytesMax);
+                    }
                 }
             }
             buffers.put(member.key(), buffer);
@@ -68,10 +78,13 @@ final class PartitionRows implements AutoCloseable {
     }
 
     /// A `SELECT` on its own reads only its columns, perhaps backwards.
-    private boolean readsWholeRows(Member member) {
-        return plan.isGroup()
-                || member.participants.getFirst().namesRows()
-                        && !plan.first().transaction.isReadOnly();
+    private boolean readsWholeRows() {
+        return plan.isGroup() || !plan.first().transaction.isReadOnly();
+    }
+
+    /// From now on, [#open] throws [BlockNotCachedException] instead of beginning a quorum read.
+    void refuseQuorumReads() {
+        refusesQuorumReads = true;
     }
 
     /// Continues with the rows of a standing promise. A bulk load bypasses Paxos, so this replica's rows are merged in each time.
@@ -124,7 +137,7 @@ final class PartitionRows implements AutoCloseable {
         return member != null
                 && member.command != null
                 && !member.table.replicas().areHereOnly()
-                && readsWholeRows(member)
+                && readsWholeRows()
                 && !member.command.readsTheSameAs(command);
     }
 
@@ -140,17 +153,30 @@ final class PartitionRows implements AutoCloseable {
         }
         Member member = member(command, 0);
         if (member == null || member.command == null || !member.command.readsTheSameAs(command)) {
-            return atQuorum(command);
+            return plan.isGroup() ? shared(command) : atQuorum(command);
         }
-        if (member.rows != null) {
-            return member.rows;
+        return member.rows != null ? member.rows : shared(command);
+    }
+
+    /// A quorum read whose responses also serve later reads of the same rows.
+    private ReplicaReadMerger shared(ReadCommand command) {
+        long bytes = 0;
+        for (QuorumRead read : kept) {
+            // A read of several rounds would repeat all but the first.
+            if (read.command().readsTheSameAs(command)
+                    && (!refusesQuorumReads || read.rows().isUnanimous())) {
+                return read.rows();
+            }
+            bytes += read.rows().receivedBytes();
         }
-        if (!separate.containsKey(member.key())
-                && separate.values().stream().mapToLong(ReplicaReadMerger::receivedBytes).sum()
-                        > KEPT_BYTES_MAX) {
-            separate.clear();
+        if (refusesQuorumReads) {
+            throw BlockNotCachedException.INSTANCE;
         }
-        return separate.computeIfAbsent(member.key(), _ -> atQuorum(command));
+        if (bytes > KEPT_BYTES_MAX || kept.size() == KEPT_READS_MAX) {
+            kept.clear();
+        }
+        kept.add(new QuorumRead(command.copy(), atQuorum(command)));
+        return kept.getLast().rows();
     }
 
     private ReplicaReadMerger atQuorum(ReadCommand command) {

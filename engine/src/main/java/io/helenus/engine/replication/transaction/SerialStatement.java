@@ -64,7 +64,10 @@ final class SerialStatement {
 
     // Set by the thread that executes it, before the outcome.
     volatile boolean runsAlone;
+
+    /// Whether an evaluation has counted, even a deferral. That resolves a statement that was taken back.
     volatile boolean isDecided;
+
     volatile @Nullable CommitRound commit;
 
     private @Nullable Outcome
@@ -131,7 +134,7 @@ final class SerialStatement {
     /// @param writeFailure why the writes have not met [#writeLevel]; null if they have
     synchronized void decide(@Nullable CqlException writeFailure) {
         if (outcome == null) {
-            isDecided = !(evaluated instanceof Deferred);
+            isDecided = true;
             end(
                     writeFailure != null && hasPendingWrites()
                             ? new Failed(writeFailure)

@@ -67,8 +67,12 @@ final class StatementRunner {
     private Outcome queueOnce(TransactionPlan plan) {
         SerialStatement statement = plan.first();
         RegisterSession session = plan.session();
+        // A timeout in the queue would leave the outcome of a statement that was taken back
+        // unknown.
         LocalQueue<SerialStatement>.Ticket ticket =
-                queue.join(plan.members().keySet(), statement, statement.wake);
+                statement.isTakenBack && !statement.isDecided
+                        ? queue.joinAhead(plan.members().keySet(), statement, statement.wake)
+                        : queue.join(plan.members().keySet(), statement, statement.wake);
         statement.hasQueued |= !ticket.isFirst();
         boolean isHandedOver = false;
         try {

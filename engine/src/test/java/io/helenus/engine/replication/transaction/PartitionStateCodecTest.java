@@ -77,7 +77,7 @@ final class PartitionStateCodecTest {
                         .withExpired(23)
                         .with(new StatementId(24, 26, 25), new byte[] {7})
                         .with(new StatementId(24, 27, 25), null)
-                        .with(28, LEASE.attempt());
+                        .with(28, LEASE.attempt(), () -> 0);
         Write write = new Write(address(2), new byte[] {4}, null, history);
         assertPinned(
                 "transaction-plain-3.bin", FREE.committed(LEASE.attempt(), 19, write).asPlain());

@@ -1,0 +1,163 @@
+package io.helenus.test.simulation.cluster.directed.transactions;
+
+import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
+import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
+import static io.helenus.engine.coordinator.ConsistencyLevel.SERIAL;
+import static io.helenus.test.simulation.machine.World.MILLI;
+import static io.helenus.test.simulation.machine.World.SECOND;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.test.simulation.machine.network.MessageFilter;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.test.simulation.cluster.client.Response;
+import io.helenus.test.simulation.cluster.directed.Directed;
+import io.helenus.test.simulation.cluster.directed.Script;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// LWTs and serial reads that need much: more rows than they name, several rounds, or a long wait.
+@ExtendWith(Directed.class)
+final class LwtReadsTest {
+    private static final long ROUND_TRIP = 100 * MILLI;
+    private static final String TABLE =
+            "CREATE TABLE t (p int, c int, s int STATIC, v text, PRIMARY KEY (p, c))";
+    private static final String INSERT = "INSERT INTO t (p, c) VALUES (0, %s) IF NOT EXISTS";
+    private static final String DELETE_FROM =
+            "BEGIN BATCH UPDATE t SET s = 1 WHERE p = 0 IF s != 2; DELETE FROM t WHERE p = 0 AND c >= %s; APPLY BATCH";
+
+    private static void separateNodes(Script script) {
+        script.nodes().forEach(node -> script.insert(node, ALL, 1)); // opens the connections
+        var hosts = script.nodes().stream().map(node -> node.host).toList();
+        script.world.network.setDistance((from, to) ->
+                !from.equals(to) && hosts.contains(from) && hosts.contains(to)
+                        ? ROUND_TRIP / 2
+                        : 0);
+    }
+
+    private static List<CompletableFuture<Response>> send(
+            Script script, int nodes, int count, IntFunction<String> text) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> script.send(script.node(i % nodes), ONE, text.apply(i)))
+                .toList();
+    }
+
+    private static AtomicInteger countReadBytes(Script script) {
+        AtomicInteger bytes = new AtomicInteger();
+        script.faults.observe(
+                frame -> bytes.addAndGet(frame.isResponseTo(Verb.READ) ? frame.payloadBytes() : 0));
+        return bytes;
+    }
+
+    private static void assertSucceed(List<CompletableFuture<Response>> responses) {
+        assertThat(
+                        responses.stream()
+                                .map(CompletableFuture::join)
+                                .filter(each -> !each.isOk())
+                                .findAny())
+                .isEmpty();
+    }
+
+    @Test
+    void aSlowClockDeletesRowsBeyondThoseThatItReads(Script script) {
+        script.start(3, TABLE);
+        String keys = IntStream.range(0, 1_010).mapToObj(String::valueOf).collect(joining(","));
+        script.execute(ALL, "UPDATE t SET v = '' WHERE p = 0 AND c IN (" + keys + ")");
+        script.node(0).host.setClockError(500 * MILLI);
+        assertSucceed(send(script, 1, 20, i -> INSERT.formatted(2_000 + i)));
+        script.execute(script.node(1), ALL, DELETE_FROM.formatted(0));
+        assertThat(script.execute(SERIAL, "SELECT c FROM t WHERE p = 0 AND c >= 0")).isEmpty();
+    }
+
+    @Test
+    void aRangeDeletionTakesNoFurtherRoundTrip(Script script) {
+        script.start(3, TABLE);
+        script.execute(ALL, INSERT.formatted(1));
+        separateNodes(script);
+        long began = script.world.now();
+        script.execute(script.node(0), ONE, DELETE_FROM.formatted(0));
+        assertThat((script.world.now() - began) / ROUND_TRIP).isEqualTo(2);
+    }
+
+    @Test
+    void aRangeDeletionDoesNotReadAllOfItsLargeRows(Script script) {
+        script.start(3, TABLE);
+        for (int c = 0; c < 400; c++) {
+            script.execute(ALL, "UPDATE t SET v = ? WHERE p = 0 AND c = ?", "x".repeat(5_000), c);
+        }
+        AtomicInteger bytes = countReadBytes(script);
+        script.execute(ALL, DELETE_FROM.formatted(0));
+        assertThat(bytes.get()).isLessThan(500_000);
+    }
+
+    @Test
+    void writersDoNotStarveALongSerialRead(Script script) {
+        script.start(3, TABLE);
+        for (int c = 0; c < 40; c++) {
+            script.execute(ALL, "UPDATE t SET v = ? WHERE p = 0 AND c = ?", "x".repeat(5_000), c);
+        }
+        var _ =
+                script.faults.filter(
+                        frame -> frame.isRequest(Verb.READ) ? 25 * MILLI : MessageFilter.DELIVER);
+        for (int reader = 0; reader < 3; reader++) {
+            var read = script.send(script.node(reader), SERIAL, "SELECT * FROM t WHERE p = 0");
+            while (!read.isDone()) {
+                script.execute(
+                        script.node((reader + 1) % 3),
+                        ALL,
+                        "UPDATE t SET s = 1 WHERE p = 0 IF s != 2");
+                script.sleep(30 * MILLI);
+            }
+            assertSucceed(List.of(read));
+        }
+    }
+
+    @Test
+    void theLosersOfAStaticConditionShareOneRead(Script script) {
+        script.start(3, TABLE);
+        separateNodes(script);
+        assertSucceed(
+                send(script, 1, 40, "UPDATE t SET s = %s WHERE p = 0 IF s = null"::formatted));
+    }
+
+    @Test
+    void statementsWithReadsOfTheirOwnDoNotHoldUpTheirGroup(Script script) {
+        script.start(3, TABLE);
+        separateNodes(script);
+        var slow = send(script, 1, 40, i -> DELETE_FROM.formatted(100 + i));
+        script.sleep(ROUND_TRIP / 2);
+        long began = script.world.now();
+        assertSucceed(send(script, 1, 5, INSERT::formatted));
+        assertThat(script.world.now() - began).isLessThan(10 * ROUND_TRIP);
+        slow.forEach(CompletableFuture::join);
+    }
+
+    @Test
+    void proposalsShrinkAgainAfterContention(Script script) {
+        script.start(3, TABLE);
+        separateNodes(script);
+        for (int count : List.of(3, 3, 150)) {
+            assertSucceed(
+                    send(
+                            script,
+                            3,
+                            count,
+                            "UPDATE t SET v = '' WHERE p = 0 AND c = %s IF v != 'x'"::formatted));
+        }
+        AtomicInteger largest = new AtomicInteger();
+        script.faults.observe(frame ->
+                largest.accumulateAndGet(
+                        frame.isRequest(Verb.PAXOS) ? frame.payloadBytes() : 0, Math::max));
+        for (int i = 0; i < 3; i++) {
+            script.sleep(3 * SECOND);
+            largest.set(0);
+            script.execute(script.node(i), ALL, INSERT.formatted(1_000 + i));
+        }
+        assertThat(largest.get()).isLessThan(600);
+    }
+}
