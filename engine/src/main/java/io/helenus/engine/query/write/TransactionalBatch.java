@@ -11,6 +11,7 @@ import io.helenus.engine.query.statement.Statement;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.read.PositionRange;
+import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.transaction.Participant;
@@ -42,6 +43,7 @@ final class TransactionalBatch implements Transaction {
     private final BatchRequest batch;
     private final List<List<byte[]>> partitions = new ArrayList<>(); // of each statement
     private final List<Participant> participants = new ArrayList<>();
+    private final boolean checksItsOnlyRow;
     private BatchRun run;
     private @Nullable LwtConditions unused; // of that run
 
@@ -56,6 +58,19 @@ final class TransactionalBatch implements Transaction {
         run = new BatchRun(shared, worker, batch);
         LwtConditions conditions = batch.isConditional() ? run.conditions() : null;
         unused = conditions;
+        ReadCommand checked =
+                conditions != null && batch.parts().size() == 1 ? conditions.rows() : null;
+        checksItsOnlyRow = checked != null && checked.positions(0).size() == 1;
+        if (checked != null && checksItsOnlyRow) {
+            byte[] partition = checked.partitionOf(0);
+            partitions.add(List.of(partition));
+            participants.add(new Participant(checked.table(), partition, checked.copy(), true));
+        } else {
+            declare(conditions);
+        }
+    }
+
+    private void declare(@Nullable LwtConditions conditions) {
         byte[] ofConditions = conditions == null ? null : conditions.partition();
         boolean namesRows = true;
         Map<PaxosKey, Written> written = new LinkedHashMap<>();
@@ -169,6 +184,11 @@ final class TransactionalBatch implements Transaction {
     @Override
     public boolean isBlind() {
         return batch.parts().stream().noneMatch(BatchPart::isDependent);
+    }
+
+    @Override
+    public boolean knowsLatestTimestamp() {
+        return checksItsOnlyRow;
     }
 
     @Override

@@ -267,6 +267,9 @@ public final class WriteExecution {
             return runTransaction(worker, batch, body);
         }
         long[] tokens = tokens(worker, request, parts);
+        if (usesRegister && isContended(worker, request, parts.getFirst())) {
+            return Outcome.NEEDS_IO;
+        }
         admitConditional(worker, request, parts);
         Turn turn = coordinator.queues().tryEnter(tokens);
         if (usesRegister) {
@@ -387,6 +390,19 @@ public final class WriteExecution {
         } finally {
             worker.endWrite();
         }
+    }
+
+    /// Saves an LWT that cannot stay on its event loop from being bound there in vain.
+    private boolean isContended(Worker worker, Request request, BatchPart part) {
+        ModificationPlan plan = part.write().plan();
+        if (!coordinator.transactions().mayHaveContention() || !plan.isOnePartition()) {
+            return false;
+        }
+        worker.startEvaluation(
+                request, worker.inOrder(part.bound(), part.given()), request.begunMicros);
+        return coordinator
+                .transactions()
+                .isContended(part.write().table(), plan.partitionPrefix(worker.workspace));
     }
 
     /// Admits an LWT before it queues for the partition lock. [BatchRun] admits all other batches.

@@ -14,7 +14,9 @@ import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.write.WriteRound;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -27,7 +29,7 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
     private final ReplicaClient calls;
     private final AtomicInteger missingLocally = new AtomicInteger(Integer.MAX_VALUE);
     private final List<ResponseWaiter> waiters = new CopyOnWriteArrayList<>();
-    private final List<ReplicaNode> acknowledged = new CopyOnWriteArrayList<>();
+    private final Queue<ReplicaNode> acknowledged = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
     private volatile boolean wakesForEach;
     private volatile boolean isOver;

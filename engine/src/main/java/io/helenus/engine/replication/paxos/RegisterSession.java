@@ -2,7 +2,6 @@ package io.helenus.engine.replication.paxos;
 
 import io.helenus.engine.replication.request.ResponseWaiter;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -97,16 +96,9 @@ public final class RegisterSession {
     /// @return whether it holds
     public boolean await(BooleanSupplier condition, long nanosMax) {
         if (!condition.getAsBoolean()) {
-            AtomicBoolean isLate = new AtomicBoolean();
-            ResponseWaiter waiting = waiter;
-            paxos.timer()
-                    .after(
-                            Math.min(nanosMax, nanosLeft()),
-                            () -> {
-                                isLate.set(true);
-                                waiting.wake();
-                            });
-            waiter.await(() -> isLate.get() || condition.getAsBoolean());
+            Alarms.Alarm alarm = waiter.alarm(Math.min(nanosMax, nanosLeft()));
+            waiter.await(() -> alarm.hasRung() || condition.getAsBoolean());
+            alarm.cancel();
         }
         return condition.getAsBoolean();
     }

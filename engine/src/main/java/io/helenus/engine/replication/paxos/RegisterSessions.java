@@ -17,6 +17,7 @@ public final class RegisterSessions {
     private final Predicate<byte[]> isDecodable;
     private final Set<Waiter> parked = ConcurrentHashMap.newKeySet(); // iterated only to close
     private final BooleanSupplier isUnified;
+    private final Alarms alarms;
     private volatile boolean isClosed;
 
     /// @param isDecodable whether the registers' user can read a value
@@ -26,6 +27,7 @@ public final class RegisterSessions {
         this.isUnified = isUnified;
         this.paxos = paxos;
         this.isDecodable = isDecodable;
+        alarms = new Alarms(paxos);
     }
 
     /// For the calling thread.
@@ -53,6 +55,10 @@ public final class RegisterSessions {
 
         private Waiter(Runnable wakeLoop) {
             this.wakeLoop = wakeLoop;
+        }
+
+        Alarms.Alarm alarm(long nanos) {
+            return alarms.after(nanos, this);
         }
 
         void moveToThisThread() {

@@ -6,7 +6,7 @@
 /// | class | job |
 /// |---|---|
 /// | `RegisterRequest`, `RegisterRounds`, `RegisterChoice` | reads or updates one register; builds its messages; picks the current copy among the responses |
-/// | `RegisterSession`, `RegisterSessions` | runs several requests on one thread; opens sessions, and ends their waits at shutdown |
+/// | `RegisterSession`, `RegisterSessions`, `Alarms` | runs several requests on one thread; opens sessions; ends their waits |
 /// | `LocalQueue`, `StandingPromises` | give a partition to one of this node's requests at a time; keep the ballots that it may still use |
 /// | `Proposer` | the proposer's state machine, without I/O |
 /// | `PaxosRound`, `CommitRound`, `PaxosCommit` | one prepare or propose round; the commit, and its write |

@@ -76,6 +76,9 @@ final class PromiseChain {
     ///
     /// @return whether the chain needs its writes in the home's buffer
     boolean begin(PartitionRows rows) {
+        if (plan.isPlain()) {
+            return false;
+        }
         Member home = plan.home();
         StandingPromises.Entry entry = home.request.isResumed() ? taken : null;
         predecessors = entry == null ? List.of() : entry.unfinished();

@@ -40,6 +40,11 @@ public interface Transaction {
         return false;
     }
 
+    /// Whether it passes the latest timestamp of all its rows to [Snapshot#timestamp], which then need not read them.
+    default boolean knowsLatestTimestamp() {
+        return false;
+    }
+
     /// The statement for a [StatementDecoder] on another node; null if it has to run here.
     default byte @Nullable [] encode() {
         return null;

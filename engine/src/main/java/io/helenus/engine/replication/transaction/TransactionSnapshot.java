@@ -86,7 +86,7 @@ final class TransactionSnapshot implements Snapshot {
     @Override
     public long timestamp(long latestRead) {
         long latest = Math.max(latestRead, floor);
-        if (timestamp == 0) {
+        if (timestamp == 0 && !statement.transaction.knowsLatestTimestamp()) {
             for (Participant each : statement.participants.values()) {
                 latest = each.rows() == null ? latest : latestIn(each.rows(), latest);
             }

@@ -159,6 +159,17 @@ public final class Transactions implements AutoCloseable {
                         statement, setDeadline(statement, deadline), caller, forwarding);
     }
 
+    /// False until a statement has had to leave its event loop, so that [#isContended] need not be asked.
+    public boolean mayHaveContention() {
+        return runner.wasUsed();
+    }
+
+    /// Whether [#tryOnLoop] would refuse an LWT for that reason.
+    public boolean isContended(ReplicatedTable table, byte[] partition) {
+        PaxosKey key = new PaxosKey(table.id(), partition);
+        return services.hot().isHot(key) || runner.isInUse(key);
+    }
+
     /// @return the time until then
     private long setDeadline(SerialStatement statement, @Nullable RequestDeadline deadline) {
         long nanos = statement.isPlain ? services.lwtTimeoutNanos() : services.timeoutNanos();
