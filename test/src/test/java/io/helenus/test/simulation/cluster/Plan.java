@@ -122,6 +122,10 @@ public final class Plan {
         return features.contains(name) || traits.contains(name) || actions().contains(name);
     }
 
+    boolean omits(String name) {
+        return isOmitted.test(name);
+    }
+
     public boolean hasFeature(String name) {
         return features.contains(name);
     }

@@ -21,6 +21,7 @@ import java.lang.constant.ConstantDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodHandleDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.util.HashMap;
@@ -53,7 +54,7 @@ final class CallRewriter {
     private final Set<String> replacedNames = new HashSet<>();
     private final boolean preempts;
 
-    /// @param preempts whether to insert [SystemCalls#preempt]
+    /// @param preempts whether to insert [SystemCalls#preempt] and [SystemCalls#assertionFailed]
     CallRewriter(Class<?> calls, boolean preempts) {
         this.preempts = preempts;
         for (Method method : calls.getMethods()) {
@@ -103,6 +104,21 @@ final class CallRewriter {
         } else {
             code.invokestatic(target.owner(), target.methodName(), target.invocationType());
         }
+
+        if (createsAssertionError(element)) {
+            code.dup()
+                    .invokestatic(
+                            SYSTEM_CALLS,
+                            "assertionFailed",
+                            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Throwable));
+        }
+    }
+
+    private boolean createsAssertionError(CodeElement element) {
+        return preempts
+                && element instanceof InvokeInstruction call
+                && call.owner().name().equalsString("java/lang/AssertionError")
+                && call.name().equalsString(ConstantDescs.INIT_NAME);
     }
 
     private static boolean isOverload(CodeElement element, DirectMethodHandleDesc target) {
@@ -116,6 +132,7 @@ final class CallRewriter {
         for (CodeElement element : method.code().map(CodeModel::elementList).orElse(List.of())) {
             if (replacementOf(element) != null
                     || isPreemptionPoint(element)
+                    || createsAssertionError(element)
                     || element instanceof FieldInstruction field && isIterationSalt(field)) {
                 return true;
             }

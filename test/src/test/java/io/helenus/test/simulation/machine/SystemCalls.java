@@ -129,6 +129,11 @@ public final class SystemCalls extends JdkCalls {
         return path.startsWith(Disk.MOUNTS) ? files : path.getFileSystem().provider();
     }
 
+    /// Inserted where the product creates an [AssertionError], which a future or a `catch` might hide.
+    public static void assertionFailed(Throwable error) {
+        World.current().fail(error);
+    }
+
     /// Inserted before each monitor entry and atomic update.
     public static void preempt() {
         World.current().process().preempt();

@@ -13,6 +13,7 @@ public final class KnownBugs {
         all.addAll(ReplicationBugs.ALL);
         all.addAll(RecoveryBugs.ALL);
         all.addAll(SerialBugs.ALL);
+        all.addAll(ContentionBugs.ALL);
         all.addAll(FeedBugs.ALL);
         all.addAll(SiblingBugs.ALL);
         all.addAll(TopologyBugs.ALL);

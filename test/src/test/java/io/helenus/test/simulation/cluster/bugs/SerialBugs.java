@@ -10,29 +10,30 @@ final class SerialBugs {
     private static final String COMPLETION = "replication/transaction/Completion.java";
     private static final String READ = "replication/transaction/OptimisticRead.java";
 
-    /// Other workloads only make the search slower.
-    private static final String ALONE = " !plain !counters !batches !lwt !serialfeed";
+    /// Other workloads and costly features only make the search slower.
+    private static final String ALONE =
+            " !plain !counters !batches !lwt !serialfeed !feed !siblings !procedure !object-store !long-outage !shared-key !separate-keys";
 
     static final List<KnownBug> ALL =
             List.of(
                     KnownBug.of(
                             "a Paxos promise is not stored",
-                            10,
-                            "lwt",
+                            426,
+                            ContentionBugs.HOT + "slow-paxos",
                             ACCEPTOR,
                             "if (!answer.isGranted()) {",
                             "if (!answer.isGranted() || question.proposal() == null) {"),
                     KnownBug.of(
                             "an LWT is not later than the rows it read",
-                            123,
-                            "lwt clock-step",
+                            1777,
+                            ContentionBugs.HOT + "clock-skew !hot-transactions",
                             "query/write/BatchRun.java",
-                            ": Math.max(Math.max(clock.next(), least), latest + 1);",
-                            ": clock.next();"),
+                            "BatchPart part = batch.parts().get(i);",
+                            "BatchPart part = batch.parts().get(i); timestamp = batch.isTransactional() ? timestamp : clock.next();"),
                     KnownBug.of(
                             "LWTs order list elements by their coordinators' clocks",
-                            123,
-                            "lwt clock-step",
+                            1777,
+                            ContentionBugs.HOT + "clock-skew !hot-transactions",
                             "query/modification/ModificationPlan.java",
                             "|| WriteTimes.isClockTime(timestamp, nowSeconds)",
                             ""),
@@ -45,36 +46,35 @@ final class SerialBugs {
                             "least < 0"),
                     KnownBug.of(
                             "a transaction's read ignores locks",
-                            2,
-                            "transactions",
+                            462,
+                            "transactions" + ALONE,
                             READ,
                             "|| state.isLocked()",
                             ""),
                     KnownBug.of(
                             "a transaction's read is not validated",
-                            1181,
-                            "transactions slow-reader !data-centres !stop-proposer !crash !long-outage"
-                                    + ALONE,
+                            7272,
+                            "transactions slow-reader !data-centres !stop-proposer !crash" + ALONE,
                             READ,
                             "before.equals(readCommitCounts(false))",
                             "before != null"),
                     KnownBug.of(
                             "a transaction's commit ignores the fence",
-                            12,
-                            "transactions stop-proposer",
+                            462,
+                            "transactions stop-proposer" + ALONE,
                             ATTEMPT,
                             "state.fence() >= id.number()",
                             "false"),
                     KnownBug.of(
                             "a transaction's commit overwrites a lock on its home",
-                            1,
-                            "transactions",
+                            462,
+                            "transactions" + ALONE,
                             ATTEMPT,
                             "isRepeated(home, state) || state.holder() != null",
                             "isRepeated(home, state)"),
                     KnownBug.of(
                             "a commit does not use the ballot that its home has promised",
-                            70,
+                            1041,
                             "transactions" + ALONE,
                             REQUEST,
                             "proposer.resume(ballot.ballot())",
@@ -88,36 +88,36 @@ final class SerialBugs {
                             "proposer.resume(ballot.ballot().successor() != null ? ballot.ballot() : paxos.ballots().after(ballot.ballot()))"),
                     KnownBug.of(
                             "a transaction in doubt is evaluated again",
-                            12,
-                            "transactions stop-proposer",
+                            426,
+                            ContentionBugs.HOT + "slow-paxos",
                             ATTEMPT,
-                            "state.hasCommitted(id)",
+                            "state.hasCommitted(id) || state.history().hasCommitted(services.run(), id.nonce())",
                             "false"),
                     KnownBug.of(
                             "a transaction's request token is not recognised",
-                            1,
-                            "transactions",
+                            462,
+                            "transactions" + ALONE,
                             ATTEMPT,
                             "receipt == null",
                             "receipt == null || receipt != null"),
                     KnownBug.of(
                             "recovery unlocks a committed transaction",
-                            12,
-                            "transactions stop-proposer",
+                            1678,
+                            "transactions stop-proposer" + ALONE,
                             COMPLETION,
                             "finish(home, record);",
                             "record = null;"),
                     KnownBug.of(
                             "recovery removes a transaction's record without applying it",
-                            12,
-                            "transactions stop-proposer",
+                            2329,
+                            "transactions stop-proposer" + ALONE,
                             COMPLETION,
                             "apply(record, true);",
                             ""),
                     KnownBug.of(
                             "DROP KEYSPACE leaves a transaction partial",
                             1041,
-                            "transactions drop-keyspace stop-proposer !data-centres !long-outage !truncate !drop"
+                            "transactions drop-keyspace stop-proposer !data-centres !truncate !drop"
                                     + ALONE,
                             "replication/transaction/TransactionPlan.java",
                             "homes = hasHomes ? homesOf(tables) : List.of();",

@@ -27,7 +27,8 @@ public final class ReplicationOptions implements Part {
     private static void drawKeyspace(Plan plan, SimulatedCluster cluster) {
         // The model counts replicas by data centre, and LWTs need that for EACH_QUORUM.
         if (plan.feature(
-                "simple-strategy", plan.hasAny("data-centres", "bootstrap", "lwt") ? 0 : 0.1)) {
+                "simple-strategy",
+                plan.hasAny("data-centres", "bootstrap", "lwt", "hot") ? 0 : 0.1)) {
             cluster.keyspaceOptions =
                     " WITH replication = {'class': 'SimpleStrategy', 'replication_factor': %s}"
                             .formatted(cluster.leastReplicas());
@@ -36,7 +37,7 @@ public final class ReplicationOptions implements Part {
             cluster.keyspaceOptions += " AND sloppy_quorum = true";
         }
         // The archive consists of the commit log, and Paxos relies on it for committed rows.
-        boolean needsLog = plan.hasAny("archive", "lwt", "transactions", "serialfeed");
+        boolean needsLog = plan.hasAny("archive", "lwt", "transactions", "serialfeed", "hot");
         if (plan.feature("no-commit-log", needsLog ? 0 : 0.04)) {
             cluster.keyspaceOptions += " AND durable_writes = false";
         }

@@ -51,7 +51,13 @@ final class DamagedFiles implements Part {
 
         // An import is an event of a feed and of the archive, and may bring purged rows back.
         boolean mayImport =
-                !plan.hasAny("short-grace", "object-store", "feed", "serialfeed", "corruption");
+                !plan.hasAny(
+                        "short-grace",
+                        "object-store",
+                        "feed",
+                        "serialfeed",
+                        "hot-feed",
+                        "corruption");
         plan.procedure("salvage", mayImport ? 0.08 : 0, step -> salvage(step, false));
         plan.procedure(
                 "scrub",

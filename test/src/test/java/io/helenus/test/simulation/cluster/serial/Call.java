@@ -31,6 +31,9 @@ final class Call {
     /// What it has read if it is applied, even if the client gets no response.
     final Map<ListRow, Version> condition = new LinkedHashMap<>();
 
+    /// Whether it has found each expired.
+    final Map<Lease, Boolean> leases = new LinkedHashMap<>();
+
     /// Fills [#reads] from the rows of a response, and returns whether the appends were applied.
     Predicate<List<Map<String, @Nullable Object>>> decoder = _ -> true;
 
@@ -41,6 +44,9 @@ final class Call {
 
     /// Whether it is a plain write to a table that does not accept transactions yet.
     boolean isEarly;
+
+    /// Whether its only attempt has ended with `CAS_WRITE_UNKNOWN`.
+    boolean isInDoubt;
 
     /// Of the appends.
     Outcome outcome = Outcome.UNKNOWN;

@@ -143,6 +143,12 @@ final class ListHistory {
                                     version.values()));
                 }
             });
+            call.leases.forEach((lease, isExpired) -> {
+                if (lease.isComparable(scenario, access)) {
+                    reads.add(lease.read(isExpired));
+                }
+            });
+
             String name = "T" + operations.size();
             Outcome outcome = access.isAcknowledged() ? Outcome.COMMITTED : call.outcome;
             if (call.isEarly) {
@@ -177,10 +183,36 @@ final class ListHistory {
                         new Operation(name, access.begin(), access.end(), outcome, reads, appends));
             }
         }
+        calls.stream()
+                .flatMap(call -> call.leases.keySet().stream())
+                .distinct()
+                .forEach(lease -> operations.add(lease.expiry(scenario.health.clockError())));
+        calls.stream()
+                .filter(call ->
+                        call.isInDoubt
+                                && call.appends.keySet().stream().anyMatch(readIn::containsKey))
+                .forEach(this::checkSettled);
         ListAppendChecker.check(operations)
                 .ifPresent(anomaly -> {
                     throw new Violation("not serializable", anomaly.toString());
                 });
+    }
+
+    /// A serial read settles a write with an unknown outcome. So if that was ever applied, each such read after its error has it.
+    private void checkSettled(Call applied) {
+        for (Call read : calls) {
+            if (!read.level.isSerial() || read.access.begin() <= applied.access.end()) {
+                continue;
+            }
+            applied.appends.forEach((value, row) -> {
+                if (read.reads.containsKey(row)
+                        && !has(read.reads, row, value)
+                        && !row.table().history().mayBeWiped(read.access, applied.access)) {
+                    throw violation(
+                            "unsettled write", read.access, row, read.reads.get(row), applied);
+                }
+            });
+        }
     }
 
     /// The incarnations in which each value was read.

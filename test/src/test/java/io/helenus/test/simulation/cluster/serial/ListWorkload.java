@@ -3,6 +3,7 @@ package io.helenus.test.simulation.cluster.serial;
 import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.test.history.Operation.Outcome;
 import io.helenus.test.simulation.cluster.Scenario;
@@ -11,13 +12,18 @@ import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.model.Access;
+import io.helenus.test.simulation.cluster.model.Disturbance;
+import io.helenus.test.simulation.cluster.model.Observation;
 import io.helenus.test.simulation.cluster.model.Workload;
 import io.helenus.test.simulation.machine.Chance;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/// Sends requests on lists, records their outcomes, and requires success from those that meet neither faults nor contention.
+/// Sends requests on lists, records their outcomes, and checks their availability.
 abstract class ListWorkload extends Workload {
     /// A few are hot. The others keep their last Paxos state for long.
     private static final int PARTITIONS = 8;
@@ -25,6 +31,7 @@ abstract class ListWorkload extends Workload {
     /// Clients move on to new rows, which keeps the lists short.
     private static final int APPENDS_PER_ROW = 100;
 
+    private static final String LOCAL_DATACENTER = "dc1";
     private static final int IN_FLIGHT_MAX = 16;
     private static final int ATTEMPTS_MAX = 5;
 
@@ -54,7 +61,7 @@ abstract class ListWorkload extends Workload {
     abstract Outcome outcomeOfFailedCommit();
 
     @Override
-    protected final String columns() {
+    protected String columns() {
         return ListTable.COLUMNS;
     }
 
@@ -65,7 +72,7 @@ abstract class ListWorkload extends Workload {
 
     /// Spends half of the requests on races, which random arrivals would rarely produce.
     @Override
-    public final void act(Chance chance) {
+    public void act(Chance chance) {
         if (inFlight >= IN_FLIGHT_MAX) {
             return;
         }
@@ -77,7 +84,7 @@ abstract class ListWorkload extends Workload {
     }
 
     /// Starts a few requests at nearly the same time.
-    final void race(Chance chance) {
+    void race(Chance chance) {
         long length = chance.spread(MILLI, 100 * MILLI);
         for (int left = chance.nextInt(3, 8); left > 0; left--) {
             Chance own = chance.split();
@@ -100,6 +107,38 @@ abstract class ListWorkload extends Workload {
                 of,
                 chance.nextInt(chance.happens(0.8) ? hotPartitions : PARTITIONS),
                 statements.appendedValues() / APPENDS_PER_ROW + (chance.happens(0.2) ? 1 : 0));
+    }
+
+    /// Odd partitions belong to one data centre, if that keeps three replicas throughout.
+    private ConsistencyLevel serialLevel(ListRow row) {
+        boolean isLocal =
+                row.p() % 2 == 1
+                        && scenario.cluster.replications.getFirst().get(LOCAL_DATACENTER) == 3
+                        && Stream.of(
+                                        "replication",
+                                        "retire-data-centre",
+                                        "decommission",
+                                        "remove",
+                                        "dead-node")
+                                .noneMatch(scenario.plan::has);
+        return isLocal ? ConsistencyLevel.LOCAL_SERIAL : ConsistencyLevel.SERIAL;
+    }
+
+    /// Sends an LWT or a serial read to a plain table, at the serial level of its partition.
+    final Response runLwt(Call call, SimulatedNode coordinator, Chance chance) {
+        call.serialLevel = serialLevel(call.rows.getFirst());
+        call.level = call.level.isSerial() ? call.serialLevel : call.level;
+        SimulatedNode node = coordinator;
+        if (call.serialLevel.isLocal() && !node.datacenter.equals(LOCAL_DATACENTER)) {
+            node =
+                    chance.pick(
+                            scenario.cluster.nodes().stream()
+                                    .filter(each ->
+                                            each.datacenter.equals(LOCAL_DATACENTER)
+                                                    && each.hostId() != null)
+                                    .toList());
+        }
+        return run(call, node, chance);
     }
 
     /// Sends a request. With a request token, it is retried after a failure and sometimes after a success.
@@ -138,6 +177,7 @@ abstract class ListWorkload extends Workload {
         call.access.finish(response.isOk() ? Access.Outcome.ACKNOWLEDGED : Access.Outcome.UNKNOWN);
         if (!response.isOk()) {
             call.outcome = ifFailed;
+            call.isInDoubt = !call.hasToken && response.failedWith(ErrorCode.CAS_WRITE_UNKNOWN);
             return;
         }
         boolean isApplied = call.decoder.test(response.rows());
@@ -161,9 +201,21 @@ abstract class ListWorkload extends Workload {
         paxos.coordinators.addAll(attempt.coordinators);
         if (scenario.health.promises(this, paxos, false)
                 && scenario.health.promises(this, attempt, false)
-                && !(CONTENTION_ERRORS.contains(response.failure().code()) && isContended(call))) {
+                && !(CONTENTION_ERRORS.contains(response.failure().code())
+                        && mayLoseToContention(call))) {
             throw new Violation("unavailable", response + " for " + attempt);
         }
+    }
+
+    /// Statements that cannot share a group wait for each other, so slow rounds can add up to a timeout.
+    private boolean mayLoseToContention(Call call) {
+        boolean areRoundsSlow =
+                scenario.plan.has("thread-stalls")
+                        || scenario.cluster.nodes().stream()
+                                .anyMatch(node -> !node.datacenter.equals(LOCAL_DATACENTER))
+                        || scenario.health.had(
+                                call.access.begin(), call.access.end(), Disturbance.Kind.values());
+        return areRoundsSlow && isContended(call);
     }
 
     private boolean isContended(Call call) {
@@ -183,5 +235,57 @@ abstract class ListWorkload extends Workload {
     final void insist(Function<Chance, Response> request) {
         Chance chance = scenario.plan.chance(name + " request " + lists.calls.size());
         scenario.await("lasting failure", () -> request.apply(chance).failure());
+    }
+
+    final void verifyLwts(Observation observation) {
+        Map<ListRow, Version> content = main.decode(rowsOf(observation));
+        lists.checkValues(observation.asOf(), content);
+        lists.checkComplete(observation.asOf(), main, content, _ -> true);
+        // Until replicas have converged, one may have a single row of a batch from read repair.
+        if (observation.level() != ConsistencyLevel.ONE
+                || observation.asOf().end() != Long.MAX_VALUE) {
+            lists.checkWhole(observation.asOf(), List.of(main), content);
+        }
+    }
+
+    final void verifyTransactions(Observation observation) {
+        Access asOf = observation.asOf();
+        Map<ListRow, Version> content = main.decode(rowsOf(observation));
+        lists.checkValues(asOf, content);
+        // A restore has whole transactions if it has all nodes, whose clocks were close enough.
+        boolean isRestored = asOf.end() != Long.MAX_VALUE;
+        if (isRestored
+                ? asOf.level != ConsistencyLevel.ALL || scenario.health.clockError() >= 10 * SECOND
+                : observation.level() == ConsistencyLevel.ONE) {
+            // Under faults, an acknowledged transaction may have left its rows to a recovery after
+            // the repair.
+            lists.checkComplete(
+                    asOf,
+                    main,
+                    content,
+                    call ->
+                            !scenario.health.had(
+                                    call.access.begin(),
+                                    call.access.end(),
+                                    Disturbance.Kind.values()));
+        } else {
+            lists.checkComplete(asOf, main, content, _ -> true);
+            lists.checkWhole(asOf, List.of(main), content);
+        }
+    }
+
+    /// A read by partition key would be a transaction on a quorum.
+    final Object scanPartition(SimulatedNode node, int partition) {
+        return scenario.cql
+                .insist(() ->
+                        new Query(
+                                        ConsistencyLevel.ONE,
+                                        "SELECT * FROM "
+                                                + table
+                                                + " WHERE token(p) >= token(?) AND token(p) <= token(?)",
+                                        partition,
+                                        partition)
+                                .via(node))
+                .rows();
     }
 }

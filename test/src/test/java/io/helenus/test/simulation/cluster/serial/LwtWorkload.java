@@ -8,13 +8,9 @@ import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.model.Observation;
 import io.helenus.test.simulation.machine.Chance;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /// Conditional writes and serial reads, which must be linearizable whatever the level of their commits.
 public final class LwtWorkload extends ListWorkload {
-    private static final String LOCAL_DATACENTER = "dc1";
-
     public LwtWorkload(Scenario scenario) {
         super(scenario, "lwt", 0.25);
     }
@@ -43,37 +39,11 @@ public final class LwtWorkload extends ListWorkload {
     }
 
     private Call read(ListRow row) {
-        return statements.read(serialLevel(row), List.of(row));
-    }
-
-    /// Odd partitions belong to one data centre, if that keeps three replicas throughout.
-    private ConsistencyLevel serialLevel(ListRow row) {
-        boolean isLocal =
-                row.p() % 2 == 1
-                        && scenario.cluster.replications.getFirst().get(LOCAL_DATACENTER) == 3
-                        && Stream.of(
-                                        "replication",
-                                        "retire-data-centre",
-                                        "decommission",
-                                        "remove",
-                                        "dead-node")
-                                .noneMatch(scenario.plan::has);
-        return isLocal ? ConsistencyLevel.LOCAL_SERIAL : ConsistencyLevel.SERIAL;
+        return statements.read(ConsistencyLevel.SERIAL, List.of(row));
     }
 
     private Response route(Call call, Chance chance) {
-        call.serialLevel = serialLevel(call.rows.getFirst());
-        SimulatedNode node = scenario.cluster.anyNode(chance);
-        if (call.serialLevel.isLocal() && !node.datacenter.equals(LOCAL_DATACENTER)) {
-            node =
-                    chance.pick(
-                            scenario.cluster.nodes().stream()
-                                    .filter(each ->
-                                            each.datacenter.equals(LOCAL_DATACENTER)
-                                                    && each.hostId() != null)
-                                    .toList());
-        }
-        return run(call, node, chance);
+        return runLwt(call, scenario.cluster.anyNode(chance), chance);
     }
 
     @Override
@@ -90,13 +60,6 @@ public final class LwtWorkload extends ListWorkload {
 
     @Override
     public void verify(Observation observation) {
-        Map<ListRow, Version> content = main.decode(rowsOf(observation));
-        lists.checkValues(observation.asOf(), content);
-        lists.checkComplete(observation.asOf(), main, content, _ -> true);
-        // Until replicas have converged, one may have a single row of a batch from read repair.
-        if (observation.level() != ConsistencyLevel.ONE
-                || observation.asOf().end() != Long.MAX_VALUE) {
-            lists.checkWhole(observation.asOf(), List.of(main), content);
-        }
+        verifyLwts(observation);
     }
 }

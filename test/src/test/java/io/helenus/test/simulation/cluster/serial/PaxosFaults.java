@@ -57,24 +57,24 @@ public final class PaxosFaults implements Part {
                 frame ->
                         !frame.isResponse()
                                 && (frame.verb() == Verb.PAXOS || frame.verb() == Verb.WRITE),
-                frame -> {
-                    SimulatedNode node = scenario.cluster.nodeOf(frame.from());
-                    if (node.isServing() && step.chance.nextBoolean()) {
-                        long nanos = step.chance.spread(SECOND, 4 * SECOND);
-                        Disturbance paused =
-                                scenario.health.begin(Disturbance.Kind.UNRESPONSIVE, node);
-                        step.log("%s is paused for %s s".formatted(node, EventLog.time(nanos)));
-                        node.process().pause(nanos);
-                        later(scenario, nanos, paused::end);
-                    } else {
-                        stop(
-                                scenario,
-                                step,
-                                node,
-                                step.chance.happens(0.3),
-                                step.chance.spread(MILLI, 2 * SECOND));
-                    }
-                });
+                frame -> pauseOrStop(step, scenario.cluster.nodeOf(frame.from())));
+    }
+
+    void pauseOrStop(Step step, SimulatedNode node) {
+        if (node.isServing() && step.chance.nextBoolean()) {
+            long nanos = step.chance.spread(SECOND, 4 * SECOND);
+            Disturbance paused = scenario.health.begin(Disturbance.Kind.UNRESPONSIVE, node);
+            step.log("%s is paused for %s s".formatted(node, EventLog.time(nanos)));
+            node.process().pause(nanos);
+            later(scenario, nanos, paused::end);
+        } else {
+            stop(
+                    scenario,
+                    step,
+                    node,
+                    step.chance.happens(0.3),
+                    step.chance.spread(MILLI, 2 * SECOND));
+        }
     }
 
     /// Kills a node while it applies the next transaction that it commits, after losing some of its requests.
@@ -145,7 +145,7 @@ public final class PaxosFaults implements Part {
                         });
     }
 
-    private boolean afterMessage(
+    boolean afterMessage(
             Step step,
             Predicate<MessageFilter.Frame> counts,
             Consumer<MessageFilter.Frame> strike) {

@@ -44,13 +44,105 @@ final class Statements {
             call.add(" WHERE p IN ? AND c = ?", rows.stream().map(ListRow::p).toList(), first.c());
             call.rows.addAll(rows);
         }
+        return decodingRows(call);
+    }
+
+    private static Call decodingRows(Call call) {
         call.decoder =
                 result -> {
-                    rows.forEach(row -> call.reads.put(row, Version.EMPTY));
-                    call.reads.putAll(first.table().decode(result));
+                    call.rows.forEach(row -> call.reads.put(row, Version.EMPTY));
+                    call.reads.putAll(call.rows.getFirst().table().decode(result));
                     return true;
                 };
         return call;
+    }
+
+    /// Deleted rows between the two count towards a replica's limit, so its response needs several rounds.
+    Call readSlice(ConsistencyLevel level, ListRow first, ListRow last) {
+        Call call = new Call(level);
+        call.add(
+                "SELECT * FROM "
+                        + first.table().name()
+                        + " WHERE p = ? AND c >= ? AND c <= ? LIMIT 2",
+                first.p(),
+                first.c(),
+                last.c());
+        call.rows.addAll(List.of(first, last));
+        return decodingRows(call);
+    }
+
+    /// An LWT on rows of one partition that have no lists.
+    Call delete(ConsistencyLevel level, List<ListRow> rows) {
+        Call call = new Call(level);
+        call.add("BEGIN BATCH ");
+        for (ListRow row : rows) {
+            call.add("DELETE FROM " + row.table().name());
+            addWhere(call, row);
+            call.add(" IF last = null; ");
+        }
+        call.add("APPLY BATCH");
+        call.decoder = result -> checkCondition(call, result.getFirst(), true);
+        return call;
+    }
+
+    /// Writes a [Lease] to a new row.
+    Call grant(ConsistencyLevel level, ListRow row, int ttlSeconds) {
+        Call call = new Call(level);
+        call.add("UPDATE " + row.table().name() + " USING TTL ? SET lease = 1", ttlSeconds);
+        addWhere(call, row);
+        call.add(" IF lease = null");
+        call.decoder = result -> checkCondition(call, result.getFirst(), true);
+        return call;
+    }
+
+    /// @param row in the same partition
+    Call readLease(Lease lease, ListRow row) {
+        Call call = new Call(ConsistencyLevel.SERIAL);
+        call.add(
+                "SELECT * FROM " + row.table().name() + " WHERE p = ? AND c IN ?",
+                row.p(),
+                List.of(row.c(), lease.row().c()));
+        call.rows.add(row);
+        call.decoder =
+                result -> {
+                    Map<ListRow, Version> content = row.table().decode(result);
+                    call.reads.put(row, content.getOrDefault(row, Version.EMPTY));
+                    call.leases.put(lease, !content.containsKey(lease.row()));
+                    return true;
+                };
+        return call;
+    }
+
+    /// Appends if a lease in the same partition has expired, or if it has not.
+    Call appendIf(ConsistencyLevel level, Lease lease, boolean isExpired, ListRow row) {
+        Call call = new Call(level);
+        call.add("BEGIN BATCH DELETE last FROM " + row.table().name());
+        addWhere(call, lease.row());
+        call.add(" IF lease = ?; ", isExpired ? null : 1);
+        addAppends(call, List.of(row));
+        call.add("APPLY BATCH");
+        call.decoder =
+                result -> {
+                    boolean isApplied = (Boolean) result.getFirst().get(APPLIED);
+                    call.leases.put(lease, isApplied == isExpired);
+                    return isApplied;
+                };
+        return call;
+    }
+
+    /// Appends to one row if another of its partition is as it was last seen.
+    Call checkAndAppend(ConsistencyLevel level, ListRow checked, ListRow row) {
+        Call call = new Call(level);
+        Version expected = known(checked);
+        call.add("BEGIN BATCH DELETE lease FROM " + row.table().name());
+        addWhere(call, checked);
+        call.add(
+                " IF l = ? AND last = ?; ",
+                expected.last() == null ? null : expected.values(),
+                expected.last());
+        addAppends(call, List.of(row));
+        call.add("APPLY BATCH");
+        return expecting(call, checked, expected);
     }
 
     Call append(ConsistencyLevel level, ListRow row) {
@@ -91,6 +183,10 @@ final class Statements {
             addAppend(call, row);
             call.add(" IF l = ? AND last = ?", expected.values(), expected.last());
         }
+        return expecting(call, row, expected);
+    }
+
+    private static Call expecting(Call call, ListRow row, Version expected) {
         call.condition.put(row, expected);
         call.decoder =
                 result -> {

@@ -12,7 +12,6 @@ import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Step;
 import io.helenus.test.simulation.cluster.Violation;
-import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.model.Access;
 import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.cluster.model.Observation;
@@ -23,10 +22,8 @@ import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -49,7 +46,8 @@ public final class TransactionWorkload extends ListWorkload {
     /// Is truncated, and dropped with its keyspace.
     private final ListTable foreign;
 
-    private final boolean hasView = feature("transaction-view", 0.3);
+    private final @Nullable ListView view =
+            feature("transaction-view", 0.3) ? new ListView(scenario, this) : null;
     private final ReentrantLock foreignDefinition = new ReentrantLock();
     private final List<ListTable> tables = new ArrayList<>(List.of(main));
 
@@ -78,46 +76,25 @@ public final class TransactionWorkload extends ListWorkload {
     @Override
     public void create(@Nullable UUID id) {
         super.create(id);
-        if (hasView) {
-            scenario.cql.define(
-                    "CREATE MATERIALIZED VIEW IF NOT EXISTS %1$s_by_last AS SELECT last, p, c FROM %1$s WHERE last IS NOT NULL AND p IS NOT NULL AND c IS NOT NULL PRIMARY KEY (last, p, c)"
-                            .formatted(table));
+        if (view != null) {
+            view.create();
         }
     }
 
     @Override
     public void drop() {
-        if (hasView) {
-            scenario.cql.define("DROP MATERIALIZED VIEW IF EXISTS " + table + "_by_last");
+        if (view != null) {
+            view.drop();
         }
         super.drop();
     }
 
-    /// The base table has been checked against the history, so an equal view has no aborted write.
     @Override
     public void check() {
         super.check();
-        if (!hasView) {
-            return;
+        if (view != null) {
+            view.check();
         }
-        if (!scenario.losses.isEmpty()) {
-            scenario.admin.repairView(name + "_by_last");
-        }
-        scenario.await(
-                "view differs",
-                () -> {
-                    var base = lastValues(table);
-                    var view = lastValues(table + "_by_last");
-                    return base.equals(view) ? null : view + " for " + base;
-                });
-    }
-
-    private Set<Object> lastValues(String of) {
-        return new LinkedHashSet<>(
-                scenario.cql
-                        .insist(() ->
-                                new Query(ConsistencyLevel.ALL, "SELECT last, p, c FROM " + of))
-                        .rows());
     }
 
     private void createTable(ListTable created, String with) {
@@ -366,44 +343,11 @@ public final class TransactionWorkload extends ListWorkload {
 
     @Override
     public void verify(Observation observation) {
-        Access asOf = observation.asOf();
-        Map<ListRow, Version> content = main.decode(rowsOf(observation));
-        lists.checkValues(asOf, content);
-        // A restore has whole transactions if it has all nodes, whose clocks were close enough.
-        boolean isRestored = asOf.end() != Long.MAX_VALUE;
-        if (isRestored
-                ? asOf.level != ConsistencyLevel.ALL || scenario.health.clockError() >= 10 * SECOND
-                : observation.level() == ConsistencyLevel.ONE) {
-            // Under faults, an acknowledged transaction may have left its rows to a recovery after
-            // the repair.
-            lists.checkComplete(
-                    asOf,
-                    main,
-                    content,
-                    call ->
-                            !scenario.health.had(
-                                    call.access.begin(),
-                                    call.access.end(),
-                                    Disturbance.Kind.values()));
-        } else {
-            lists.checkComplete(asOf, main, content, _ -> true);
-            lists.checkWhole(asOf, List.of(main), content);
-        }
+        verifyTransactions(observation);
     }
 
-    /// A read by partition key would be a transaction on a quorum.
     @Override
     public Object replicaContent(SimulatedNode node, int partition) {
-        return scenario.cql
-                .insist(() ->
-                        new Query(
-                                        ConsistencyLevel.ONE,
-                                        "SELECT * FROM "
-                                                + table
-                                                + " WHERE token(p) >= token(?) AND token(p) <= token(?)",
-                                        partition,
-                                        partition)
-                                .via(node))
-                .rows();
+        return scanPartition(node, partition);
     }
 }

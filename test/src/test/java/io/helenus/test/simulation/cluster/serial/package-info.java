@@ -8,6 +8,8 @@
 /// | `ListHistory` | the safety checks, across `TRUNCATE` and `DROP` |
 /// | `ListWorkload` | sends requests, and checks their availability |
 /// | `LwtWorkload`, `TransactionWorkload` | the mix of requests, and the tables |
+/// | `HotWorkload`, `HotFaults` | episodes of many requests to one partition, and the faults that aim at them |
+/// | `Lease`, `ListFeed`, `ListView` | the checks of an expiring cell, a change feed and a view |
 /// | `PaxosFaults` | crashes and pauses between the phases of Paxos |
 @NullMarked
 package io.helenus.test.simulation.cluster.serial;
