@@ -1,7 +1,7 @@
 package io.helenus.engine.replication.paxos;
 
-/// Renews a request's [claim][RegisterWatchList] while it is evaluated. Otherwise steady writes through another coordinator would
-/// preempt a long evaluation every time. Any thread.
+/// Renews a request's [claim][RegisterWatchList] while it waits or is evaluated. Otherwise steady writes through another
+/// coordinator would preempt a long evaluation or a distant coordinator every time. Any thread.
 public final class ClaimRenewal {
     private static final long INTERVAL_NANOS = 30_000_000;
 

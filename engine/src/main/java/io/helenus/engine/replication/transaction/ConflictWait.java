@@ -88,6 +88,16 @@ final class ConflictWait {
         if (!hasProposed) {
             yieldToPreferredReplica();
         }
+        // Between data centres, a claim would lapse from one poll to the next.
+        ClaimRenewal claim = member.request.renewClaim(priority);
+        try {
+            poll(member, attempt, hasProposed);
+        } finally {
+            claim.cancel();
+        }
+    }
+
+    private void poll(Member member, AttemptId attempt, boolean hasProposed) {
         RegisterRequest request = member.request;
         long version = request.register().version();
         long changedNanos = services.nanoTime();

@@ -8,7 +8,9 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import io.helenus.test.simulation.machine.network.MessageFilter;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.directed.Directed;
@@ -115,6 +117,31 @@ final class LwtReadsTest {
             }
             assertSucceed(List.of(read));
         }
+    }
+
+    @Test
+    void anOverloadedPartitionResolvesTheStatementsOfASilentReplica(Script script) {
+        script.start(3, TABLE);
+        separateNodes(script);
+        assertSucceed(send(script, 3, 3, INSERT::formatted));
+        var _ = script.faults.drop(Verb.FORWARD);
+        List<CompletableFuture<Response>> responses = new ArrayList<>();
+        for (int wave = 0; wave < 4; wave++) {
+            responses.addAll(
+                    send(
+                            script,
+                            3,
+                            30,
+                            i ->
+                                    "UPDATE t SET v = '%s' WHERE p = 0 AND c = %s IF s = null"
+                                            .formatted("x".repeat(3_000), i)));
+            script.sleep(2 * ROUND_TRIP);
+        }
+        assertThat(
+                        responses.stream()
+                                .filter(each -> each.join().failedWith(ErrorCode.CAS_WRITE_UNKNOWN))
+                                .count())
+                .isZero();
     }
 
     @Test
