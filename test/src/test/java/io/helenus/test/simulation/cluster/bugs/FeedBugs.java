@@ -4,6 +4,10 @@ import java.util.List;
 
 /// Bugs in change feeds.
 final class FeedBugs {
+    /// Other workloads and costly features only make the search slower.
+    private static final String ALONE =
+            " !plain !counters !batches !lwt !transactions !siblings !procedure !object-store !long-outage !shared-key !separate-keys";
+
     static final List<KnownBug> ALL =
             List.of(
                     KnownBug.of(
@@ -32,22 +36,22 @@ final class FeedBugs {
                             "clock.observe(0);"),
                     KnownBug.of(
                             "the horizon passes a hold",
-                            47,
-                            "serialfeed coordinator-crash",
+                            141,
+                            "serialfeed coordinator-crash" + ALONE,
                             "replication/changefeed/horizon/Holds.java",
                             "Math.min(allowed, each.entry.floor())",
                             "Math.min(allowed, until)"),
                     KnownBug.of(
                             "an overdue hold is dropped without finishing its LWT",
                             48,
-                            "serialfeed !feed-transactions coordinator-crash",
+                            "serialfeed !feed-transactions coordinator-crash" + ALONE,
                             "replication/paxos/LwtHolds.java",
-                            "settler.settle(table, partition, level);",
-                            ""),
+                            "table != null",
+                            "table != null && subject.length == 0"),
                     KnownBug.of(
                             "an overdue hold is dropped without finishing its transaction",
                             78,
-                            "feed-transactions coordinator-crash",
+                            "feed-transactions coordinator-crash" + ALONE,
                             "replication/transaction/AttemptChanges.java",
                             "instanceof Lock held)",
                             "instanceof Lock held && subject.length == 0)"));

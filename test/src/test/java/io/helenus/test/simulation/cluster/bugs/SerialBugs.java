@@ -81,7 +81,7 @@ final class SerialBugs {
                             "proposer.resume(ballot.ballot().successor() == null ? ballot.ballot() : paxos.ballots().after(ballot.ballot()))"),
                     KnownBug.of(
                             "a successor ballot is not adjacent",
-                            1735,
+                            2329,
                             "transactions stop-proposer" + ALONE,
                             REQUEST,
                             "proposer.resume(ballot.ballot())",
@@ -116,7 +116,7 @@ final class SerialBugs {
                             ""),
                     KnownBug.of(
                             "DROP KEYSPACE leaves a transaction partial",
-                            1041,
+                            10360,
                             "transactions drop-keyspace stop-proposer !data-centres !truncate !drop"
                                     + ALONE,
                             "replication/transaction/TransactionPlan.java",
