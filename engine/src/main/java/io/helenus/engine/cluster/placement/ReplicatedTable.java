@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.placement;
 
+import io.helenus.engine.schema.CompactStorage;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.options.ChangeFeedOption;
 import io.helenus.engine.schema.options.PartitionRateLimit;
@@ -63,6 +64,11 @@ public final class ReplicatedTable {
 
     public KeyspaceReplicas replicas() {
         return replicas;
+    }
+
+    /// Whether it is one `WITH COMPACT STORAGE`, whose clusterings can be incomplete.
+    public boolean isCompact() {
+        return options.compactStorage() != CompactStorage.NONE;
     }
 
     public boolean hasStatic() {

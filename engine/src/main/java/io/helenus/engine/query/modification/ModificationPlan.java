@@ -231,10 +231,6 @@ public final class ModificationPlan {
 
     /// The rows that it writes or deletes, also by a slice or with their partition.
     public List<PositionRange> writtenRanges(Workspace workspace) {
-        byte[] row = rowPosition(workspace);
-        if (row != null) {
-            return List.of(PositionRange.row(row));
-        }
         if (extent == Extent.PARTITION) {
             return List.of(PositionRange.rows());
         }

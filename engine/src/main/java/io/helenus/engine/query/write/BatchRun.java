@@ -123,7 +123,10 @@ final class BatchRun {
     /// The rows that a statement writes or deletes.
     List<PositionRange> writtenRanges(BatchPart part) {
         worker.workspace.evaluation.start(worker.inOrder(part.bound(), part.given()), micros, now);
-        return part.write().plan().writtenRanges(worker.workspace);
+        byte[] row = part.write().plan().rowPosition(worker.workspace);
+        return row != null
+                ? List.of(PositionRange.row(row))
+                : part.write().plan().writtenRanges(worker.workspace);
     }
 
     /// After [#decide] on the only replica: raises the timestamp above the rows that a batch writes without a condition.

@@ -200,13 +200,16 @@ public final class PaxosAcceptor {
         }
 
         private void answer(Buffers buffers, ReadMode mode) {
+            PaxosState state = state(buffers, mode);
             if (question.isWithdrawal()) {
                 watchList.endClaim(key(), question.priority());
-                answer = new Promise(true, PaxosState.BLANK);
+                // A read that learns of the withdrawal here must also learn of the commit before
+                // it.
+                boolean isCurrent = state.committed().micros() >= question.withdrawnVersion();
+                answer = new Promise(isCurrent, PaxosState.BLANK);
                 answer(buffers.rows);
                 return;
             }
-            PaxosState state = state(buffers, mode);
             Ballot ballot = question.ballot();
             if ((ballot.isNone() || question.isExtended())
                     && question.hasRows()
@@ -265,7 +268,10 @@ public final class PaxosAcceptor {
                 }
             }
             // A write that ended before a read began cannot be in a ballot that is still unused.
-            long unused = question.ballot().isNone() ? standing.unusedMicros(key()) : 0;
+            long unused =
+                    question.ballot().isNone()
+                            ? standing.unusedMicros(key(), state.committed())
+                            : 0;
             return new PaxosState(
                     state.promised(),
                     accepted,

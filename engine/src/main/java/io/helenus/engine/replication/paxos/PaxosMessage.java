@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// | limit      | u32  | the response omits rows and an accepted value of more bytes                     |
 /// | next       | 16   | with kind 2, a ballot to promise along with the acceptance; otherwise zeros     |
 /// | rows       | …    | to the end, with kind 1: a read request for the partition                       |
+/// | version    | i64  | with kind 3: of the register that the ballot's owner has found                  |
 /// | origin     | 16   | with kind 2: of the change                                                      |
 /// | change     | …    | to the end                                                                      |
 ///
@@ -107,9 +108,10 @@ public final class PaxosMessage {
     }
 
     /// Tells a replica that a ballot stays unused. Needs feature level 7.
-    static byte[] withdrawal(PaxosKey key, int keptSeconds, Ballot ballot) {
-        return begin(key.table(), keptSeconds, key.partition(), ballot, 0)
+    static byte[] withdrawal(PaxosKey key, int keptSeconds, OpenBallot unused) {
+        return begin(key.table(), keptSeconds, key.partition(), unused.ballot(), Long.BYTES)
                 .writeByte(KIND_WITHDRAW)
+                .writeLong(unused.register().version())
                 .array();
     }
 
@@ -177,7 +179,8 @@ public final class PaxosMessage {
     private boolean hasBodyOfItsKind() {
         int rest = bytes.length - bodyAt;
         return switch (kind) {
-            case KIND_PROMISE, KIND_WITHDRAW -> rest == 0;
+            case KIND_PROMISE -> rest == 0;
+            case KIND_WITHDRAW -> rest == Long.BYTES;
             case KIND_ROWS -> rest > 0;
             case KIND_ACCEPT -> rest >= Ballot.BYTES;
             default -> false;
@@ -194,6 +197,11 @@ public final class PaxosMessage {
 
     boolean isWithdrawal() {
         return kind == KIND_WITHDRAW;
+    }
+
+    /// Of the register that the owner of a withdrawn ballot has found.
+    long withdrawnVersion() {
+        return ByteWriter.getLong(bytes, bodyAt);
     }
 
     /// Whether its sender has feature level 7.

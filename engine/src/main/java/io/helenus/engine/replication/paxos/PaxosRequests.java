@@ -54,8 +54,7 @@ public record PaxosRequests(
             OpenBallot unused,
             ConsistencyLevel level,
             long priority) {
-        byte[] message =
-                PaxosMessage.withdrawal(key, PaxosCommit.keptSeconds(table), unused.ballot());
+        byte[] message = PaxosMessage.withdrawal(key, PaxosCommit.keptSeconds(table), unused);
         sendToAll(PaxosMessage.ofRegister(message, priority), unused.replicas(), level);
     }
 

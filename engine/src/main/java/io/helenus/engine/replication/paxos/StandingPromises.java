@@ -84,9 +84,13 @@ public final class StandingPromises {
     }
 
     /// The time of the ballot that this node has and has not used so far; 0 without one.
-    synchronized long unusedMicros(PaxosKey key) {
+    ///
+    /// @param committed by this node's acceptor, which has to have the commit before that ballot
+    synchronized long unusedMicros(PaxosKey key, Ballot committed) {
         Entry entry = entries.get(key);
-        return entry == null ? 0 : entry.ballot().ballot().micros();
+        return entry == null || committed.micros() < entry.ballot().register().version()
+                ? 0
+                : entry.ballot().ballot().micros();
     }
 
     /// Withdraws the idle ballots, so that serial reads need not ask this node. To be called every

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.read;
 
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.MergeCursor;
@@ -32,6 +33,7 @@ public final class PartitionBuffer {
     private record Deletion(PositionRange range, long timestamp, int time) {}
 
     private final byte[] partition;
+    private final boolean isCompact;
     private final NavigableMap<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
     private final NavigableMap<byte[], Row> rows = new TreeMap<>(Arrays::compareUnsigned);
     private final List<Deletion> deletions = new ArrayList<>();
@@ -40,7 +42,8 @@ public final class PartitionBuffer {
     private long bytes;
 
     /// @param partition token, length and key
-    public PartitionBuffer(byte[] partition) {
+    public PartitionBuffer(ReplicatedTable table, byte[] partition) {
+        isCompact = table.isCompact();
         this.partition = partition;
     }
 
@@ -164,7 +167,8 @@ public final class PartitionBuffer {
     }
 
     private @Nullable Row rowOf(PositionRange range) {
-        byte[] position = range.asRow();
+        // In a compact table, the clustering of one row can be the prefix of others.
+        byte[] position = isCompact && !range.isRow() ? null : range.asRow();
         return position == null ? null : rows.get(position);
     }
 

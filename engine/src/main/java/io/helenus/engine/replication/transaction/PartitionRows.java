@@ -61,7 +61,7 @@ final class PartitionRows implements AutoCloseable {
     PartitionBuffer buffer(Member member) {
         PartitionBuffer buffer = buffers.get(member.key());
         if (buffer == null) {
-            buffer = new PartitionBuffer(member.key().partition());
+            buffer = new PartitionBuffer(member.table, member.key().partition());
             if (member.command != null && readsWholeRows()) {
                 try (RowAccess rows = stored(member.command)) {
                     int bytesMax = KEPT_BYTES_MAX / plan.members().size();
