@@ -29,7 +29,7 @@ final class FeedBugs {
                             "quorums != null"),
                     KnownBug.of(
                             "a replica's clock ignores the changes that it stores",
-                            118,
+                            137,
                             "feed clock-jitter",
                             "replication/changefeed/horizon/ReplicaFence.java",
                             "clock.observe(time);",
@@ -43,15 +43,16 @@ final class FeedBugs {
                             "Math.min(allowed, until)"),
                     KnownBug.of(
                             "an overdue hold is dropped without finishing its LWT",
-                            48,
+                            141,
                             "serialfeed !feed-transactions coordinator-crash" + ALONE,
                             "replication/paxos/LwtHolds.java",
                             "table != null",
                             "table != null && subject.length == 0"),
                     KnownBug.of(
                             "an overdue hold is dropped without finishing its transaction",
-                            78,
-                            "feed-transactions coordinator-crash" + ALONE,
+                            21947,
+                            "feed-transactions coordinator-crash three-replicas few-nodes !feed"
+                                    + ALONE,
                             "replication/transaction/AttemptChanges.java",
                             "instanceof Lock held)",
                             "instanceof Lock held && subject.length == 0)"));
