@@ -98,7 +98,7 @@ public final class ReplicatedCounterWrites {
             if (counters.add(
                     increments,
                     (resolved, ended) -> {
-                        requirePlaces(served, resolved);
+                        requirePlaces(served, resolved, end);
                         return writes.write(served, resolved, ended);
                     },
                     end)) {
@@ -111,7 +111,8 @@ public final class ReplicatedCounterWrites {
 
     /// A node whose rows have gone to others has read a total of nothing by now, and would put it in the place of the
     /// one that they have. It hears that they go before they do, so it is asked after it has read.
-    private static void requirePlaces(List<ReplicatedTable> served, WriteBatch resolved) {
+    private static void requirePlaces(
+            List<ReplicatedTable> served, WriteBatch resolved, WriteCompletion end) {
         for (int i = 0; i < resolved.count(); i++) {
             KeyspaceReplicas keyspace = served.get(i).replicas();
             if (keyspace.areHereOnly()) {
@@ -120,6 +121,7 @@ public final class ReplicatedCounterWrites {
             byte[] array = resolved.array(i);
             int at = MutationReader.partitionOffset(array, resolved.offset(i), resolved.length(i));
             if (!keyspace.of(RowKeys.token(array, at)).hasSelf()) {
+                end.declined(); // nothing is applied, so the next replica can lead
                 throw new IllegalStateException("This node is no longer a replica of the counter");
             }
         }

@@ -9,7 +9,7 @@ final class RecoveryBugs {
                     KnownBug.of(
                             "a counter shard continues after a power loss",
                             1,
-                            "counters power-loss !synced-commit-log",
+                            "counters power-loss !synced-commit-log no-hints !procedure !plain !batches !lwt !transactions !serialfeed !object-store",
                             "replication/replica/IncrementResolver.java",
                             "clock.shards.shardOf(table, reader.token())",
                             "1"),

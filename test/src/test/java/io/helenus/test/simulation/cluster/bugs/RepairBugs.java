@@ -13,7 +13,7 @@ final class RepairBugs {
             List.of(
                     KnownBug.of(
                             "compaction purges unverified tombstones",
-                            101591,
+                            103443,
                             OLD_TOMBSTONES + " no-hints",
                             "compaction/Purge.java",
                             "verified.verifiedBefore(RowKeys.token(key, keyOffset))",
@@ -55,7 +55,7 @@ final class RepairBugs {
                             "for (int i = 0; i < RowTree.FANOUT - 1; i++) {"),
                     KnownBug.of(
                             "incremental repair overlooks new SSTables",
-                            103647,
+                            108695,
                             DIVERGENT + " !hot-rows auto-repair flush",
                             "storage/verification/ChangedTokens.java",
                             "range.lacks(sstable)",

@@ -41,7 +41,7 @@ final class ReplicationBugs {
                             "if (isWhole || rows >= rowsMax) {"),
                     KnownBug.of(
                             "the merge passes the end of a short read",
-                            100184,
+                            102746,
                             DIVERGENT + " hot-rows many-deletions",
                             "replication/read/ReplicaReadMerger.java",
                             "return range.reversed ? order >= 0 : order < 0;",

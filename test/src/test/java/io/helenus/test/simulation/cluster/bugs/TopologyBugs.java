@@ -38,7 +38,7 @@ final class TopologyBugs {
                             "return Objects.equals(moved, layout(state)) || moved == null ? advance()"),
                     KnownBug.of(
                             "a node moves without streaming",
-                            100797,
+                            103634,
                             "batches one-replica spare-nodes move",
                             "cluster/MoveChange.java",
                             "layout != null && layout.isStillOf(state)",
