@@ -8,8 +8,8 @@ final class RecoveryBugs {
             List.of(
                     KnownBug.of(
                             "a counter shard continues after a power loss",
-                            1,
-                            "counters power-loss !synced-commit-log no-hints !procedure !plain !batches !lwt !transactions !serialfeed !object-store",
+                            224240,
+                            "counters power-loss !synced-commit-log no-hints three-replicas !procedure !plain !batches !lwt !transactions !serialfeed !object-store",
                             "replication/replica/IncrementResolver.java",
                             "clock.shards.shardOf(table, reader.token())",
                             "1"),
