@@ -54,15 +54,15 @@ final class ContentionBugs {
                             ""),
                     KnownBug.of(
                             "a serial read of several rounds is not validated",
-                            478,
+                            9841,
                             HOT + "thread-stalls",
                             "replication/transaction/OptimisticRead.java",
                             "rows.areOfOneRound()",
                             "members.size() == 1"),
                     KnownBug.of(
                             "a proposal omits its predecessor",
-                            17448,
-                            HOT + "lost-commits hot-transactions !mode-change",
+                            296793,
+                            HOT + "lost-commits hot-transactions no-hints !mode-change",
                             CHAIN,
                             "all.addAll(each.mutations())",
                             "all.containsAll(each.mutations())"),
@@ -81,7 +81,7 @@ final class ContentionBugs {
                             ""),
                     KnownBug.of(
                             "a failed condition is reported before the decision",
-                            1664,
+                            5973,
                             HOT + "slow-paxos",
                             "replication/transaction/SerialStatement.java",
                             "account.run(evaluation);",
