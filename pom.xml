@@ -24,6 +24,7 @@
     <module>sstable</module>
     <module>commitlog</module>
     <module>gossip</module>
+    <module>engine/tls</module>
     <module>engine</module>
     <module>shell</module>
     <module>tools</module>
@@ -137,6 +138,11 @@
       <dependency>
         <groupId>io.helenus</groupId>
         <artifactId>helenus-gossip</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.helenus</groupId>
+        <artifactId>helenus-tls</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -34,6 +34,10 @@
       <artifactId>helenus-gossip</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.helenus</groupId>
+      <artifactId>helenus-tls</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-buffer</artifactId>
     </dependency>
@@ -94,11 +98,6 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sts</artifactId>
       <optional>true</optional>
-    </dependency>
-    <dependency>
-      <!-- Reads private keys that are encrypted or not in PKCS#8 format. -->
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
     <dependency>
       <groupId>at.favre.lib</groupId>

@@ -17,17 +17,16 @@
       <artifactId>helenus-cql-parser</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.helenus</groupId>
+      <artifactId>helenus-tls</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jline</groupId>
       <artifactId>jline</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.cassandra</groupId>
       <artifactId>java-driver-core</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Reads private keys that are encrypted or not in PKCS#8 format. -->
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -54,7 +54,7 @@ run "excerpts in the manual" test/manual/excerpts.py
 run "git clone" git clone -q --depth 1 "$url" "$work/helenus"
 skip=()
 if [ -n "$compiled" ] && [ -d test/junit/target/classes ] && [ -d tools/kafka/target/classes ]; then
-  cp -R --parents ./*/target/classes {test/junit,tools/kafka}/target/classes "$work/helenus"
+  cp -R --parents ./*/target/classes {engine/tls,test/junit,tools/kafka}/target/classes "$work/helenus"
   skip=(-Dmaven.main.skip=true)
 fi
 run "mvn install" mvn -f "$work/helenus" -Dmaven.repo.local="$repository" -Dmaven.test.skip=true "${skip[@]}" \

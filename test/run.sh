@@ -53,7 +53,7 @@ changed_files() { # commit
 check() { # commit
   local changed status=0 action=(--replace)
   changed=$(changed_files "$1")
-  changed=$(grep -E '^([a-z-]*|test/kit|test/junit|tools/kafka)/src/(main|test)/java/.*\.java$' <<<"$changed") || return 0
+  changed=$(grep -E '^([a-z-]*|engine/tls|test/kit|test/junit|tools/kafka)/src/(main|test)/java/.*\.java$' <<<"$changed") || return 0
   resolve_checkers
   [ -z "${CI:-}" ] || action=(--dry-run --set-exit-if-changed)
   xargs "$java" "${short_lived[@]}" "${compiler_access[@]}" -cp "$(cat "$checkers")" \
@@ -72,7 +72,7 @@ case $1 in
     ;;
   --null-check)
     resolve_checkers
-    sources=$(find ./*/src/main/java test/kit/src/main/java -name '*.java' | sed 's|^\./||' | sort)
+    sources=$(find ./*/src/main/java {engine/tls,test/kit}/src/main/java -name '*.java' | sed 's|^\./||' | sort)
     [ $# = 1 ] || sources=$(changed_files "$2" | sort | comm -13 - <(echo "$sources"))
     error_prone "$sources" '-XepDisableAllChecks -Xep:NullAway:ERROR'
     exit
@@ -80,7 +80,7 @@ case $1 in
 esac
 
 options=("-Dhelenus.root=$PWD" -Dhelenus.jars-current=true -Djqwik.database=target/jqwik.database)
-sources=$(find ./*/src/test/java test/kit/src/test/java -name '*.java' | sort)
+sources=$(find ./*/src/test/java {engine/tls,test/kit}/src/test/java -name '*.java' | sort)
 selected= # lines of a module and a selector
 for argument; do
   if [[ $argument == -* ]]; then

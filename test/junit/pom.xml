@@ -63,6 +63,22 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Removes the copies of sources that were renamed or deleted. -->
+            <id>shared-sources</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${shared.sources}</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+          <execution>
             <id>child-jars</id>
             <phase>process-classes</phase>
             <goals>

@@ -43,6 +43,11 @@
       </dependency>
       <dependency>
         <groupId>io.helenus</groupId>
+        <artifactId>helenus-tls</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.helenus</groupId>
         <artifactId>helenus-engine</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -17,7 +17,7 @@ is_built() {
 
 # The shell's jar contains the pages that HELP shows.
 find_sources() { # expression of find
-  find "$home"/pom.xml "$home"/{cql-parser,sstable,commitlog,gossip,engine,shell,tools}/{pom.xml,src/main} \
+  find "$home"/pom.xml "$home"/{cql-parser,sstable,commitlog,gossip,engine/tls,engine,shell,tools}/{pom.xml,src/main} \
     "$home"/tools/manual/{cql,operate/restore.md,operate/service-levels.md} \
     "$@" 2>/dev/null
 }

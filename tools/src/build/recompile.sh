@@ -6,7 +6,7 @@
 set -eu
 java_home=$1
 cd "${BASH_SOURCE[0]%/*}/../../.."
-modules=(test/kit cql-parser sstable commitlog gossip engine shell tools test)
+modules=(test/kit cql-parser sstable commitlog gossip engine/tls engine shell tools test)
 
 needs_maven() {
   local module

@@ -1,9 +1,9 @@
 package io.helenus.engine.config;
 
-import io.helenus.engine.util.tls.KeyStoreSource;
 import io.helenus.engine.util.tls.TlsOptions;
 import io.helenus.engine.util.tls.TlsOptions.ClientAuth;
 import io.helenus.engine.util.tls.TlsOptions.Scope;
+import io.helenus.tls.KeyStoreSource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.helenus.engine.config.CassandraNames.Action;
 import io.helenus.engine.config.CassandraNames.Rule;
-import io.helenus.engine.util.tls.KeyStoreSource;
+import io.helenus.tls.KeyStoreSource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -3,8 +3,8 @@ package io.helenus.engine.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.helenus.engine.util.tls.KeyStoreSource;
 import io.helenus.engine.util.tls.TlsOptions;
+import io.helenus.tls.KeyStoreSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,20 +1,17 @@
 package io.helenus.shell.tls;
 
+import io.helenus.tls.KeyStoreSource;
+import io.helenus.tls.KeyStores;
+import io.helenus.tls.TlsException;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.Principal;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
-import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
@@ -36,66 +33,39 @@ final class ClientCertificate extends X509ExtendedKeyManager {
 
     static ClientCertificate read(Path certificateFile, Path keyFile, @Nullable String password)
             throws IOException {
-        List<X509Certificate> chain = PemFiles.certificates(certificateFile, USERCERT);
+        List<X509Certificate> chain = TlsFiles.certificates(certificateFile, USERCERT);
         X509Certificate own = chain.getFirst();
         try {
             own.checkValidity();
         } catch (CertificateExpiredException e) {
-            throw PemFiles.failure(
+            throw TlsFiles.failure(
                     certificateFile,
                     USERCERT,
                     "the client certificate expired at " + own.getNotAfter().toInstant(),
                     e);
         } catch (CertificateNotYetValidException e) {
-            throw PemFiles.failure(
+            throw TlsFiles.failure(
                     certificateFile,
                     USERCERT,
                     "the client certificate is not valid before " + own.getNotBefore().toInstant(),
                     e);
         }
-        PrivateKey key = PemFiles.privateKey(keyFile, USERKEY, own.getPublicKey(), password);
-        if (!isPair(key, own.getPublicKey())) {
-            throw PemFiles.failure(
+        PrivateKey key = TlsFiles.privateKey(keyFile, USERKEY, password);
+        if (!KeyStores.matches(key, own)) {
+            throw TlsFiles.failure(
                     keyFile, USERKEY, "the key does not belong to " + certificateFile, null);
         }
         return new ClientCertificate(chain, key);
     }
 
     /// The first private key of a JKS or PKCS #12 file.
-    static ClientCertificate fromKeyStore(Path file, String password)
-            throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStorePasswords.open(file, password);
-        for (String alias : Collections.list(store.aliases())) {
-            if (store.getKey(alias, password.toCharArray()) instanceof PrivateKey key) {
-                return new ClientCertificate(
-                        Stream.of(store.getCertificateChain(alias))
-                                .map(X509Certificate.class::cast)
-                                .toList(),
-                        key);
-            }
-        }
-        throw new IOException(file + ": the key store has no private key");
-    }
-
-    /// Other key types are left to the handshake.
-    private static boolean isPair(PrivateKey key, PublicKey expected) {
-        String algorithm =
-                switch (key.getAlgorithm()) {
-                    case "RSA" -> "SHA256withRSA";
-                    case "EC" -> "SHA256withECDSA";
-                    default -> null;
-                };
-        if (algorithm == null) {
-            return true;
-        }
+    static ClientCertificate fromKeyStore(Path file, String password) throws IOException {
         try {
-            Signature signature = Signature.getInstance(algorithm);
-            signature.initSign(key);
-            byte[] signed = signature.sign();
-            signature.initVerify(expected);
-            return signature.verify(signed);
-        } catch (GeneralSecurityException _) {
-            return false;
+            KeyStores.Identity first =
+                    KeyStores.identities(KeyStoreSource.of(file, password)).getFirst();
+            return new ClientCertificate(first.chain(), first.key());
+        } catch (TlsException e) {
+            throw TlsFiles.storeFailure(file, e);
         }
     }
 

@@ -1,5 +1,10 @@
 package io.helenus.shell.tls;
 
+import io.helenus.tls.DnsNames;
+import io.helenus.tls.KeyStoreSource;
+import io.helenus.tls.KeyStores;
+import io.helenus.tls.TlsClients;
+import io.helenus.tls.TlsException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -50,24 +55,35 @@ final class ServerValidation extends X509ExtendedTrustManager {
     /// @param file PEM or DER; null for the JVM's trust store
     static ServerValidation trusting(@Nullable Path file)
             throws IOException, GeneralSecurityException {
-        KeyStore store = null;
-        if (file != null) {
-            store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (X509Certificate certificate : PemFiles.certificates(file, SETTING)) {
-                store.setCertificateEntry("certificate" + store.size(), certificate);
-            }
-        }
-        return trusting(store, file);
+        return file == null
+                ? trustingPublicAuthorities()
+                : trusting(TlsFiles.certificates(file, SETTING), file);
     }
 
-    /// @param store null for the JVM's trust store
-    /// @param file that the store was read from, for messages
-    static ServerValidation trusting(@Nullable KeyStore store, @Nullable Path file)
-            throws GeneralSecurityException {
+    private static ServerValidation trusting(List<X509Certificate> authorities, Path file)
+            throws IOException, GeneralSecurityException {
+        return of(
+                TlsClients.trustManagers(authorities, TrustManagerFactory.getDefaultAlgorithm()),
+                file);
+    }
+
+    static ServerValidation trustingStore(Path file, String password)
+            throws IOException, GeneralSecurityException {
+        try {
+            return trusting(KeyStores.certificates(KeyStoreSource.of(file, password)), file);
+        } catch (TlsException e) {
+            throw TlsFiles.storeFailure(file, e);
+        }
+    }
+
+    private static ServerValidation trustingPublicAuthorities() throws GeneralSecurityException {
         TrustManagerFactory factory =
                 TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(store);
+        factory.init((KeyStore) null);
+        return of(factory, null);
+    }
+
+    private static ServerValidation of(TrustManagerFactory factory, @Nullable Path file) {
         return new ServerValidation((X509ExtendedTrustManager) factory.getTrustManagers()[0], file);
     }
 
@@ -121,7 +137,8 @@ final class ServerValidation extends X509ExtendedTrustManager {
     /// Whether Java's own authorities trust the chain: the user's file may be a bundle of public ones.
     private static boolean isPublic(X509Certificate[] chain, String authType) {
         try {
-            Objects.requireNonNull(trusting(null, null).jdk).checkServerTrusted(chain, authType);
+            Objects.requireNonNull(trustingPublicAuthorities().jdk)
+                    .checkServerTrusted(chain, authType);
             return true;
         } catch (GeneralSecurityException _) {
             return false;

@@ -69,8 +69,7 @@ public record TlsOptions(
         }
     }
 
-    private ClientCertificate clientCertificate(Path file)
-            throws IOException, GeneralSecurityException {
+    private ClientCertificate clientCertificate(Path file) throws IOException {
         return stores == null
                 ? ClientCertificate.read(file, userKey == null ? file : userKey, userKeyPassword)
                 : ClientCertificate.fromKeyStore(file, stores.keyStore());
@@ -79,8 +78,7 @@ public record TlsOptions(
     private ServerValidation serverValidation() throws IOException, GeneralSecurityException {
         return stores == null || certificates == null
                 ? ServerValidation.trusting(certificates)
-                : ServerValidation.trusting(
-                        KeyStorePasswords.open(certificates, stores.trustStore()), certificates);
+                : ServerValidation.trustingStore(certificates, stores.trustStore());
     }
 
     /// Omits the passwords.

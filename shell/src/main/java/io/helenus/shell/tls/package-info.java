@@ -1,5 +1,5 @@
-/// Client-side TLS for the shell, `nodetool` and the bulk tool. So that short commands start fast, it uses only
-/// the JDK, unless a private key is encrypted or in a traditional format.
+/// Client-side TLS for the shell, `nodetool` and the bulk tool. Keys and certificates are read by `io.helenus.tls`,
+/// as on a node. This package adds the settings, the validation rules and the messages of a client.
 ///
 /// [io.helenus.shell.tls.TlsOptions] holds what `[ssl]` of a cqlshrc says and builds a
 /// [io.helenus.shell.tls.TlsClient] from it. [io.helenus.shell.tls.TlsFailures] turns a failed handshake into one line.

@@ -38,7 +38,7 @@ class TlsOptionsTest {
     @Test
     void aFileOfCertificatesIsRead() throws IOException {
         Path file = Files.writeString(folder.resolve("ca.pem"), CERTIFICATE + CERTIFICATE);
-        assertThat(PemFiles.certificates(file, "certfile")).hasSize(2);
+        assertThat(TlsFiles.certificates(file, "certfile")).hasSize(2);
     }
 
     @Test
@@ -115,17 +115,17 @@ class TlsOptionsTest {
         Path key =
                 Path.of(
                         System.getProperty("helenus.root"),
-                        "engine/src/test/resources/tls",
+                        "engine/tls/src/test/resources/tls",
                         name + ".key");
         PublicKey expected =
-                PemFiles.certificates(key.resolveSibling(name.split("-")[0] + ".crt"), "usercert")
+                TlsFiles.certificates(key.resolveSibling(name.split("-")[0] + ".crt"), "usercert")
                         .getFirst()
                         .getPublicKey();
-        assertThat(PemFiles.privateKey(key, "userkey", expected, password).getAlgorithm())
+        assertThat(TlsFiles.privateKey(key, "userkey", password).getAlgorithm())
                 .isEqualTo(expected.getAlgorithm());
-        assertThatThrownBy(() -> PemFiles.privateKey(key, "userkey", expected, "wrong"))
+        assertThatThrownBy(() -> TlsFiles.privateKey(key, "userkey", "wrong"))
                 .hasMessageContaining("the password does not decrypt");
-        assertThatThrownBy(() -> PemFiles.privateKey(key, "userkey", expected, null))
+        assertThatThrownBy(() -> TlsFiles.privateKey(key, "userkey", null))
                 .hasMessageContaining("$SSL_USERKEY_PASSWORD");
     }
 }

@@ -35,11 +35,11 @@ abstract class ModuleDirections {
     private static final Map<String, List<String>> MODULES =
             Map.of(
                     "engine",
-                    words("cql sstable commitlog gossip"),
+                    words("cql sstable commitlog gossip tls"),
                     "shell",
-                    words("cql"),
+                    words("cql tls"),
                     "tools",
-                    words("engine shell cql sstable commitlog gossip"),
+                    words("engine shell cql sstable commitlog gossip tls"),
                     "junit",
                     words("engine cql"));
 

@@ -41,6 +41,7 @@ class LocalizedFormatTest {
                 "commitlog",
                 "gossip",
                 "engine",
+                "engine/tls",
                 "shell",
                 "tools",
                 "tools/kafka",

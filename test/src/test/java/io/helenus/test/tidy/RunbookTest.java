@@ -44,7 +44,7 @@ final class RunbookTest {
                     .forEach(quote -> missing.add(List.of(quote.group(1).split("…"))));
         }
         assertThat(missing).hasSizeGreaterThan(50);
-        for (String module : List.of("engine", "gossip", "tools")) {
+        for (String module : List.of("engine", "engine/tls", "gossip", "tools")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     String text = linesWithLiterals(file);

@@ -60,6 +60,7 @@ final class TidyTest {
                 }
             }
         }
+        read(ROOT.resolve("engine/tls/src"));
         read(ROOT.resolve("tools/kafka/src/main/java"));
         assertThat(SOURCES).hasSizeGreaterThan(300);
     }

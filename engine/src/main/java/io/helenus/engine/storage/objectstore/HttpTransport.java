@@ -1,8 +1,8 @@
 package io.helenus.engine.storage.objectstore;
 
-import io.helenus.engine.util.tls.KeyStoreSource;
-import io.helenus.engine.util.tls.TlsClients;
-import io.helenus.engine.util.tls.TlsException;
+import io.helenus.tls.KeyStoreSource;
+import io.helenus.tls.TlsClients;
+import io.helenus.tls.TlsException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

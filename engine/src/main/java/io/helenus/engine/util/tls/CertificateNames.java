@@ -1,6 +1,7 @@
 package io.helenus.engine.util.tls;
 
 import io.helenus.engine.util.metrics.LogText;
+import io.helenus.tls.DnsNames;
 import java.net.InetAddress;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;

@@ -1,6 +1,10 @@
 package io.helenus.engine.util.tls;
 
-import io.helenus.engine.util.tls.KeyStores.Identity;
+import io.helenus.tls.KeyStoreSource;
+import io.helenus.tls.KeyStores;
+import io.helenus.tls.KeyStores.Identity;
+import io.helenus.tls.TlsClients;
+import io.helenus.tls.TlsException;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;

@@ -1,5 +1,8 @@
 package io.helenus.engine.util.tls;
 
+import io.helenus.tls.KeyStoreSource;
+import io.helenus.tls.KeyStores;
+import io.helenus.tls.TlsException;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;

@@ -1,5 +1,6 @@
 package io.helenus.engine.util.tls;
 
+import io.helenus.tls.KeyStoreSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -33,8 +33,7 @@ public final class Recompiler {
         Map<String, String> modulesByJar = new TreeMap<>();
         List<SourceRoot> roots = new ArrayList<>();
         for (String module : modules) {
-            modulesByJar.put(
-                    "helenus-" + module.replace('/', '-') + "-" + version + ".jar", module);
+            modulesByJar.put(artifactId(module) + "-" + version + ".jar", module);
             Path classes = Path.of(module, "target/classes");
             Path tests = Path.of(module, "target/test-classes");
             String mainPath = classes.toAbsolutePath() + dependencies(module, modulesByJar);
@@ -59,6 +58,14 @@ public final class Recompiler {
             }
         }
         return true;
+    }
+
+    private static String artifactId(String module) throws IOException {
+        return Files.readAllLines(Path.of(module, "pom.xml")).stream()
+                .filter(line -> line.startsWith("  <artifactId>")) // the others are nested deeper
+                .map(line -> line.replaceAll("</?artifactId>", "").strip())
+                .findFirst()
+                .orElseThrow(() -> new IOException(module + "/pom.xml has no artifactId"));
     }
 
     static boolean compile(List<SourceRoot> roots, PrintWriter log) throws IOException {

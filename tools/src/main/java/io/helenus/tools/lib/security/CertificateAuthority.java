@@ -1,7 +1,7 @@
 package io.helenus.tools.lib.security;
 
-import io.helenus.engine.util.tls.KeyStoreSource;
-import io.helenus.engine.util.tls.KeyStores;
+import io.helenus.tls.KeyStoreSource;
+import io.helenus.tls.KeyStores;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;

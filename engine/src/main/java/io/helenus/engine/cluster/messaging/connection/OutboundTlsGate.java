@@ -2,10 +2,10 @@ package io.helenus.engine.cluster.messaging.connection;
 
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.util.tls.PeerVerifier;
-import io.helenus.engine.util.tls.TlsException;
 import io.helenus.engine.util.tls.TlsFailures;
 import io.helenus.engine.util.tls.TlsSessions;
 import io.helenus.gossip.Endpoint;
+import io.helenus.tls.TlsException;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;

@@ -4,7 +4,7 @@ import io.helenus.engine.server.admin.AdminException;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.util.json.Json;
 import io.helenus.engine.util.tls.TlsContexts;
-import io.helenus.engine.util.tls.TlsException;
+import io.helenus.tls.TlsException;
 import java.util.ArrayList;
 import java.util.List;
 

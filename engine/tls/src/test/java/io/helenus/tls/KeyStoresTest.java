@@ -1,4 +1,4 @@
-package io.helenus.engine.util.tls;
+package io.helenus.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The files in `resources/tls` were written by OpenSSL 3.0, and protect nothing.
 class KeyStoresTest {
     private static final Path FILES =
-            Path.of(System.getProperty("helenus.root"), "engine/src/test/resources/tls");
+            Path.of(System.getProperty("helenus.root"), "engine/tls/src/test/resources/tls");
 
     @TempDir Path directory;
 
@@ -96,6 +98,22 @@ class KeyStoresTest {
     }
 
     @Test
+    void pkcs7BundlesAreRead() throws Exception {
+        List<X509Certificate> both =
+                KeyStores.certificates(
+                        KeyStoreSource.ofText("both", text("intermediate.crt", "root.crt")));
+        byte[] der =
+                CertificateFactory.getInstance("X.509").generateCertPath(both).getEncoded("PKCS7");
+        String pem =
+                "-----BEGIN PKCS7-----\n%s\n-----END PKCS7-----"
+                        .formatted(Base64.getEncoder().encodeToString(der));
+
+        assertThat(KeyStores.certificates(file(der))).hasSameElementsAs(both);
+        assertThat(KeyStores.certificates(KeyStoreSource.ofText("pem", pem)))
+                .hasSameElementsAs(both);
+    }
+
+    @Test
     void incompleteAndForeignFilesAreRefused() throws IOException {
         String pem = text("ec-sec1.key", "ec.crt", "intermediate.crt");
         KeyStoreSource cut = KeyStoreSource.ofText("cut", pem.substring(0, pem.length() - 100));
@@ -107,7 +125,7 @@ class KeyStoresTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"JKS,PKCS12", "PKCS12,JKS", "JCEKS,JCEKS"})
+    @CsvSource({"JKS,PKCS12", "PKCS12,JKS", "JCEKS,JCEKS", "JCEKS,JKS"})
     void javaStoresAreRead(String type, String declared) throws Exception {
         KeyStores.Identity identity = KeyStores.identity(source("ec-sec1.key", null, "ec.crt"));
         X509Certificate root =

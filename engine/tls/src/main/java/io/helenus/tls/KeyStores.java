@@ -1,8 +1,9 @@
-package io.helenus.engine.util.tls;
+package io.helenus.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads private keys and certificates from PEM, PKCS#12 and JKS stores. Blocks on file I/O.
 public final class KeyStores {
     private static final int FILE_BYTES_MAX = 8 << 20;
+    private static final int JCEKS_MAGIC = 0xcececece;
 
     /// A private key and its certificate chain, leaf first.
     public record Identity(PrivateKey key, List<X509Certificate> chain) {
@@ -45,16 +48,52 @@ public final class KeyStores {
 
     private KeyStores() {}
 
-    /// Reads a keystore.
+    /// Reads a keystore. Of several keys, returns the one whose certificate expires last.
     public static Identity identity(KeyStoreSource source) throws TlsException {
+        return Collections.max(
+                identities(source),
+                Comparator.comparing(identity -> identity.leaf().getNotAfter()));
+    }
+
+    /// Reads all keys of a keystore, in its order.
+    ///
+    /// @return at least one
+    public static List<Identity> identities(KeyStoreSource source) throws TlsException {
         try {
             byte[] bytes = bytes(source);
             String pem = pemText(bytes);
-            return pem == null ? fromStore(open(bytes, source), source) : fromPem(pem, source);
+            return pem == null
+                    ? fromStore(open(bytes, source), source)
+                    : List.of(fromPem(pem, source));
         } catch (TlsException | GeneralSecurityException e) {
-            throw new TlsException(
-                    "Cannot use %s as a keystore: %s".formatted(source, e.getMessage()), e);
+            throw failure("Cannot use %s as a keystore".formatted(source), e);
         }
+    }
+
+    /// Reads the first private key of a PEM file.
+    ///
+    /// @param passwordSetting named in the error if the key is encrypted and the source has no password
+    public static PrivateKey privateKey(KeyStoreSource source, String passwordSetting)
+            throws TlsException {
+        try {
+            String pem = Objects.requireNonNullElse(pemText(bytes(source)), "");
+            PemBlock key =
+                    PemBlock.parseAll(pem).stream()
+                            .filter(PemBlock::isKey)
+                            .findFirst()
+                            .orElseThrow(
+                                    () -> new TlsException("it has no private key in PEM format"));
+            if (key.isEncrypted() && source.password() == null) {
+                throw new TlsException("the key is encrypted; set " + passwordSetting);
+            }
+            return PemKeys.read(key, source.password());
+        } catch (TlsException e) {
+            throw failure("Cannot read a private key from " + source, e);
+        }
+    }
+
+    private static TlsException failure(String context, Exception cause) {
+        return new TlsException(context, String.valueOf(cause.getMessage()), cause);
     }
 
     /// Reads a truststore or a certificate file.
@@ -65,13 +104,12 @@ public final class KeyStores {
             List<X509Certificate> found = certificatesIn(source);
             if (found.isEmpty()) {
                 throw new TlsException(
-                        "none was found. A PKCS#12 store needs its password, and entries that keytool"
+                        "no certificate was found. A PKCS#12 store needs its password, and entries that keytool"
                                 + " has marked as trusted; a PEM file needs neither");
             }
             return found;
         } catch (TlsException | GeneralSecurityException e) {
-            throw new TlsException(
-                    "Cannot read certificates from %s: %s".formatted(source, e.getMessage()), e);
+            throw failure("Cannot read certificates from " + source, e);
         }
     }
 
@@ -82,10 +120,9 @@ public final class KeyStores {
         if (pem != null) {
             return certificatesOf(PemBlock.parseAll(pem));
         }
-        try {
-            return List.of(certificate(bytes));
-        } catch (TlsException _) {
-            // It is not a certificate in DER format, so it must be a store.
+        List<X509Certificate> bundle = bundle(bytes);
+        if (!bundle.isEmpty()) {
+            return bundle;
         }
         KeyStore store = open(bytes, source);
         List<X509Certificate> found = new ArrayList<>();
@@ -108,7 +145,8 @@ public final class KeyStores {
         return source.text().getBytes(StandardCharsets.UTF_8);
     }
 
-    static byte[] read(Path file) throws TlsException {
+    /// The bytes of a store, which must have at most 8 MiB.
+    public static byte[] read(Path file) throws TlsException {
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(FILE_BYTES_MAX + 1);
@@ -162,9 +200,24 @@ public final class KeyStores {
         for (PemBlock block : blocks) {
             if (block.isCertificate()) {
                 certificates.add(certificate(block.bytes()));
+            } else if (block.label().equals("PKCS7")) {
+                certificates.addAll(bundle(block.bytes()));
             }
         }
         return certificates;
+    }
+
+    /// Empty if the bytes are neither DER certificates nor a PKCS#7 bundle.
+    private static List<X509Certificate> bundle(byte[] der) {
+        try {
+            return CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(der))
+                    .stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        } catch (CertificateException _) {
+            return List.of();
+        }
     }
 
     private static X509Certificate certificate(byte[] der) throws TlsException {
@@ -201,7 +254,8 @@ public final class KeyStores {
         return List.copyOf(chain);
     }
 
-    private static boolean matches(PrivateKey key, X509Certificate certificate) {
+    /// Whether the certificate was issued for this key.
+    public static boolean matches(PrivateKey key, X509Certificate certificate) {
         if (key instanceof RSAKey secret) {
             return certificate.getPublicKey() instanceof RSAKey known
                     && known.getModulus().equals(secret.getModulus());
@@ -227,7 +281,9 @@ public final class KeyStores {
             throw new TlsException("it is not PEM text, which store_type requires");
         }
         String password = source.password();
-        KeyStore store = KeyStore.getInstance(source.type());
+        boolean isJceks =
+                bytes.length >= Integer.BYTES && ByteBuffer.wrap(bytes).getInt() == JCEKS_MAGIC;
+        KeyStore store = KeyStore.getInstance(isJceks ? "JCEKS" : source.type());
         try {
             store.load(
                     new ByteArrayInputStream(bytes),
@@ -242,7 +298,7 @@ public final class KeyStores {
         return store;
     }
 
-    private static Identity fromStore(KeyStore store, KeyStoreSource source)
+    private static List<Identity> fromStore(KeyStore store, KeyStoreSource source)
             throws TlsException, GeneralSecurityException {
         String password = source.password();
         List<Identity> found = new ArrayList<>();
@@ -263,9 +319,10 @@ public final class KeyStores {
                         e);
             }
         }
-        return found.stream()
-                .max(Comparator.comparing(identity -> identity.leaf().getNotAfter()))
-                .orElseThrow(() -> new TlsException("it has no private key"));
+        if (found.isEmpty()) {
+            throw new TlsException("it has no private key");
+        }
+        return found;
     }
 
     private static List<X509Certificate> chainIn(KeyStore store, String alias)

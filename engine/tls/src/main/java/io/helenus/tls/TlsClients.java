@@ -1,4 +1,4 @@
-package io.helenus.engine.util.tls;
+package io.helenus.tls;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// Makes JDK contexts for the client side of a connection.
 public final class TlsClients {
     /// For stores in memory. PKCS#12 would spend CPU time on encrypting the key.
-    static final String MEMORY_STORE = "JKS";
+    public static final String MEMORY_STORE = "JKS";
 
     private TlsClients() {}
 
@@ -49,7 +49,7 @@ public final class TlsClients {
         return factory.getKeyManagers();
     }
 
-    static TrustManagerFactory trustManagers(List<X509Certificate> trusted, String algorithm)
+    public static TrustManagerFactory trustManagers(List<X509Certificate> trusted, String algorithm)
             throws GeneralSecurityException, IOException {
         KeyStore store = emptyStore();
         for (int i = 0; i < trusted.size(); i++) {

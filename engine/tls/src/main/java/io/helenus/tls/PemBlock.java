@@ -1,4 +1,4 @@
-package io.helenus.engine.util.tls;
+package io.helenus.tls;
 
 import java.util.ArrayList;
 import java.util.Base64;

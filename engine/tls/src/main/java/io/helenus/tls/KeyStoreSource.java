@@ -1,4 +1,4 @@
-package io.helenus.engine.util.tls;
+package io.helenus.tls;
 
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

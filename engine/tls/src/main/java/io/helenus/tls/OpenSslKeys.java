@@ -1,4 +1,4 @@
-package io.helenus.shell.tls;
+package io.helenus.tls;
 
 import java.io.IOException;
 import java.io.StringReader;

@@ -1,4 +1,4 @@
-package io.helenus.shell.tls;
+package io.helenus.tls;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -16,11 +16,11 @@ import javax.naming.directory.DirContext;
 import javax.naming.directory.InitialDirContext;
 
 /// Checks that a DNS name in a certificate leads to an address. Blocks on DNS.
-final class DnsNames {
+public final class DnsNames {
     private DnsNames() {}
 
     /// A wildcard stands for those of the address's reverse names that match it.
-    static boolean resolves(String name, InetAddress address) {
+    public static boolean resolves(String name, InetAddress address) {
         try {
             if (!name.startsWith("*.")) {
                 return List.of(InetAddress.getAllByName(name)).contains(address);
