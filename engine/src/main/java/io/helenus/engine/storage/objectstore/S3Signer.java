@@ -95,7 +95,7 @@ record S3Signer(String region, Credentials credentials, Instant now) {
         return URLEncoder.encode(text, UTF_8)
                 .replace("+", "%20")
                 .replace("*", "%2A")
-                .replace("%7E", "~");
+                .replace(URLEncoder.encode("~", UTF_8), "~");
     }
 
     private static String sha256(byte[] bytes) {
