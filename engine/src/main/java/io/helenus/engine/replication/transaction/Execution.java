@@ -13,6 +13,7 @@ import io.helenus.engine.replication.transaction.SerialStatement.Failed;
 import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -46,12 +47,23 @@ final class Execution {
         this.plan = plan;
         this.ticket = ticket;
         session = plan.session();
-        conflicts = new ConflictWait(services, plan, services.wallMicros());
+        conflicts = new ConflictWait(services, plan, priority());
         leaseMillis =
                 LEASE_MILLIS
                         + LEASE_MILLIS_PER_PARTITION
                                 * Math.min(plan.members().size(), Transactions.PARTITIONS_MAX);
         current = newAttempt(0);
+    }
+
+    /// The start time, a timeout earlier if a statement's outcome would be unknown unless it gets its turn.
+    private long priority() {
+        long now = services.wallMicros();
+        for (SerialStatement statement : plan.statements()) {
+            if (statement.isInDoubt()) {
+                return now - TimeUnit.NANOSECONDS.toMicros(services.lwtTimeoutNanos());
+            }
+        }
+        return now;
     }
 
     private Attempt newAttempt(long fence) {

@@ -108,6 +108,11 @@ final class SerialStatement {
         return participants.lastKey();
     }
 
+    /// Whether it is still unknown if the preferred replica has applied it.
+    boolean isInDoubt() {
+        return isTakenBack && !isDecided;
+    }
+
     /// Evaluates it for a proposal, unless its request has left.
     synchronized void evaluate(Supplier<Outcome> evaluation) {
         if (outcome == null) {

@@ -70,7 +70,7 @@ final class StatementRunner {
         // A timeout in the queue would leave the outcome of a statement that was taken back
         // unknown.
         LocalQueue<SerialStatement>.Ticket ticket =
-                statement.isTakenBack && !statement.isDecided
+                statement.isInDoubt()
                         ? queue.joinAhead(plan.members().keySet(), statement, statement.wake)
                         : queue.join(plan.members().keySet(), statement, statement.wake);
         statement.hasQueued |= !ticket.isFirst();
