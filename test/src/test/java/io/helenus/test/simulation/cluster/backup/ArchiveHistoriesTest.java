@@ -55,11 +55,12 @@ final class ArchiveHistoriesTest {
         copy.putBack(isMarked);
         Instant current = insert(3);
 
+        // Read first, because a restored table has a window of its own.
+        var windows =
+                script.execute(
+                        ONE, "SELECT dropped_at, gap_cause FROM system_views.restorable_windows");
         assertThat(keysAt(current)).as("the current rows").containsExactly(1, 3);
-        assertThat(
-                        script.execute(
-                                ONE,
-                                "SELECT dropped_at, gap_cause FROM system_views.restorable_windows"))
+        assertThat(windows)
                 .satisfiesExactly(
                         first -> assertThat(first.getLast()).asString().contains("went back"),
                         second -> assertThat(second).containsOnlyNulls());
