@@ -182,6 +182,9 @@ public final class KeyStores {
                             : "it has %s private keys, must have one".formatted(keys.size()));
         }
         PrivateKey key = PemKeys.read(keys.getFirst(), source.password());
+        if (key.getAlgorithm().equals("DSA")) {
+            throw new TlsException("it has a DSA key; TLS 1.3 needs an RSA, EC or EdDSA key");
+        }
         List<X509Certificate> certificates = certificatesOf(blocks);
         Path separate = source.certificate();
         if (separate != null) {
@@ -263,7 +266,11 @@ public final class KeyStores {
         try {
             Signature signature =
                     Signature.getInstance(
-                            key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "EdDSA");
+                            switch (key.getAlgorithm()) {
+                                case "EC" -> "SHA256withECDSA";
+                                case "DSA" -> "SHA256withDSA";
+                                default -> "EdDSA";
+                            });
             signature.initSign(key);
             signature.update((byte) 0);
             byte[] signed = signature.sign();

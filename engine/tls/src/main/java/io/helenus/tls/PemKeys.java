@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the private key of a PEM block.
 final class PemKeys {
-    private static final List<String> ALGORITHMS = List.of("EC", "RSA", "RSASSA-PSS", "EdDSA");
+    private static final List<String> ALGORITHMS =
+            List.of("EC", "RSA", "RSASSA-PSS", "EdDSA", "DSA");
 
     private PemKeys() {}
 
     static PrivateKey read(PemBlock block, @Nullable String password) throws TlsException {
-        if (!block.label().matches("(RSA |EC |ENCRYPTED |)PRIVATE KEY")) {
+        if (!block.label().matches("(RSA |DSA |EC |ENCRYPTED |)PRIVATE KEY")) {
             throw new TlsException(
                     "it has a key of type %s; TLS needs an RSA, EC or PKCS#8 key"
                             .formatted(block.label()));

@@ -13,7 +13,7 @@
 ///
 /// | format | accepted |
 /// |---|---|
-/// | PEM key | PKCS#8, PKCS#1 (`RSA PRIVATE KEY`), SEC 1 (`EC PRIVATE KEY`); RSA, EC or EdDSA |
+/// | PEM key | PKCS#8, PKCS#1 (`RSA PRIVATE KEY`), SEC 1 (`EC PRIVATE KEY`); RSA, EC or EdDSA; for the shell's client key also DSA |
 /// | encrypted PEM key | PKCS#8 with PBKDF2, scrypt or a PKCS#12 scheme; OpenSSL's `DEK-Info` |
 /// | PEM certificates | in any order, in the key's file or another; text around the blocks is ignored |
 /// | DER, PKCS#7 | certificates, as a truststore |

@@ -74,6 +74,7 @@ class KeyStoresTest {
         "ec.p12,,ec.crt,it needs a password",
         "ec-sec1.key,,intermediate.crt,does not match the certificate",
         "rsa-pkcs1.key,,root.crt,does not match the certificate",
+        "dsa-pkcs8.key,,dsa.crt,it has a DSA key",
         "ec.crt,,ec.crt,it has no private key",
         "absent.key,,ec.crt,there is no such file"
     })
@@ -84,6 +85,18 @@ class KeyStoresTest {
                 .hasMessageContaining(key)
                 .hasMessageContaining(cause)
                 .hasMessageNotContaining("hunter2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dsa-pkcs8.key", "dsa-traditional.key"})
+    void aClientKeyMayBeDsa(String name) throws IOException {
+        var key = KeyStores.privateKey(KeyStoreSource.of(FILES.resolve(name), null), "password");
+        var certificates =
+                KeyStores.certificates(KeyStoreSource.ofText("both", text("ec.crt", "dsa.crt")));
+
+        assertThat(certificates)
+                .map(each -> KeyStores.matches(key, each))
+                .containsExactly(false, true);
     }
 
     @Test
