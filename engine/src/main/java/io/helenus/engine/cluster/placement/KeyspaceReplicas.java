@@ -255,6 +255,27 @@ public final class KeyspaceReplicas {
         return required;
     }
 
+    /// How many acceptors make a quorum. At `EACH_QUORUM`, any that many include a quorum of each data centre.
+    ///
+    /// @throws Unavailable if too few are up
+    public int requireAliveForPaxos(ReplicaSet replicas, ConsistencyLevel level) {
+        int required = requireAliveForWrite(replicas, level);
+        if (level != ConsistencyLevel.EACH_QUORUM) {
+            return required;
+        }
+        for (int factor : byDatacenter().values()) {
+            required =
+                    factor == 0
+                            ? required
+                            : Math.max(required, replicas.writes() - (factor - 1) / 2);
+        }
+        int alive = replicas.alive(level) + replicas.alivePending(level);
+        if (alive < required) {
+            throw unavailable(level, required, alive);
+        }
+        return required;
+    }
+
     /// How many have to take it in each data centre; null if the level does not ask for that.
     public @Nullable Map<String, Integer> quorumsForWrite(
             ReplicaSet replicas, ConsistencyLevel level) {

@@ -119,7 +119,12 @@ public final class ReadExecution {
             request.begunMicros = begun;
             return Outcome.NEEDS_IO;
         }
-        worker.startEvaluation(request, values, begun);
+        boolean isLocalSerial =
+                request.consistency.isSerial() && read.table().replicas().areHereOnly();
+        worker.startEvaluation(
+                request,
+                values,
+                isLocalSerial ? coordinator.transactions().localSerialMicros(begun) : begun);
         int start = body.length();
         int looks = worker.reads.looks();
         ReadCommand command = worker.select.begin(plan, request, read.table(), ioAllowed);

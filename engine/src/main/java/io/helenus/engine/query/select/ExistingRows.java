@@ -212,7 +212,8 @@ public final class ExistingRows {
         }
     }
 
-    private boolean tellsStatics(List<ColumnSchema> known) {
+    /// Whether one of the static columns among these has a value.
+    public boolean tellsStatics(List<ColumnSchema> known) {
         for (ColumnSchema column : known) {
             if (column.isStatic() && statics[fetched.add(column)] != null) {
                 return true;

@@ -93,7 +93,12 @@ final class BatchRun {
                         ? request.defaultTimestamp
                         : clock.next();
         micros = shared.wallMicros().getAsLong();
-        now = worker.startEvaluation(request, new BoundValues(), micros);
+        boolean isLocalLwt = isConditional && !batch.isReplicatedLwt();
+        now =
+                worker.startEvaluation(
+                        request,
+                        new BoundValues(),
+                        isLocalLwt ? coordinator.transactions().localSerialMicros(micros) : micros);
         worker.collector.start(batch.schema().epoch());
     }
 

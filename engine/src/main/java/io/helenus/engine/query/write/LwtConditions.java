@@ -184,7 +184,8 @@ final class LwtConditions {
             return existing.latestTimestamp();
         }
         SortedSet<byte[]> told = positions(true);
-        if (told.isEmpty()) { // the first row stands for the partition
+        boolean isOfStaticsAlone = !isBatch && !isAboutExistence && existing.tellsStatics(known);
+        if (told.isEmpty() && !isOfStaticsAlone) { // the first row stands for the partition
             read(existing, List.of(PositionRange.rows()), given, mayWait);
         } else {
             existing.keep(told);

@@ -96,8 +96,11 @@ final class TransactionalBatch implements Transaction {
         }
         for (Map.Entry<PaxosKey, Written> each : written.entrySet()) {
             List<PositionRange> rows = each.getValue().rows();
-            if (conditions != null) {
+            if (conditions != null && namesRows) {
                 rows.addAll(conditions.rows().positions(0));
+            } else if (conditions != null) {
+                // Rows inside a slice would not be buffered, and would take another round trip.
+                rows = PositionRange.unionAround(rows, conditions.rows().positions(0));
             }
             participants.add(
                     Participant.writing(

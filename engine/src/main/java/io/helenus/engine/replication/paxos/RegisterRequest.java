@@ -90,7 +90,7 @@ public final class RegisterRequest {
     private @Nullable CqlException failure;
 
     /// @param table null if it has been dropped
-    /// @param level `SERIAL` or `LOCAL_SERIAL`
+    /// @param level `SERIAL`, `LOCAL_SERIAL`, or `EACH_QUORUM` to overlap with the quorums of both
     public RegisterRequest(
             RegisterSession session,
             PaxosKey key,
@@ -293,7 +293,7 @@ public final class RegisterRequest {
         keyspace.requireRead(level);
         ReplicaSet current = keyspace.areHereOnly() ? null : keyspace.of(key.token());
         replicas = current;
-        required = current == null ? 1 : keyspace.requireAliveForWrite(current, level);
+        required = current == null ? 1 : keyspace.requireAliveForPaxos(current, level);
         return required;
     }
 
@@ -312,7 +312,7 @@ public final class RegisterRequest {
         isNextPromised = false;
         isResumed = false;
         priority = ownPriority;
-        wanted = read;
+        wanted = level.isSerial() ? read : null;
         update = function;
         isPeek = peeks;
         rows = null;

@@ -22,7 +22,11 @@ record RegisterRounds(
         ConsistencyLevel level) {
     /// The level of a commit that reaches a quorum of the acceptors.
     ConsistencyLevel quorum() {
-        return level.isLocal() ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM;
+        return switch (level) {
+            case SERIAL -> ConsistencyLevel.QUORUM;
+            case LOCAL_SERIAL -> ConsistencyLevel.LOCAL_QUORUM;
+            default -> level;
+        };
     }
 
     byte[] prepare(Ballot ballot, byte @Nullable [] read) {

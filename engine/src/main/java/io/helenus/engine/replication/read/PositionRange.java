@@ -65,6 +65,32 @@ public final class PositionRange {
         return union;
     }
 
+    /// The same positions as [#union] of both lists, with each of the rows in a range of its own.
+    ///
+    /// @param rows ascending
+    public static List<PositionRange> unionAround(
+            List<PositionRange> ranges, List<PositionRange> rows) {
+        List<PositionRange> pieces = new ArrayList<>(rows);
+        int next = 0;
+        for (PositionRange range : union(ranges)) {
+            PositionRange rest = range;
+            while (rest != null
+                    && next < rows.size()
+                    && Arrays.compareUnsigned(rows.get(next).start, rest.end) < 0) {
+                PositionRange row = rows.get(next++);
+                PositionRange before = rest.from(row.start, true);
+                if (before != null) {
+                    pieces.add(before);
+                }
+                rest = rest.from(row.end, false);
+            }
+            if (rest != null) {
+                pieces.add(rest);
+            }
+        }
+        return union(pieces);
+    }
+
     /// Whether it has the form of [#row], which no slice has.
     public boolean isRow() {
         return Arrays.equals(asRow(), start) && start[start.length - 1] == RowKeys.ROW_END;

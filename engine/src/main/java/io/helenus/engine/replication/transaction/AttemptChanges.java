@@ -82,7 +82,7 @@ final class AttemptChanges {
     }
 
     private ChangeHold hold(List<ChangeOrder.Partition> partitions) {
-        ConsistencyLevel level = plan.first().level;
+        ConsistencyLevel level = plan.isPlain() ? plan.first().level : ConsistencyLevel.SERIAL;
         ChangeHold.Kind kind = plan.isPlain() ? ChangeHold.Kind.LWT : ChangeHold.Kind.TRANSACTION;
         byte[] subject =
                 plan.isPlain()

@@ -26,7 +26,7 @@ final class PartitionRows implements AutoCloseable {
     /// A cell that expired longer ago is expired on every clock that [io.helenus.engine.cluster.clock.ClockGuard] tolerates.
     static final int EXPIRY_WINDOW_SECONDS = 600;
 
-    /// Of all buffers, and again of the responses that are kept for a second read.
+    /// Limits the total size of the buffers, and separately that of the responses kept for a second read.
     private static final int KEPT_BYTES_MAX = 1 << 20;
 
     private static final int KEPT_READS_MAX = 128;

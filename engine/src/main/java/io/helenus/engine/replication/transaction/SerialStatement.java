@@ -40,7 +40,7 @@ final class SerialStatement {
 
     final boolean hasChangeFeed;
 
-    /// Of Paxos.
+    /// Of Paxos: a serial level, or `EACH_QUORUM`.
     final ConsistencyLevel level;
 
     /// What its writes have to meet; null if it only reads, or a quorum is enough.
@@ -91,7 +91,7 @@ final class SerialStatement {
         }
         isPlain = plain;
         hasChangeFeed = hasFeed;
-        level = plain ? transaction.serialConsistency() : ConsistencyLevel.SERIAL;
+        level = plain ? transaction.serialConsistency() : transactionalLevel();
         writeLevel =
                 transaction.isReadOnly() || !plain && !isMixed
                         ? null
@@ -101,6 +101,19 @@ final class SerialStatement {
                             default -> transaction.consistency();
                         };
         runsAlone = transaction.groupEpoch() < 0 || transaction.token() != null;
+    }
+
+    /// Until its activation has repaired a table, what was decided at `LOCAL_SERIAL` may be in only one data centre.
+    private ConsistencyLevel transactionalLevel() {
+        if (transaction.serialConsistency().isLocal() && participants.size() == 1) {
+            ReplicatedTable table = tables.values().iterator().next();
+            if (!table.acceptsTransactions()
+                    && table.replicas().spansDatacenters()
+                    && !transaction.isBlind()) {
+                return ConsistencyLevel.EACH_QUORUM;
+            }
+        }
+        return ConsistencyLevel.SERIAL;
     }
 
     /// The partition whose history has its outcome if it is forwarded.

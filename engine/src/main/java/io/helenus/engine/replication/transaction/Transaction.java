@@ -25,7 +25,7 @@ public interface Transaction {
         return ConsistencyLevel.QUORUM;
     }
 
-    /// The level of Paxos for a table without a `transactional_mode`.
+    /// The client's serial level, which is that of Paxos for a table without a `transactional_mode`.
     default ConsistencyLevel serialConsistency() {
         return ConsistencyLevel.SERIAL;
     }

@@ -82,6 +82,7 @@ final class TransactionPlan {
         respondsEarly =
                 services.hasShortcuts()
                         && !isPlain()
+                        && first().level.isSerial()
                         && tables.values().stream()
                                 .anyMatch(table -> table.replicas().spansDatacenters());
     }

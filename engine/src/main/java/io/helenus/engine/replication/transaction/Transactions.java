@@ -22,6 +22,8 @@ import io.helenus.engine.storage.StorageEngine;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// Executes the transactions, LWTs and serial reads that this node coordinates. Any thread.
@@ -49,6 +51,7 @@ public final class Transactions implements AutoCloseable {
     private final StatementRunner runner;
     private final Forwarding forwarding;
     private final RecoverySweep sweep;
+    private final AtomicLong latestLocalSeconds = new AtomicLong();
 
     /// @param locks of the LWTs of a keyspace that has no other replica
     public Transactions(
@@ -116,6 +119,23 @@ public final class Transactions implements AutoCloseable {
         return runner.isInUse(key)
                 || services.paxos().server().watchList().contains(key)
                 || sweep.mayMissRegisters();
+    }
+
+    /// The time for a serial operation on a table's only replica, which has no register to keep the expiry mark. It does not follow
+    /// the clock back, unless that was far ahead.
+    public long localSerialMicros(long wallMicros) {
+        long seconds = TimeUnit.MICROSECONDS.toSeconds(wallMicros);
+        long latest = latestLocalSeconds.get();
+        if (latest != seconds) {
+            latest =
+                    latestLocalSeconds.accumulateAndGet(
+                            seconds,
+                            (known, now) ->
+                                    known - now > PartitionRows.EXPIRY_WINDOW_SECONDS
+                                            ? now
+                                            : Math.max(known, now));
+        }
+        return Math.max(wallMicros, TimeUnit.SECONDS.toMicros(latest));
     }
 
     private boolean mayHaveRegisters() {

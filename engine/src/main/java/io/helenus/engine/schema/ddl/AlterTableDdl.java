@@ -338,6 +338,13 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
         }
         DdlChecks.requireNoCounterTtl(table, options);
         ViewDdl.checkBaseOptions(keyspace, table, options);
+        if (table.options().isTransactional()
+                && !options.isTransactional()
+                && keyspace.replication().factorByDatacenter().size() > 1) {
+            warnings.accept(
+                    "Table %s has used SERIAL so far; repair it before clients use LOCAL_SERIAL"
+                            .formatted(table));
+        }
         return new SchemaTransformation.AlterOptions(
                 table.keyspace(),
                 table.name(),

@@ -8,13 +8,13 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import io.helenus.test.simulation.machine.network.MessageFilter;
-import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.machine.network.MessageFilter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,6 +22,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// LWTs and serial reads that need much: more rows than they name, several rounds, or a long wait.
 @ExtendWith(Directed.class)
@@ -84,6 +86,28 @@ final class LwtReadsTest {
         long began = script.world.now();
         script.execute(script.node(0), ONE, DELETE_FROM.formatted(0));
         assertThat((script.world.now() - began) / ROUND_TRIP).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    1 | false | 3 | UPDATE t SET s = 2 WHERE p = 0 IF s = 9
+                    1 | false | 3 | UPDATE t SET v = '' WHERE p = 0 AND c = 1 IF s = 9
+                    1 | false | 3 | BEGIN BATCH DELETE FROM t WHERE p = 0; DELETE FROM t WHERE p = 0 AND c = 2 IF v = 'b'; APPLY BATCH
+                    2 | true  | 1 | BEGIN BATCH DELETE FROM t WHERE p = 0 AND c >= 2; DELETE FROM t WHERE p = 0 AND c = 2 IF v = 'a'; APPLY BATCH
+                    2 | true  | 0 | BEGIN BATCH DELETE FROM t WHERE p = 0; DELETE FROM t WHERE p = 0 AND c = 2 IF v = 'a'; APPLY BATCH
+                    """)
+    void conditionsUseTheRowsOfThePromises(
+            int roundTrips, boolean isApplied, int rowsLeft, String text, Script script) {
+        script.start(3, TABLE);
+        script.execute(ALL, "UPDATE t SET s = 1, v = 'a' WHERE p = 0 AND c IN (1, 2, 3)");
+        separateNodes(script);
+        long began = script.world.now();
+        assertThat(script.value(script.node(0), ONE, text)).isEqualTo(isApplied);
+        assertThat((script.world.now() - began) / ROUND_TRIP).isEqualTo(roundTrips);
+        assertThat(script.execute(SERIAL, "SELECT c FROM t WHERE p = 0")).hasSize(rowsLeft);
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -150,6 +151,39 @@ final class SerialOrderTest {
                 .isEmpty();
         assertThat(script.value(script.node(2), QUORUM, append("x", 0, 8) + " IF last = 7"))
                 .isEqualTo(false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SERIAL, SELECT last FROM x WHERE p = 0",
+        "ONE, DELETE FROM x WHERE p = 0 AND c = 0 IF EXISTS"
+    })
+    void aCellStaysExpiredWhenTheClockOfASingleNodeStepsBack(
+            ConsistencyLevel level, String statement, Script script) {
+        script.start(1, table("off"));
+        script.execute(ALL, "UPDATE x USING TTL 4 SET last = 7 WHERE p = 0 AND c = 0");
+        script.node(0).host.setClockError(5 * SECOND);
+        assertThat(script.execute(level, statement)).isIn(List.of(), List.of(List.of(false)));
+        script.node(0).host.setClockError(0);
+        assertThat(script.execute(SERIAL, "SELECT last FROM x WHERE p = 0")).isEmpty();
+        assertThat(script.value(script.node(0), ALL, append("x", 0, 8) + " IF last = 7"))
+                .isEqualTo(false);
+    }
+
+    @Test
+    void localSerialOperationsSeeTheirDataCentreWhileTransactionsAreBeingEnabled(Script script) {
+        script.disableHints();
+        script.start(Map.of("dc1", 1, "dc2", 1, "dc3", 1), table("off"));
+        script.writeOnlyTo(script.node(2), append("x", 0, 7));
+        script.define("ALTER TABLE x" + FULL);
+        for (SimulatedNode node : script.nodes()) {
+            assertThat(
+                            script.execute(
+                                    node,
+                                    ConsistencyLevel.LOCAL_SERIAL,
+                                    "SELECT last FROM x WHERE p = 0"))
+                    .containsExactly(List.of(7));
+        }
     }
 
     @Test
