@@ -12,6 +12,7 @@ import io.helenus.engine.replication.counter.CounterLeader;
 import io.helenus.engine.replication.counter.ReplicatedCounterWrites;
 import io.helenus.engine.replication.hints.HintSender;
 import io.helenus.engine.replication.paxos.Ballots;
+import io.helenus.engine.replication.paxos.EarlyCommit;
 import io.helenus.engine.replication.paxos.PaxosAcceptor;
 import io.helenus.engine.replication.paxos.PaxosRequests;
 import io.helenus.engine.replication.paxos.PaxosStatistics;
@@ -217,6 +218,7 @@ final class CoordinatorComponents {
                                 recoveryGate.leadIncrement(() -> replicatedCounters.serve(request)),
                         siblings::serve,
                         request -> acceptor.ask(request.bytes(), request),
+                        request -> EarlyCommit.serve(request, acceptor, writes),
                         request -> batchlog.take(request.bytes(), request),
                         changeReader::serve),
                 environment.missed(),

@@ -94,6 +94,8 @@ public enum Verb {
     LINEAGE(203, true, Duration.ofSeconds(5)),
     /// Since version 8: execute a serial statement; see [io.helenus.engine.replication.forward].
     FORWARD(210, false, Duration.ofSeconds(10)),
+    /// Since version 8: commit a proposal if it is accepted; see [io.helenus.engine.replication.paxos.EarlyCommit].
+    EARLY_COMMIT(211, false, Duration.ofSeconds(10)),
     /// A request of [io.helenus.engine.maintenance.topology].
     FETCH_ROWS(20, false, Duration.ofSeconds(10));
 

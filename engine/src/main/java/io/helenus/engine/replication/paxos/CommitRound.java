@@ -56,19 +56,22 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
                 replicas,
                 level,
                 table.graceSeconds(),
-                0);
+                0,
+                WriteRound::begin);
         return round;
     }
 
     /// @param replicas null if this node is alone
     /// @param lateNanos taken from the write timeout
+    /// @param start begins the write to the replicas
     void begin(
             byte[] payload,
             KeyspaceReplicas keyspace,
             @Nullable ReplicaSet replicas,
             ConsistencyLevel level,
             int graceSeconds,
-            long lateNanos) {
+            long lateNanos,
+            Consumer<WriteRound> start) {
         if (replicas == null) {
             calls.writeHere(payload, WriteOrigin.CLIENT, this);
             return;
@@ -77,7 +80,8 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
             missingLocally.set(keyspace.required(ConsistencyLevel.LOCAL_QUORUM));
         }
         try {
-            new WriteRound(
+            start.accept(
+                    new WriteRound(
                             calls,
                             keyspace,
                             replicas,
@@ -86,8 +90,7 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
                             payload,
                             graceSeconds,
                             calls.timeouts().write().toNanos() - lateNanos,
-                            this)
-                    .begin();
+                            this));
         } catch (CqlException.Unavailable e) {
             failed(e);
             settled(false);

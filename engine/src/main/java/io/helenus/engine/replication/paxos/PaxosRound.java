@@ -54,6 +54,8 @@ final class PaxosRound
     private int asked;
     private int open;
     private int granted;
+    private @Nullable EarlyCommit earlyCommit;
+    private @Nullable ReplicaNode firstAsked;
     private boolean seeksOwner;
     private boolean isToldOver;
     private boolean isToldComplete;
@@ -82,6 +84,23 @@ final class PaxosRound
     /// standing promise as unused.
     synchronized void seekOwner() {
         seeksOwner = true;
+    }
+
+    /// For a proposal, before [#begin]: sends this after it if only the response of one other acceptor is missing.
+    synchronized void commitEarly(@Nullable EarlyCommit commit) {
+        earlyCommit = commit;
+    }
+
+    private void sendEarlyCommit() {
+        EarlyCommit commit;
+        ReplicaNode to;
+        synchronized (this) {
+            commit = earlyCommit;
+            to = required == 2 && answers.size() == 1 ? firstAsked : null;
+        }
+        if (commit != null && to != null) {
+            commit.send(to, endNanos - calls.lateAnswers().nanoTime());
+        }
     }
 
     private synchronized boolean awaitsOwner() {
@@ -137,6 +156,7 @@ final class PaxosRound
                 asked++;
             }
             open = asked;
+            firstAsked = first.isEmpty() ? null : first.getFirst();
             asksAll = others.isEmpty();
         }
         for (ReplicaNode node : first) {
@@ -225,6 +245,9 @@ final class PaxosRound
             needsOwner = awaitsOwner();
             completesQuorum = answers.size() == required;
             seeksOwner &= !isOver(); // a later response must not reopen the round
+        }
+        if (isVote && from == null && answer.isGranted()) {
+            sendEarlyCommit();
         }
         if (needsOwner) {
             askOthers();

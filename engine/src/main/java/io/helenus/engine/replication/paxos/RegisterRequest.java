@@ -66,6 +66,8 @@ public final class RegisterRequest {
     private boolean isUnlimited;
     private Ballot nextBallot = Ballot.NONE;
     private boolean isNextPromised;
+    private boolean commitsEarly;
+    private @Nullable EarlyCommit early;
     private int granted;
     private @Nullable ReadCommand wanted;
     private @Nullable Update update;
@@ -157,6 +159,11 @@ public final class RegisterRequest {
     /// For the update function: has the acceptors promise a further ballot along with its value.
     public void requestNextPromise() {
         nextBallot = paxos.ballots().after(proposer.ballot());
+    }
+
+    /// For the update function: tries an [EarlyCommit] of its value, unless a commit in this data centre is enough.
+    public void commitEarly() {
+        commitsEarly = required == 2 && !isLocalCommitEnough;
     }
 
     /// Whether a quorum has granted [#requestNextPromise]; [#takeOpenBallot] has that ballot then.
@@ -310,6 +317,7 @@ public final class RegisterRequest {
         isUnlimited = false;
         nextBallot = Ballot.NONE;
         isNextPromised = false;
+        commitsEarly = false;
         isResumed = false;
         priority = ownPriority;
         wanted = level.isSerial() ? read : null;
@@ -413,6 +421,9 @@ public final class RegisterRequest {
         if (seeksOwner && update == null && !isPeek) {
             round.seekOwner();
         }
+        ReplicaSet to = isProposal && commitsEarly ? replicas : null;
+        early = to == null ? null : rounds.earlyCommit(proposer.proposal(), to);
+        round.commitEarly(early);
         round.begin(replicas, level, required, Math.max(nanosLeft(), ROUND_NANOS_MIN));
         return round;
     }
@@ -510,7 +521,6 @@ public final class RegisterRequest {
     }
 
     private void propose() {
-
         count(PaxosStatistics.Event.PROPOSE);
         PaxosRound round = send(rounds.propose(proposer.proposal()), true);
         when(
@@ -575,6 +585,7 @@ public final class RegisterRequest {
     }
 
     private CommitRound sendCommit(ConsistencyLevel consistency) {
-        return rounds.commit(proposer.proposal(), replicas, consistency, Math.max(0, -nanosLeft()));
+        return rounds.commit(
+                proposer.proposal(), early, replicas, consistency, Math.max(0, -nanosLeft()));
     }
 }

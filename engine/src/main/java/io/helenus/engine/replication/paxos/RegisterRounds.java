@@ -8,6 +8,7 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.request.ClientErrors;
 import io.helenus.engine.replication.request.WriteType;
+import io.helenus.engine.replication.write.WriteRound;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -59,22 +60,35 @@ record RegisterRounds(
         return local == null ? null : errors.refused(local, level, WriteType.CAS);
     }
 
+    EarlyCommit earlyCommit(Proposal proposal, ReplicaSet replicas) {
+        byte[] read =
+                request(prepare(Ballot.NONE, null), RegisterRequest.NO_PRIORITY, 0, Ballot.NONE);
+        return new EarlyCommit(
+                session.paxos().calls(),
+                proposal.ballot(),
+                read,
+                PaxosCommit.payload(key, table, proposal, replicas));
+    }
+
     /// Sends a decided proposal to all replicas.
     ///
+    /// @param early of that proposal; null if it has none
     /// @param lateNanos taken from the write timeout
     CommitRound commit(
             Proposal decided,
+            @Nullable EarlyCommit early,
             @Nullable ReplicaSet replicas,
             ConsistencyLevel consistency,
             long lateNanos) {
         CommitRound round = new CommitRound(session);
         round.begin(
-                PaxosCommit.payload(key, table, decided, replicas),
+                early == null ? PaxosCommit.payload(key, table, decided, replicas) : early.commit(),
                 keyspace,
                 replicas,
                 consistency,
                 table == null ? 0 : table.graceSeconds(),
-                lateNanos);
+                lateNanos,
+                early == null ? WriteRound::begin : early::begin);
         return round;
     }
 }

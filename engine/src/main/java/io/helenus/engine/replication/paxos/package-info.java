@@ -10,6 +10,7 @@
 /// | `LocalQueue`, `StandingPromises` | give a partition to one of this node's requests at a time; keep the ballots that it may still use |
 /// | `Proposer` | the proposer's state machine, without I/O |
 /// | `PaxosRound`, `CommitRound`, `PaxosCommit` | one prepare or propose round; the commit, and its write |
+/// | `EarlyCommit` | a commit that does not wait for the response to its proposal |
 /// | `PaxosAcceptor` | the replica's side of prepare and propose |
 /// | `PaxosState`, `PaxosStateRow` | an acceptor's state for one partition, and its row |
 /// | `PromiseLimit` | a persisted upper bound on promised ballots, which saves an fsync per promise |
@@ -44,6 +45,10 @@
 /// - Prepared ballots have even times. Once a quorum has accepted one, its owner may use its *successor*, a microsecond later. No
 ///   ballot lies between them, so a prepare could find only the value just decided.
 /// - A proposal can ask for a *standing promise* of a later ballot, which the acceptor stores in the same record.
+///
+/// Where two acceptors are a quorum, a proposal in a standing promise also saves the round trip of its commit. When the proposer's
+/// own acceptor has fsynced it, an *early commit* follows it to the other acceptor. That one applies the commit only if it has
+/// accepted the ballot too, so both responses arrive one round trip after the proposal. The other replicas get the commit as usual.
 ///
 /// A promise that no commit has followed is *open*: a minority may have accepted a proposal in it. An owner that has found no open
 /// promise before its own, and proposes nothing, *withdraws* its ballot. That needs no fsync. To a read, the acceptor

@@ -117,7 +117,9 @@ public final class ReplicaRequest extends ReplicaTask
 
     private void answer(ByteBuffer answer) {
         if (message.epoch() < server.writes().oldestEpoch()
-                && (verb == Verb.PAXOS || (verb == Verb.WRITE && origin() == WriteOrigin.CLIENT))) {
+                && (verb == Verb.PAXOS
+                        || verb == Verb.EARLY_COMMIT
+                        || (verb == Verb.WRITE && origin() == WriteOrigin.CLIENT))) {
             refused(
                     ReplicaServer.FAILED,
                     "Coordinator %s is at metadata epoch %s, and a change feed has been enabled since; repeat the write"

@@ -52,6 +52,7 @@ public final class ReplicaServer {
                     Verb.COUNTER,
                     Verb.SIBLING_LEAD,
                     Verb.PAXOS,
+                    Verb.EARLY_COMMIT,
                     Verb.BATCH_LOG,
                     Verb.KEEP,
                     Verb.TRUNCATE,
@@ -62,6 +63,7 @@ public final class ReplicaServer {
             Consumer<ReplicaRequest> counter,
             Consumer<ReplicaRequest> siblings,
             Consumer<ReplicaRequest> paxos,
+            Consumer<ReplicaRequest> earlyCommit,
             Consumer<ReplicaRequest> batchlog,
             Consumer<ReplicaRequest> changes) {}
 
@@ -202,6 +204,7 @@ public final class ReplicaServer {
             case COUNTER -> protocols.counter().accept(request);
             case SIBLING_LEAD -> protocols.siblings().accept(request);
             case PAXOS -> protocols.paxos().accept(request);
+            case EARLY_COMMIT -> protocols.earlyCommit().accept(request);
             case BATCH_LOG -> protocols.batchlog().accept(request);
             case KEEP -> keep(request);
             case TRUNCATE -> truncate(request);

@@ -352,6 +352,13 @@ public final class ReplicaClient {
         request(node.endpoint(), Verb.PAXOS, payload, timeoutNanos, handler);
     }
 
+    /// @param payload see [io.helenus.engine.replication.paxos.EarlyCommit]
+    public void commitEarly(
+            ReplicaNode node, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
+        long nanos = Math.min(timeoutNanos, timeouts.write().toNanos());
+        request(node.endpoint(), Verb.EARLY_COMMIT, MessagingVersion.V8, payload, nanos, handler);
+    }
+
     /// Has a node keep a logged batch, or forget it.
     ///
     /// @param message see [io.helenus.engine.replication.batchlog.BatchlogEntry]

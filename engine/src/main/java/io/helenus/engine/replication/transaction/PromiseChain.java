@@ -110,6 +110,9 @@ final class PromiseChain {
         if (buffer == null) {
             return own;
         }
+        if (plan.home().request.isResumed()) {
+            plan.home().request.commitEarly();
+        }
         List<byte[]> all = new ArrayList<>();
         predecessors.forEach(each -> all.addAll(each.mutations()));
         all.addAll(MutationList.split(own));

@@ -83,6 +83,7 @@ public final class WriteRound implements ResponseHandler {
     private boolean isHintLost;
     private WriteOrigin origin = WriteOrigin.CLIENT; // set before it begins
     private @Nullable ReplicaNode leader; // likewise
+    private @Nullable ReplicaNode omitted; // likewise
 
     /// @param payload see [io.helenus.engine.replication.replica.protocol.WritePayload]
     /// @param graceSeconds of its tables, the shortest
@@ -139,6 +140,24 @@ public final class WriteRound implements ResponseHandler {
         begin();
     }
 
+    /// Begins it without another replica that may be applying it already. The round is not settled before [#include].
+    public void beginWithout(ReplicaNode node) {
+        omitted = node;
+        begin();
+    }
+
+    /// Counts the omitted replica, or sends it the write after all.
+    public void include(ReplicaNode node, boolean hasApplied) {
+        long left = nanosLeft();
+        if (hasApplied) {
+            taken(node);
+        } else if (left > 0 && node.isUp() && calls.epoch() == epoch) {
+            calls.write(node, ByteBuffer.wrap(payload), origin, left, this);
+        } else {
+            missed(node, null);
+        }
+    }
+
     /// Sends it. Others first: they need longer. But a count goes on from what this node has of it, so that has to be
     /// here, and to stay, before anybody else sees it.
     public void begin() {
@@ -187,7 +206,7 @@ public final class WriteRound implements ResponseHandler {
                 taken(node);
                 continue;
             }
-            if (node.isSelf()) {
+            if (node.isSelf() || node.equals(omitted)) {
                 continue;
             }
             ReplicaNode standIn = standIns.of(node);

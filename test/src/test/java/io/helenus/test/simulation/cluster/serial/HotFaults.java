@@ -162,7 +162,8 @@ record HotFaults(Scenario scenario, HotWorkload workload) {
         filtered(
                 frame -> {
                     boolean isCommit =
-                            frame.from().equals(node.host) && frame.isRequest(Verb.WRITE);
+                            frame.from().equals(node.host)
+                                    && frame.isRequest(Verb.WRITE, Verb.EARLY_COMMIT);
                     boolean isRead = frame.to().equals(node.host) && frame.isRequest(Verb.PAXOS);
                     return isRead || isCommit && step.chance.happens(0.6)
                             ? fate

@@ -54,9 +54,7 @@ public final class PaxosFaults implements Part {
     private boolean stopCoordinator(Step step) {
         return afterMessage(
                 step,
-                frame ->
-                        !frame.isResponse()
-                                && (frame.verb() == Verb.PAXOS || frame.verb() == Verb.WRITE),
+                frame -> frame.isRequest(Verb.PAXOS, Verb.WRITE, Verb.EARLY_COMMIT),
                 frame -> pauseOrStop(step, scenario.cluster.nodeOf(frame.from())));
     }
 
