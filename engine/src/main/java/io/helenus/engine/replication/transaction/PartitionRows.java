@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.transaction;
 
+import io.helenus.engine.replication.paxos.RegisterRequest;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.paxos.PaxosKey;
@@ -41,6 +42,7 @@ final class PartitionRows implements AutoCloseable {
     private final Map<PaxosKey, PartitionBuffer> buffers = new TreeMap<>();
     private final List<QuorumRead> kept = new ArrayList<>();
     private @Nullable ReadExecutor reader;
+    private @Nullable ReplicaReadMerger further;
     private boolean hasReadAtQuorum;
     private boolean refusesQuorumReads;
 
@@ -114,7 +116,7 @@ final class PartitionRows implements AutoCloseable {
     /// @param needsValues false if only the timestamps are read
     RowAccess open(ReadCommand command, boolean needsValues) {
         if (command.partitions() == 0 || buffers.isEmpty() && !isPartOfDeclared(command)) {
-            return stored(command);
+            return needsValues ? storedValues(command) : stored(command);
         }
         List<PartitionBuffer> ofCommand = new ArrayList<>(command.partitions());
         boolean isCovered = true;
@@ -127,8 +129,47 @@ final class PartitionRows implements AutoCloseable {
             ofCommand.add(buffer(member));
             isCovered &= ofCommand.getLast().covers(command, i, needsValues);
         }
+        if (isCovered) {
+            return new BufferedRows(command, ofCommand, null);
+        }
+        ReadCommand rest = BufferedRows.ofStoredRows(command);
         return new BufferedRows(
-                command, ofCommand, isCovered ? null : stored(BufferedRows.ofStoredRows(command)));
+                command, ofCommand, needsValues ? storedValues(rest) : stored(rest));
+    }
+
+    /// The response to a failed condition can show a row that the promises lack. If that comes with an unchanged register, it needs
+    /// no proposal to validate it.
+    private RowAccess storedValues(ReadCommand command) {
+        Member home = plan.home();
+        if (command.partitions() != 1
+                || further != null
+                || plan.isGroup()
+                || !plan.needsLocks()
+                || !session.isUnified()
+                || !areOfOneRound()
+                || home.command == null
+                || home.command.readsTheSameAs(command)
+                || member(command, 0) == null) {
+            return stored(command);
+        }
+        if (!session.waiter().mayTakeTime()) {
+            throw BlockNotCachedException.INSTANCE;
+        }
+        ReadCommand copy = command.copy();
+        keepExpired(copy, session);
+        RegisterRequest read =
+                new RegisterRequest(
+                        session, home.key(), home.table.replicas(), home.table, plan.first().level);
+        read.limitResponses(KEPT_BYTES_MAX);
+        read.read(copy);
+        session.await(List.of(read));
+        if (read.outcome() == RegisterRequest.Outcome.READ
+                && read.register().version() == home.request.register().version()
+                && read.rows() instanceof ReplicaReadMerger rows) {
+            further = rows;
+            return rows;
+        }
+        return stored(command);
     }
 
     /// Whether a buffer may save a round trip, as the rows have probably come with the promises among others.
@@ -187,11 +228,12 @@ final class PartitionRows implements AutoCloseable {
                 .charged();
     }
 
-    /// Whether all rows came with the registers of one partition, and were equal on its replicas.
+    /// Whether all rows came with one version of the register of one partition, and were equal on its replicas.
     boolean areOfOneRound() {
         return plan.members().size() == 1
                 && !hasReadAtQuorum
                 && reader == null
+                && (further == null || further.isUnanimous())
                 && (plan.home().command == null
                         || plan.home().rows instanceof ReplicaReadMerger rows
                                 && rows.isUnanimous());

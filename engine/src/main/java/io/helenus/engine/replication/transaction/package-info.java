@@ -51,7 +51,8 @@
 ///
 /// A read needs an attempt after all if it is at a serial level and finds an open promise, or if it finds a cell expired that
 /// expires after the register's *expiry mark*. The attempt raises the mark, and no later statement is evaluated at an earlier time.
-/// An attempt on one partition that changes nothing and finds no open promise ends after the prepare.
+/// An attempt on one partition that changes nothing and finds no open promise ends after the prepare. If the response to a failed
+/// condition shows a row that the promises lack, one more round reads it with the register, which has to be unchanged.
 ///
 /// On a table's only replica, a plain LWT takes just the partition lock. It comes here if the partition is queued for or watched,
 /// and each attempt first passes through that lock, so the two exclude each other while the mode changes.
@@ -102,6 +103,7 @@
 /// A replica that writes a transactional partition twice in a row gets a standing promise and keeps the rows. Its next write is
 /// evaluated on these and proposed at once. Any other decision in between makes the acceptors refuse it. The response still waits
 /// for the commit on a quorum, of the local data centre if there are several, because scans, views and backups see only commits.
+/// In one data centre with up to three replicas, an early commit makes that wait an fsync instead of a round trip.
 ///
 /// # Conflicts
 ///

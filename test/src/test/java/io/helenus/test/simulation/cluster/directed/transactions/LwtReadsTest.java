@@ -110,6 +110,50 @@ final class LwtReadsTest {
         assertThat(script.execute(SERIAL, "SELECT c FROM t WHERE p = 0")).hasSize(rowsLeft);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    null | UPDATE t SET s = 2 WHERE p = 0 IF s = 9                           | [[false, null]]
+                    1    | INSERT INTO t (p, s) VALUES (0, 2) IF NOT EXISTS                  | [[false, 0, 1, 1, null]]
+                    1    | BEGIN BATCH UPDATE t SET s = 2 WHERE p = 0 IF s = 9; APPLY BATCH  | [[false, 0, 1, 1]]
+                    """)
+    void aResponseThatShowsTheFirstRowTakesOneMoreRoundTrip(
+            String value, String text, String response, Script script) {
+        script.start(3, TABLE);
+        script.execute(
+                ALL, "UPDATE t SET s = %s, v = 'a' WHERE p = 0 AND c IN (1, 2)".formatted(value));
+        separateNodes(script);
+        long began = script.world.now();
+        assertThat(script.execute(script.node(0), ONE, text)).hasToString(response);
+        assertThat((script.world.now() - began) / ROUND_TRIP).isEqualTo(2);
+    }
+
+    @Test
+    void aShortClusteringOfACompactTableIsOneRow(Script script) {
+        script.start(
+                3,
+                "CREATE TABLE t (p int, a int, b int, v int, PRIMARY KEY (p, a, b)) WITH COMPACT STORAGE");
+        script.execute(ALL, "INSERT INTO t (p, a, b, v) VALUES (0, 1, 1, 7)");
+        separateNodes(script);
+        var first =
+                script.send(
+                        script.node(0),
+                        ONE,
+                        "INSERT INTO t (p, a, b, v) VALUES (0, 0, 0, 0) IF NOT EXISTS");
+        script.sleep(ROUND_TRIP / 4); // the next two wait for it, and form a group
+        var second =
+                script.send(
+                        script.node(0),
+                        ONE,
+                        "INSERT INTO t (p, a, v) VALUES (0, 1, 5) IF NOT EXISTS");
+        script.sleep(ROUND_TRIP / 4);
+        assertThat(script.execute(script.node(0), SERIAL, "SELECT v FROM t WHERE p = 0 AND a = 1"))
+                .contains(List.of(7));
+        assertSucceed(List.of(first, second));
+    }
+
     @Test
     void aRangeDeletionDoesNotReadAllOfItsLargeRows(Script script) {
         script.start(3, TABLE);
