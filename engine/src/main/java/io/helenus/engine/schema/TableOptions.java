@@ -176,7 +176,7 @@ public record TableOptions(
 
     /// Whether the table's writes and its reads by partition key are transactions. That begins while the mode is enabling.
     public boolean isTransactional() {
-        return transactionalMode != TransactionalMode.OFF;
+        return transactionalMode.isTransactional();
     }
 
     /// As [ColdStorageOption#horizon]: an SSTable with no later write timestamp belongs in cold storage.

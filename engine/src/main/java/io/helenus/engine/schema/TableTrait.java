@@ -5,7 +5,7 @@ public enum TableTrait {
     VIEW,
     CHANGE_FEED,
     TRANSACTIONAL,
-    ENABLING_TRANSACTIONS,
+    CHANGING_TRANSACTIONAL_MODE,
     /// A restore into the table is running or has ended.
     RESTORE;
 
@@ -14,7 +14,7 @@ public enum TableTrait {
             case VIEW -> table.isView();
             case CHANGE_FEED -> table.changeLog() != null;
             case TRANSACTIONAL -> table.options().isTransactional();
-            case ENABLING_TRANSACTIONS -> table.options().transactionalMode().isEnabling();
+            case CHANGING_TRANSACTIONAL_MODE -> table.options().transactionalMode().isChanging();
             case RESTORE -> table.restore() != null;
         };
     }

@@ -101,6 +101,11 @@ public final class ReplicatedTable {
         return options.transactionalMode().acceptsTransactions();
     }
 
+    /// Whether its mode is changing, so that its last serial writes may be on a quorum of one data centre, or only on one of all replicas.
+    public boolean hasMixedQuorums() {
+        return options.transactionalMode().isChanging() && replicas().spansDatacenters();
+    }
+
     public boolean hasMixedReads() {
         return options.transactionalMode().hasMixedReads();
     }

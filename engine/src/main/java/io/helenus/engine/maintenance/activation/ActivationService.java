@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Activates the tables whose transactional mode is `ENABLING`. The first live node does the work, and two that do it at
+/// Completes the changes of transactional modes. The first live node does the work, and two that do it at
 /// the same time are harmless. It has no thread or timer while there is no such table.
 public final class ActivationService {
     private static final Logger LOG = LoggerFactory.getLogger(ActivationService.class);
@@ -48,11 +48,14 @@ public final class ActivationService {
                         cluster,
                         coordinator.batchlog(),
                         hints,
+                        coordinator.transactions(),
                         timer,
                         coordinator.environment().messenger());
         BackgroundTasks tasks = coordinator.environment().tasks();
         task =
-                tasks.define("transaction_activation", "Enabling transactions on existing tables")
+                tasks.define(
+                                "transaction_activation",
+                                "Enabling and disabling transactions on existing tables")
                         .runOn(workers)
                         .onlyIf(this::hasWork)
                         .onLeader(this::isLeader, RETRY_NANOS)
@@ -73,20 +76,20 @@ public final class ActivationService {
 
     /// To be called with the present state, and with each later one.
     public void changed(ClusterState state) {
-        if (!enabling(state).isEmpty()) {
+        if (!changing(state).isEmpty()) {
             task.schedule(0);
         }
     }
 
     /// A table that `RESTORE TABLE` is filling is activated afterwards.
-    private static List<TableSchema> enabling(ClusterState state) {
-        return state.schema().tablesWith(TableTrait.ENABLING_TRANSACTIONS).stream()
+    private static List<TableSchema> changing(ClusterState state) {
+        return state.schema().tablesWith(TableTrait.CHANGING_TRANSACTIONAL_MODE).stream()
                 .filter(table -> !table.isIncomplete())
                 .toList();
     }
 
     private boolean hasWork() {
-        return !enabling(cluster.state()).isEmpty();
+        return !changing(cluster.state()).isEmpty();
     }
 
     private boolean isLeader() {
@@ -102,25 +105,34 @@ public final class ActivationService {
         ClusterState state = cluster.state();
         List<String> obstacles = new ArrayList<>();
         boolean areActive = true;
-        for (TableSchema table : enabling(state)) {
+        for (TableSchema table : changing(state)) {
+            boolean isEnabling = table.options().isTransactional();
             try {
                 if (new TableActivation(cluster, coordinator, drain, throttle, state, table)
                         .run()) {
-                    LOG.info("Table {} now accepts transactions", table);
+                    LOG.info(
+                            isEnabling
+                                    ? "Table {} now accepts transactions"
+                                    : "LOCAL_SERIAL operations on table {} now need only their own data centre",
+                            table);
                     continue;
                 }
             } catch (IOException | ReplicaSyncException | RuntimeException e) {
-                obstacles.add("%s yet: %s".formatted(table, e.getMessage()));
+                obstacles.add(
+                        "Cannot %s transactions on table %s yet: %s"
+                                .formatted(
+                                        isEnabling ? "enable" : "finish disabling",
+                                        table,
+                                        e.getMessage()));
             }
             areActive = false;
         }
         obstacles.stream()
                 .filter(obstacle -> !task.isFailing() || !loggedObstacles.contains(obstacle))
-                .forEach(
-                        text -> LOG.warn("Cannot enable transactions on table {}; retrying", text));
+                .forEach(text -> LOG.warn("{}; retrying", text));
         loggedObstacles = obstacles;
         if (!obstacles.isEmpty()) {
-            return Next.failed("Cannot enable transactions on table " + obstacles.getFirst());
+            return Next.failed(obstacles.getFirst());
         }
         return Next.after(areActive ? 0 : RETRY_NANOS);
     }

@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// One attempt to move a table from `ENABLING` to `FULL`, in the steps that the package lists. Blocks.
+/// One attempt to move a table from `ENABLING` to `FULL` or from `DISABLING` to `OFF`, in the steps that the package lists. Blocks.
 ///
 /// @param start the cluster state that has the table
 record TableActivation(
@@ -95,7 +95,7 @@ record TableActivation(
                         table.name(),
                         table.options()
                                 .withTransactionalMode(
-                                        table.options().transactionalMode().enabled())));
+                                        table.options().transactionalMode().target())));
     }
 
     private KeyspaceSchema keyspace(ClusterState state) {

@@ -11,6 +11,9 @@ import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.replication.batchlog.Batchlog;
 import io.helenus.engine.replication.hints.Hints;
+import io.helenus.engine.replication.transaction.Transactions;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.TableTrait;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
@@ -21,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Waits until a node has applied an epoch and replayed the writes that it stores for other nodes. Any thread; nothing
-/// blocks.
+/// Waits until a node has applied an epoch, finished the transactions of the tables that no longer have any, and replayed the writes
+/// that it stores for other nodes. Any thread; nothing blocks.
 final class WriteDrain {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -32,6 +35,7 @@ final class WriteDrain {
     private final ClusterMetadata cluster;
     private final Batchlog batchlog;
     private final Hints hints;
+    private final Transactions transactions;
     private final Timer timer;
     private final Messenger messenger;
 
@@ -39,11 +43,13 @@ final class WriteDrain {
             ClusterMetadata cluster,
             Batchlog batchlog,
             Hints hints,
+            Transactions transactions,
             Timer timer,
             Messenger messenger) {
         this.cluster = cluster;
         this.batchlog = batchlog;
         this.hints = hints;
+        this.transactions = transactions;
         this.timer = timer;
         this.messenger = messenger;
         messenger.register(
@@ -101,10 +107,16 @@ final class WriteDrain {
             }
         }
 
-        /// The batchlog comes before the hints, because its replay may store some.
+        /// The hints come last, because transactions and batchlog replay may store some.
         private String obstacle() {
             if (cluster.epoch() < epoch) {
                 return "has not applied the schema change";
+            }
+            for (TableSchema table :
+                    cluster.state().schema().tablesWith(TableTrait.CHANGING_TRANSACTIONAL_MODE)) {
+                if (!table.options().isTransactional() && transactions.hasUnfinished(table.id())) {
+                    return "has unfinished transactions of table " + table;
+                }
             }
             if (!areBatchesReplayed()) {
                 return "has logged batches to replay";

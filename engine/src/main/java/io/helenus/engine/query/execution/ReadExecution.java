@@ -1,6 +1,7 @@
 package io.helenus.engine.query.execution;
 
 import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.cluster.clock.WriteClock;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.ReadFollower;
@@ -40,6 +41,7 @@ public final class ReadExecution {
     private final Authorizer authorizer;
     private final Coordinator coordinator;
     private final WallClock wallMicros;
+    private final WriteClock clock;
     private final RequestMeter meter;
     private final PartitionAdmission partitions;
 
@@ -48,12 +50,14 @@ public final class ReadExecution {
             Authorizer authorizer,
             Coordinator coordinator,
             WallClock wallMicros,
+            WriteClock clock,
             RequestMeter meter,
             PartitionAdmission partitions) {
         this.schemas = schemas;
         this.authorizer = authorizer;
         this.coordinator = coordinator;
         this.wallMicros = wallMicros;
+        this.clock = clock;
         this.meter = meter;
         this.partitions = partitions;
     }
@@ -119,12 +123,10 @@ public final class ReadExecution {
             request.begunMicros = begun;
             return Outcome.NEEDS_IO;
         }
-        boolean isLocalSerial =
+        boolean isSerialOnOnlyReplica =
                 request.consistency.isSerial() && read.table().replicas().areHereOnly();
         worker.startEvaluation(
-                request,
-                values,
-                isLocalSerial ? coordinator.transactions().localSerialMicros(begun) : begun);
+                request, values, isSerialOnOnlyReplica ? clock.serialMicros(begun) : begun);
         int start = body.length();
         int looks = worker.reads.looks();
         ReadCommand command = worker.select.begin(plan, request, read.table(), ioAllowed);

@@ -108,7 +108,9 @@ public final class QueryProcessor implements RequestHandler {
                                 slot);
         workers = new WorkerPool(meter, newWorker);
         var partitions = new PartitionAdmission(coordinator.rateLimiter(), metrics.topPartitions());
-        reads = new ReadExecution(schemas, authorizer, coordinator, wallMicros, meter, partitions);
+        reads =
+                new ReadExecution(
+                        schemas, authorizer, coordinator, wallMicros, clock, meter, partitions);
         writes =
                 new WriteExecution(
                         coordinator,
@@ -152,7 +154,7 @@ public final class QueryProcessor implements RequestHandler {
 
     /// Has all timestamps from here be later than this one.
     public void startTimestampsAfter(long micros) {
-        clock.startAfter(micros);
+        clock.resumeAfter(micros);
         coordinator.startCounterClocksAfter(micros);
     }
 

@@ -140,7 +140,7 @@ public final class TransactionAnalyzer {
         TransactionalMode mode = table.options().transactionalMode();
         if (!mode.acceptsTransactions()) {
             throw CqlException.invalid(
-                    (mode == TransactionalMode.OFF
+                    (!mode.isTransactional()
                                     ? "Transactions are disabled on table %s; they need WITH transactional_mode = 'full'"
                                     : "Table %s does not accept transactions yet: transactional_mode is still being enabled")
                             .formatted(table));

@@ -93,12 +93,12 @@ final class BatchRun {
                         ? request.defaultTimestamp
                         : clock.next();
         micros = shared.wallMicros().getAsLong();
-        boolean isLocalLwt = isConditional && !batch.isReplicatedLwt();
+        boolean isLwtOnOnlyReplica = isConditional && !batch.isReplicatedLwt();
         now =
                 worker.startEvaluation(
                         request,
                         new BoundValues(),
-                        isLocalLwt ? coordinator.transactions().localSerialMicros(micros) : micros);
+                        isLwtOnOnlyReplica ? clock.serialMicros(micros) : micros);
         worker.collector.start(batch.schema().epoch());
     }
 

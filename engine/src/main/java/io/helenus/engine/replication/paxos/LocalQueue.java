@@ -187,6 +187,13 @@ public final class LocalQueue<T> {
         return ticket;
     }
 
+    /// Whether a ticket that waits or has started is for such a statement. Visits all.
+    public synchronized boolean anyMatch(Predicate<T> test) {
+        return queues.values().stream()
+                .flatMap(Collection::stream)
+                .anyMatch(ticket -> test.test(ticket.statement));
+    }
+
     public synchronized boolean isInUse(PaxosKey key) {
         return queues.containsKey(key);
     }

@@ -22,7 +22,10 @@ public record PartitionRead(Participant partition, ConsistencyLevel level) imple
         return level.isSerial()
                 && command.isByKey()
                 && !replicas.areHereOnly()
-                && (command.partitions() == 1 || !level.isLocal() || !replicas.spansDatacenters());
+                && (command.partitions() == 1
+                        || !level.isLocal()
+                        || !replicas.spansDatacenters()
+                        || command.table().hasMixedQuorums());
     }
 
     @Override

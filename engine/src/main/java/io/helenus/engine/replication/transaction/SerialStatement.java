@@ -91,7 +91,7 @@ final class SerialStatement {
         }
         isPlain = plain;
         hasChangeFeed = hasFeed;
-        level = plain ? transaction.serialConsistency() : transactionalLevel();
+        level = paxosLevel();
         writeLevel =
                 transaction.isReadOnly() || !plain && !isMixed
                         ? null
@@ -103,17 +103,17 @@ final class SerialStatement {
         runsAlone = transaction.groupEpoch() < 0 || transaction.token() != null;
     }
 
-    /// Until its activation has repaired a table, what was decided at `LOCAL_SERIAL` may be in only one data centre.
-    private ConsistencyLevel transactionalLevel() {
-        if (transaction.serialConsistency().isLocal() && participants.size() == 1) {
-            ReplicatedTable table = tables.values().iterator().next();
-            if (!table.acceptsTransactions()
-                    && table.replicas().spansDatacenters()
-                    && !transaction.isBlind()) {
-                return ConsistencyLevel.EACH_QUORUM;
-            }
+    /// While a table's mode changes, `LOCAL_SERIAL` has to overlap with the quorums of both modes.
+    private ConsistencyLevel paxosLevel() {
+        ConsistencyLevel requested = transaction.serialConsistency();
+        if (requested.isLocal()
+                && !tables.isEmpty()
+                && tables.firstEntry().getValue().hasMixedQuorums()
+                && (transaction.isReadOnly()
+                        || participants.size() == 1 && !transaction.isBlind())) {
+            return ConsistencyLevel.EACH_QUORUM;
         }
-        return ConsistencyLevel.SERIAL;
+        return isPlain ? requested : ConsistencyLevel.SERIAL;
     }
 
     /// The partition whose history has its outcome if it is forwarded.

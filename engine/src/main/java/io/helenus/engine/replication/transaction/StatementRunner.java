@@ -12,6 +12,7 @@ import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,10 @@ final class StatementRunner {
 
     boolean isInUse(PaxosKey key) {
         return queue.isInUse(key);
+    }
+
+    boolean hasTransactionOf(UUID table) {
+        return queue.anyMatch(each -> !each.isPlain && each.tables.containsKey(table));
     }
 
     /// Blocks until a plan's only statement has an outcome on this node.

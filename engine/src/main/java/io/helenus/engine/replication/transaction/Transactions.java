@@ -20,10 +20,9 @@ import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import io.helenus.engine.storage.StorageEngine;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// Executes the transactions, LWTs and serial reads that this node coordinates. Any thread.
@@ -51,7 +50,6 @@ public final class Transactions implements AutoCloseable {
     private final StatementRunner runner;
     private final Forwarding forwarding;
     private final RecoverySweep sweep;
-    private final AtomicLong latestLocalSeconds = new AtomicLong();
 
     /// @param locks of the LWTs of a keyspace that has no other replica
     public Transactions(
@@ -121,21 +119,12 @@ public final class Transactions implements AutoCloseable {
                 || sweep.mayMissRegisters();
     }
 
-    /// The time for a serial operation on a table's only replica, which has no register to keep the expiry mark. It does not follow
-    /// the clock back, unless that was far ahead.
-    public long localSerialMicros(long wallMicros) {
-        long seconds = TimeUnit.MICROSECONDS.toSeconds(wallMicros);
-        long latest = latestLocalSeconds.get();
-        if (latest != seconds) {
-            latest =
-                    latestLocalSeconds.accumulateAndGet(
-                            seconds,
-                            (known, now) ->
-                                    known - now > PartitionRows.EXPIRY_WINDOW_SECONDS
-                                            ? now
-                                            : Math.max(known, now));
-        }
-        return Math.max(wallMicros, TimeUnit.SECONDS.toMicros(latest));
+    /// Whether a transaction of a table may still change its rows through this node, as its coordinator or by recovery.
+    public boolean hasUnfinished(UUID table) {
+        return sweep.mayMissRegisters()
+                || runner.hasTransactionOf(table)
+                || services.paxos().server().watchList().idle(0).stream()
+                        .anyMatch(register -> register.key().table().equals(table));
     }
 
     private boolean mayHaveRegisters() {

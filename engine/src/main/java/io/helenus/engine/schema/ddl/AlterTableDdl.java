@@ -22,6 +22,7 @@ import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.Properties;
+import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.schema.resolution.TypeNames;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
@@ -338,17 +339,32 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
         }
         DdlChecks.requireNoCounterTtl(table, options);
         ViewDdl.checkBaseOptions(keyspace, table, options);
-        if (table.options().isTransactional()
-                && !options.isTransactional()
-                && keyspace.replication().factorByDatacenter().size() > 1) {
+        TableOptions deferred =
+                options.isTransactional()
+                        ? deferTransactions(table, options)
+                        : deferLocalSerial(keyspace, table, options);
+        return new SchemaTransformation.AlterOptions(
+                table.keyspace(), table.name(), TableOptionRules.altered(table, deferred, context));
+    }
+
+    /// Transactions use a quorum of all replicas, which one data centre's quorum need not overlap.
+    private TableOptions deferLocalSerial(
+            KeyspaceSchema keyspace, TableSchema table, TableOptions options) {
+        if (table.options().transactionalMode() == TransactionalMode.OFF
+                || options.transactionalMode() != TransactionalMode.OFF
+                || keyspace.replication().factorByDatacenter().size() <= 1) {
+            return options;
+        }
+        if (context.featureLevel() < TransactionalMode.DISABLING.requiredFeatureLevel()) {
             warnings.accept(
                     "Table %s has used SERIAL so far; repair it before clients use LOCAL_SERIAL"
                             .formatted(table));
+            return options;
         }
-        return new SchemaTransformation.AlterOptions(
-                table.keyspace(),
-                table.name(),
-                TableOptionRules.altered(table, deferTransactions(table, options), context));
+        warnings.accept(
+                "LOCAL_SERIAL needs every data centre until table %s has been repaired in the background, which needs all nodes up"
+                        .formatted(table));
+        return options.withTransactionalMode(TransactionalMode.DISABLING);
     }
 
     /// An existing table accepts transactions only when [io.helenus.engine.maintenance.activation] has made its replicas agree.

@@ -125,7 +125,7 @@ record CopyTableDdl(
         TableOptions original = source.options();
         TableOptions options =
                 original.withAnnotations(copied(original.annotations(), true))
-                        .withTransactionalMode(original.transactionalMode().enabled())
+                        .withTransactionalMode(original.transactionalMode().target())
                         .with(properties, false, warnings);
         context.requireAllowed(options.compaction());
         DdlChecks.requireNoCounterTtl(source, options);

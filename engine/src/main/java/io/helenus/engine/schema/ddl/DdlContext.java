@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param allowUnsafeExpiration whether tables may have `unsafe_aggressive_sstable_expiration`
 /// @param functions compiles user-defined functions
 /// @param views binds the WHERE clauses of materialized views
+/// @param featureLevel of the cluster
 public record DdlContext(
         Map<String, Integer> nodesByDatacenter,
         int defaultReplicationFactor,
@@ -28,13 +29,34 @@ public record DdlContext(
         Supplier<UUID> tableIds,
         boolean allowUnsafeExpiration,
         FunctionSupport functions,
-        ViewSupport views) {
+        ViewSupport views,
+        int featureLevel) {
     /// The id of storage's `ArrivalMarks`, which commit log replay skips.
     private static final UUID ARRIVAL_MARKS =
             UUID.fromString("48656c65-6e75-7341-7272-6976616c7331");
 
     public DdlContext {
         nodesByDatacenter = Collections.unmodifiableMap(new TreeMap<>(nodesByDatacenter));
+    }
+
+    /// For a schema that no node of an earlier release reads.
+    public DdlContext(
+            Map<String, Integer> nodesByDatacenter,
+            int defaultReplicationFactor,
+            WallClock wallMicros,
+            Supplier<UUID> tableIds,
+            boolean allowUnsafeExpiration,
+            FunctionSupport functions,
+            ViewSupport views) {
+        this(
+                nodesByDatacenter,
+                defaultReplicationFactor,
+                wallMicros,
+                tableIds,
+                allowUnsafeExpiration,
+                functions,
+                views,
+                Integer.MAX_VALUE);
     }
 
     /// Without user-defined functions and materialized views.

@@ -14,13 +14,17 @@ public enum TransactionalMode {
     ENABLING_MIXED_READS,
 
     /// Writes and serial reads are transactions. Other reads use their consistency level, and writes also meet theirs.
-    MIXED_READS;
+    MIXED_READS,
+
+    /// Between `ALTER TABLE` and [#OFF], while a data centre may lack what transactions have written.
+    DISABLING;
 
     private static final int MIXED_READS_FEATURE_LEVEL = 6;
+    private static final int DISABLING_FEATURE_LEVEL = 7;
 
     public static final String OPTION = "transactional_mode";
 
-    /// Parses a statement's value, which cannot be [#ENABLING].
+    /// Parses a statement's value, which cannot be one that [#isChanging].
     public static TransactionalMode of(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "off" -> OFF;
@@ -35,7 +39,12 @@ public enum TransactionalMode {
 
     /// The value of the statement that leads to this mode.
     public String text() {
-        return this == OFF ? "off" : hasMixedReads() ? "mixed_reads" : "full";
+        return !isTransactional() ? "off" : hasMixedReads() ? "mixed_reads" : "full";
+    }
+
+    /// Whether writes and reads by partition key are transactions.
+    public boolean isTransactional() {
+        return this != OFF && this != DISABLING;
     }
 
     public boolean hasMixedReads() {
@@ -44,11 +53,15 @@ public enum TransactionalMode {
 
     /// Beyond that of the option itself.
     public int requiredFeatureLevel() {
+        if (this == DISABLING) {
+            return DISABLING_FEATURE_LEVEL;
+        }
         return hasMixedReads() ? MIXED_READS_FEATURE_LEVEL : 1;
     }
 
-    public boolean isEnabling() {
-        return this == ENABLING || this == ENABLING_MIXED_READS;
+    /// Whether it lasts only until the table has been repaired.
+    public boolean isChanging() {
+        return this == ENABLING || this == ENABLING_MIXED_READS || this == DISABLING;
     }
 
     public boolean acceptsTransactions() {
@@ -61,7 +74,7 @@ public enum TransactionalMode {
     }
 
     /// The mode that this one leads to.
-    public TransactionalMode enabled() {
+    public TransactionalMode target() {
         return of(text());
     }
 }

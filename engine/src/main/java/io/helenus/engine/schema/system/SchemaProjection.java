@@ -190,6 +190,9 @@ final class SchemaProjection {
             extensions.put(
                     TransactionalMode.OPTION,
                     options.transactionalMode().name().toLowerCase(Locale.ROOT));
+        } else if (options.transactionalMode().isChanging()) {
+            // Clients take a table with the option's own key for transactional.
+            extensions.put(TransactionalMode.OPTION + ".disabling", "true");
         }
         if (options.conflictResolution() != ConflictResolution.TIMESTAMP) {
             extensions.put(ConflictResolution.OPTION, options.conflictResolution().text());

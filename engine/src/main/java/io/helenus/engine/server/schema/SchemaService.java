@@ -303,7 +303,8 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
                             ids,
                             allowUnsafeExpiration,
                             functions,
-                            views);
+                            views,
+                            state.featureLevel());
             Schema schema = state.schema();
             author.authorization().accept(schema);
             DdlPlan made = planner.apply(schema, context);

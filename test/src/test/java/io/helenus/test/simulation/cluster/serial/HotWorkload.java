@@ -272,7 +272,22 @@ public final class HotWorkload extends ListWorkload {
     }
 
     private Response send(Call call, SimulatedNode node, Chance chance) {
-        return isAlways(false) ? runLwt(call, node, chance) : run(call, node, chance);
+        return isAlways(false) || changesModeAcrossDatacenters()
+                ? runLwt(call, node, chance)
+                : run(call, node, chance);
+    }
+
+    private boolean changesModeAcrossDatacenters() {
+        return scenario.plan.has(MODE_CHANGE)
+                && scenario.cluster.replications.getFirst().size() > 1;
+    }
+
+    /// While the mode changes, `LOCAL_SERIAL` needs nearly all replicas.
+    @Override
+    ConsistencyLevel neededByPaxos(Call call) {
+        return call.serialLevel.isLocal() && changesModeAcrossDatacenters()
+                ? ConsistencyLevel.ALL
+                : call.serialLevel;
     }
 
     @Override

@@ -196,8 +196,12 @@ abstract class ListWorkload extends Workload {
         return failure.writeType().equals("SIMPLE") ? outcomeOfFailedCommit() : Outcome.ABORTED;
     }
 
+    ConsistencyLevel neededByPaxos(Call call) {
+        return call.serialLevel;
+    }
+
     private void checkAvailability(Call call, Access attempt, Response response) {
-        Access paxos = Access.during(attempt.begin(), attempt.end(), call.serialLevel, "Paxos");
+        Access paxos = Access.during(attempt.begin(), attempt.end(), neededByPaxos(call), "Paxos");
         paxos.coordinators.addAll(attempt.coordinators);
         if (scenario.health.promises(this, paxos, false)
                 && scenario.health.promises(this, attempt, false)

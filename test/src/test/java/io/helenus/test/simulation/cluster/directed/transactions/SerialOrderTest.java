@@ -20,7 +20,6 @@ import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -170,20 +169,42 @@ final class SerialOrderTest {
                 .isEqualTo(false);
     }
 
+    @ParameterizedTest
+    @CsvSource({"5, false", "3600, true"})
+    void aRestartKeepsCellsExpiredUnlessTheClockWasFarAhead(
+            long secondsAhead, boolean isLive, Script script) {
+        script.start(1, table("off"));
+        SimulatedNode node = script.node(0);
+        script.execute(ALL, "UPDATE x USING TTL 100 SET last = 7 WHERE p = 0 AND c = 0");
+        node.host.setClockError((100 + secondsAhead) * SECOND);
+        assertThat(script.execute(SERIAL, "SELECT last FROM x WHERE p = 0")).isEmpty();
+        script.sleep(2 * SECOND);
+        node.kill();
+        node.host.setClockError(0);
+        script.startAll();
+        assertThat(script.value(node, ALL, append("x", 0, 8) + " IF last = 7")).isEqualTo(isLive);
+    }
+
+    /// The third replica gets the withdrawal of a ballot, but not the commit before it.
     @Test
-    void localSerialOperationsSeeTheirDataCentreWhileTransactionsAreBeingEnabled(Script script) {
+    void aWithdrawalDoesNotHideTheWriteBeforeIt(Script script) {
         script.disableHints();
-        script.start(Map.of("dc1", 1, "dc2", 1, "dc3", 1), table("off"));
-        script.writeOnlyTo(script.node(2), append("x", 0, 7));
-        script.define("ALTER TABLE x" + FULL);
-        for (SimulatedNode node : script.nodes()) {
-            assertThat(
-                            script.execute(
-                                    node,
-                                    ConsistencyLevel.LOCAL_SERIAL,
-                                    "SELECT last FROM x WHERE p = 0"))
-                    .containsExactly(List.of(7));
+        script.start(3, table("full"));
+        SimulatedNode behind = script.node(2);
+        try (var _ =
+                script.faults.fail(frame ->
+                        frame.to().equals(behind.host)
+                                && frame.isRequest(Verb.WRITE, Verb.EARLY_COMMIT, Verb.PAXOS))) {
+            script.execute(script.node(0), QUORUM, append("x", 0, 1));
+            script.execute(script.node(0), QUORUM, append("x", 0, 2));
         }
+        script.sleep(7 * SECOND);
+        String withdrawn = "SELECT proposal_version FROM system.paxos";
+        assertThat(script.execute(script.node(1), ConsistencyLevel.ONE, withdrawn))
+                .contains(List.of(0));
+        assertThat(script.execute(behind, ConsistencyLevel.ONE, withdrawn))
+                .doesNotContain(List.of(0));
+        assertThat(script.value(behind, SERIAL, "SELECT last FROM x WHERE p = 0")).isEqualTo(2);
     }
 
     @Test
