@@ -2,6 +2,7 @@ package io.helenus.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.testing.Reserved;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,13 +30,28 @@ class NodeProcessTest {
         data = directory.resolve("data").toString();
     }
 
+    /// Uses no default port, on which another node of this machine may listen.
+    private Program start(String command, String dataDirectory, String nativePort)
+            throws Exception {
+        return Program.start(
+                directory,
+                command,
+                "--data",
+                dataDirectory,
+                "--native-port",
+                nativePort,
+                "--set",
+                "admin_port=0",
+                "--set",
+                "storage_port=" + Reserved.port());
+    }
+
     private Program server() throws Exception {
-        return Program.start(directory, "server", "--data", data, "--native-port", "0");
+        return start("server", data, "0");
     }
 
     private Program quickstart(String statements) throws Exception {
-        Program program =
-                Program.start(directory, "quickstart", "--data", data, "--native-port", "0");
+        Program program = start("quickstart", data, "0");
         program.input(statements);
         return program;
     }
@@ -99,13 +115,7 @@ class NodeProcessTest {
         try (Program first = server()) {
             String port = port(first);
             try (Program second =
-                    Program.start(
-                            directory,
-                            "quickstart",
-                            "--data",
-                            directory.resolve("other").toString(),
-                            "--native-port",
-                            port)) {
+                    start("quickstart", directory.resolve("other").toString(), port)) {
                 Program.Ended ended = second.end();
 
                 assertThat(ended.exitCode()).isEqualTo(1);
