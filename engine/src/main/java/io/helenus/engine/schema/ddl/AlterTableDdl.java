@@ -350,9 +350,13 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
     /// Transactions use a quorum of all replicas, which one data centre's quorum need not overlap.
     private TableOptions deferLocalSerial(
             KeyspaceSchema keyspace, TableSchema table, TableOptions options) {
+        int datacenters =
+                Math.max(
+                        keyspace.replication().factorByDatacenter().size(),
+                        context.readBy().apply(keyspace).factorByDatacenter().size());
         if (table.options().transactionalMode() == TransactionalMode.OFF
                 || options.transactionalMode() != TransactionalMode.OFF
-                || keyspace.replication().factorByDatacenter().size() <= 1) {
+                || datacenters <= 1) {
             return options;
         }
         if (context.featureLevel() < TransactionalMode.DISABLING.requiredFeatureLevel()) {

@@ -1,6 +1,8 @@
 package io.helenus.engine.schema.ddl;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.CompactionParams;
@@ -9,6 +11,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param functions compiles user-defined functions
 /// @param views binds the WHERE clauses of materialized views
 /// @param featureLevel of the cluster
+/// @param readBy the replication that a keyspace's reads use, which is the previous one until a change has streamed the data
 public record DdlContext(
         Map<String, Integer> nodesByDatacenter,
         int defaultReplicationFactor,
@@ -30,7 +34,8 @@ public record DdlContext(
         boolean allowUnsafeExpiration,
         FunctionSupport functions,
         ViewSupport views,
-        int featureLevel) {
+        int featureLevel,
+        Function<KeyspaceSchema, ReplicationParams> readBy) {
     /// The id of storage's `ArrivalMarks`, which commit log replay skips.
     private static final UUID ARRIVAL_MARKS =
             UUID.fromString("48656c65-6e75-7341-7272-6976616c7331");
@@ -56,7 +61,8 @@ public record DdlContext(
                 allowUnsafeExpiration,
                 functions,
                 views,
-                Integer.MAX_VALUE);
+                Integer.MAX_VALUE,
+                KeyspaceSchema::replication);
     }
 
     /// Without user-defined functions and materialized views.

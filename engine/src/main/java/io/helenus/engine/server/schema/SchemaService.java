@@ -304,7 +304,8 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
                             allowUnsafeExpiration,
                             functions,
                             views,
-                            state.featureLevel());
+                            state.featureLevel(),
+                            state::readBy);
             Schema schema = state.schema();
             author.authorization().accept(schema);
             DdlPlan made = planner.apply(schema, context);

@@ -163,12 +163,28 @@ final class ModeChangeTest {
         }
     }
 
+    @Test
+    void aVersionHasOneWinnerWhileTheOtherDataCentresAreBeingRetired(Script script) {
+        SimulatedNode behind = missTransaction(script);
+        script.stop(script.node(1));
+        script.define(
+                "ALTER KEYSPACE ks WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 0, 'dc2': 0, 'dc3': 1}",
+                "ALTER TABLE x" + OFF);
+        assertThat(script.failure(behind, LOCAL_SERIAL, ONE_PARTITION).code())
+                .isEqualTo(ErrorCode.UNAVAILABLE);
+
+        script.startAll();
+        assertThat(applies(script, behind, 1, 3)).isFalse();
+        awaitOff(script);
+        assertThat(applies(script, behind, 2, 3)).isTrue();
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
             textBlock =
                     """
-                    schema/ddl/AlterTableDdl; .size() <= 1; .size() <= 9; a second winner; aVersionHasOneWinnerAcrossTheChange
+                    schema/ddl/AlterTableDdl; datacenters <= 1; datacenters <= 9; a second winner; aVersionHasOneWinnerAcrossTheChange
                     maintenance/activation/WriteDrain; && transactions.hasUnfinished(table.id()); && false; while recovery is held up; theRepairWaitsForTheTransactionOfADeadCoordinator
                     """)
     void injectedBugsAreFound(String file, String right, String wrong, String symptom, String test)
