@@ -50,6 +50,7 @@ public final class ActivationService {
                         hints,
                         coordinator.transactions(),
                         timer,
+                        workers,
                         coordinator.environment().messenger());
         BackgroundTasks tasks = coordinator.environment().tasks();
         task =

@@ -11,21 +11,26 @@ import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.replication.batchlog.Batchlog;
 import io.helenus.engine.replication.hints.Hints;
+import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.transaction.Transactions;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.TableTrait;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Waits until a node has applied an epoch, finished the transactions of the tables that no longer have any, and replayed the writes
-/// that it stores for other nodes. Any thread; nothing blocks.
+/// that it stores for other nodes. Any thread; only its workers wait for the disk.
 final class WriteDrain {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -37,6 +42,7 @@ final class WriteDrain {
     private final Hints hints;
     private final Transactions transactions;
     private final Timer timer;
+    private final Executor workers;
     private final Messenger messenger;
 
     WriteDrain(
@@ -45,12 +51,14 @@ final class WriteDrain {
             Hints hints,
             Transactions transactions,
             Timer timer,
+            Executor workers,
             Messenger messenger) {
         this.cluster = cluster;
         this.batchlog = batchlog;
         this.hints = hints;
         this.transactions = transactions;
         this.timer = timer;
+        this.workers = workers;
         this.messenger = messenger;
         messenger.register(
                 Verb.DRAIN_WRITES,
@@ -93,13 +101,30 @@ final class WriteDrain {
         /// Logged batches keep arriving, so only the entries of the first look are waited for.
         private @Nullable Set<UUID> batches;
 
+        /// By table. Serial reads keep locking partitions, so each register has to be seen free only once.
+        private final Map<UUID, Set<PaxosKey>> registers = new HashMap<>();
+
         Wait(long epoch, Consumer<String> end) {
             this.epoch = epoch;
             this.end = end;
         }
 
         void poll() {
-            String obstacle = obstacle();
+            try {
+                workers.execute(this::check);
+            } catch (RejectedExecutionException _) {
+                end.accept("is shutting down");
+            }
+        }
+
+        private void check() {
+            String obstacle;
+            try {
+                obstacle = obstacle();
+            } catch (RuntimeException e) {
+                end.accept("cannot check its pending writes: " + e.getMessage());
+                return;
+            }
             if (obstacle.isEmpty() || ++polls == POLLS_MAX) {
                 end.accept(obstacle);
             } else {
@@ -114,7 +139,7 @@ final class WriteDrain {
             }
             for (TableSchema table :
                     cluster.state().schema().tablesWith(TableTrait.CHANGING_TRANSACTIONAL_MODE)) {
-                if (!table.options().isTransactional() && transactions.hasUnfinished(table.id())) {
+                if (!table.options().isTransactional() && !areTransactionsFinished(table.id())) {
                     return "has unfinished transactions of table " + table;
                 }
             }
@@ -127,6 +152,16 @@ final class WriteDrain {
                         : "has hints to replay";
             }
             return "";
+        }
+
+        private boolean areTransactionsFinished(UUID table) {
+            Set<PaxosKey> unsettled = transactions.unsettledRegisters(table);
+            if (unsettled == null) {
+                return false;
+            }
+            Set<PaxosKey> left = registers.computeIfAbsent(table, _ -> unsettled);
+            left.retainAll(unsettled);
+            return left.isEmpty();
         }
 
         private boolean areBatchesReplayed() {

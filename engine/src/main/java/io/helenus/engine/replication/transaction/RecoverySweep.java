@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -103,6 +105,28 @@ final class RecoverySweep {
     /// Whether the watch list may lack registers from before the restart.
     boolean mayMissRegisters() {
         return scannedPlacement < 0;
+    }
+
+    /// The watched registers of a table that are held, or have an unfinished proposal, at this moment. May wait for the disk.
+    Set<PaxosKey> unsettled(UUID table) {
+        Set<PaxosKey> keys = new TreeSet<>();
+        TableStore paxos = Objects.requireNonNull(services.storage().table(PaxosStateRow.table()));
+        try (LocalRegisters registers = open(paxos)) {
+            for (Idle register : watchList.idle(0)) {
+                if (register.key().table().equals(table) && !isSettled(registers, register.key())) {
+                    keys.add(register.key());
+                }
+            }
+        }
+        return keys;
+    }
+
+    private static boolean isSettled(LocalRegisters registers, PaxosKey key) {
+        try {
+            return registers.read(key).isSettled();
+        } catch (ReplicaFormatException | CorruptSSTableException | UncheckedIOException _) {
+            return false; // the sweep reports it
+        }
     }
 
     void start() {

@@ -20,6 +20,7 @@ import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import io.helenus.engine.storage.StorageEngine;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -119,12 +120,13 @@ public final class Transactions implements AutoCloseable {
                 || sweep.mayMissRegisters();
     }
 
-    /// Whether a transaction of a table may still change its rows through this node, as its coordinator or by recovery.
-    public boolean hasUnfinished(UUID table) {
-        return sweep.mayMissRegisters()
-                || runner.hasTransactionOf(table)
-                || services.paxos().server().watchList().idle(0).stream()
-                        .anyMatch(register -> register.key().table().equals(table));
+    /// The registers of a table that this replica has not seen free. May wait for the disk.
+    ///
+    /// @return null while this node coordinates a transaction of the table, or may not know all its registers
+    public @Nullable Set<PaxosKey> unsettledRegisters(UUID table) {
+        return sweep.mayMissRegisters() || runner.hasTransactionOf(table)
+                ? null
+                : sweep.unsettled(table);
     }
 
     private boolean mayHaveRegisters() {

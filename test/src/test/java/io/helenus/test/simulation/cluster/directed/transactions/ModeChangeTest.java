@@ -8,10 +8,12 @@ import static io.helenus.test.simulation.cluster.directed.transactions.ListTable
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.OFF;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.append;
 import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.createTable;
+import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import io.helenus.test.simulation.cluster.SimulatedNode;
@@ -22,6 +24,8 @@ import io.helenus.test.simulation.cluster.directed.Script;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,13 +183,51 @@ final class ModeChangeTest {
         assertThat(applies(script, behind, 2, 3)).isTrue();
     }
 
+    /// A read of several partitions locks them if it meets a writer.
+    @Test
+    void theChangeEndsWhileSerialReadsKeepLockingPartitions(Script script) {
+        start(script, FULL);
+        script.stop(script.node(1));
+        script.define("ALTER TABLE x" + OFF);
+        AtomicBoolean isOver = new AtomicBoolean();
+        String lwt = "UPDATE x SET last = 1 WHERE p = %d AND c = 0 IF last != 5";
+        List<CompletableFuture<Boolean>> clients =
+                List.of(
+                        repeat(script, LOCAL_QUORUM, lwt.formatted(0), 10 * MILLI, isOver),
+                        repeat(script, LOCAL_QUORUM, lwt.formatted(1), 10 * MILLI, isOver),
+                        repeat(script, LOCAL_SERIAL, TWO_PARTITIONS, 200 * MILLI, isOver));
+        script.startAll();
+        script.await("the mode is off", 40, () -> !isDisabling(script, script.node(0)));
+        isOver.set(true);
+        clients.forEach(CompletableFuture::join);
+    }
+
+    private static CompletableFuture<Boolean> repeat(
+            Script script,
+            ConsistencyLevel level,
+            String text,
+            long pauseNanos,
+            AtomicBoolean isOver) {
+        return script.fork(() -> {
+            while (!isOver.get()) {
+                var _ =
+                        script.attempt(
+                                new Query(level, text)
+                                        .serialLevel(LOCAL_SERIAL)
+                                        .via(script.node(0)));
+                script.sleep(pauseNanos);
+            }
+            return true;
+        });
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
             textBlock =
                     """
                     schema/ddl/AlterTableDdl; datacenters <= 1; datacenters <= 9; a second winner; aVersionHasOneWinnerAcrossTheChange
-                    maintenance/activation/WriteDrain; && transactions.hasUnfinished(table.id()); && false; while recovery is held up; theRepairWaitsForTheTransactionOfADeadCoordinator
+                    maintenance/activation/WriteDrain; && !areTransactionsFinished(table.id()); && false; while recovery is held up; theRepairWaitsForTheTransactionOfADeadCoordinator
                     """)
     void injectedBugsAreFound(String file, String right, String wrong, String symptom, String test)
             throws IOException {
