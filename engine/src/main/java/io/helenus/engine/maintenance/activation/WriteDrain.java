@@ -155,7 +155,7 @@ final class WriteDrain {
         }
 
         private boolean areTransactionsFinished(UUID table) {
-            Set<PaxosKey> unsettled = transactions.unsettledRegisters(table);
+            Set<PaxosKey> unsettled = transactions.unsettledRegisters(table, epoch);
             if (unsettled == null) {
                 return false;
             }

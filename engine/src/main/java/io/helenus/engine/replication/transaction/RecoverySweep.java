@@ -34,6 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,6 +66,7 @@ final class RecoverySweep {
     private final Set<PaxosKey> inProgress = ConcurrentHashMap.newKeySet(); // never iterated
     private final Set<PaxosKey> reported = ConcurrentHashMap.newKeySet(); // never iterated
     private final AtomicInteger workers = new AtomicInteger();
+    private final AtomicLong epochToScan = new AtomicLong(-1);
 
     /// At the start. The node may have crashed before it noted their use, and the mode may have been switched off since.
     private final boolean hadTransactionalTable;
@@ -72,6 +74,7 @@ final class RecoverySweep {
     private volatile long scannedPlacement = -1;
     private volatile long placementToScan;
     private volatile long scannedNanos;
+    private volatile long scannedEpoch = -1;
     private volatile boolean isUseNoted;
     private volatile long loggedNanos;
 
@@ -107,6 +110,14 @@ final class RecoverySweep {
         return scannedPlacement < 0;
     }
 
+    /// Has the next [#start] scan for registers, once for each epoch.
+    ///
+    /// @return whether that scan has ended
+    boolean requestScan(long epoch) {
+        epochToScan.accumulateAndGet(epoch, Math::max);
+        return scannedEpoch >= epoch;
+    }
+
     /// The watched registers of a table that are held, or have an unfinished proposal, at this moment. May wait for the disk.
     Set<PaxosKey> unsettled(UUID table) {
         Set<PaxosKey> keys = new TreeSet<>();
@@ -135,8 +146,11 @@ final class RecoverySweep {
             return;
         }
         long placement = services.environment().replicas().version();
-        if (placement != scannedPlacement || services.nanoTime() - scannedNanos > SCAN_NANOS) {
-            if (hasUsedRegisters() || hasTransactionalTable()) {
+        boolean isRequested = epochToScan.get() > scannedEpoch;
+        if (isRequested
+                || placement != scannedPlacement
+                || services.nanoTime() - scannedNanos > SCAN_NANOS) {
+            if (isRequested || hasUsedRegisters() || hasTransactionalTable()) {
                 placementToScan = placement;
                 scanning.runIfIdle();
             } else {
@@ -170,11 +184,13 @@ final class RecoverySweep {
     /// it got only the commit.
     private void scan(TableStore paxos) {
         long placement = placementToScan;
+        long epoch = epochToScan.get();
         noteUse();
         try (LocalRegisters registers = open(paxos)) {
             registers.watchUnsettled(watchList);
         }
         scanned(placement);
+        scannedEpoch = epoch;
     }
 
     private void scanned(long placement) {

@@ -122,9 +122,10 @@ public final class Transactions implements AutoCloseable {
 
     /// The registers of a table that this replica has not seen free. May wait for the disk.
     ///
+    /// @param epoch of the metadata; the first call with each has the node scan for registers
     /// @return null while this node coordinates a transaction of the table, or may not know all its registers
-    public @Nullable Set<PaxosKey> unsettledRegisters(UUID table) {
-        return sweep.mayMissRegisters() || runner.hasTransactionOf(table)
+    public @Nullable Set<PaxosKey> unsettledRegisters(UUID table, long epoch) {
+        return runner.hasTransactionOf(table) || !sweep.requestScan(epoch)
                 ? null
                 : sweep.unsettled(table);
     }

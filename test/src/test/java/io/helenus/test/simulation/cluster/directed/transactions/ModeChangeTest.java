@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -219,6 +220,31 @@ final class ModeChangeTest {
             }
             return true;
         });
+    }
+
+    @Test
+    void aDataCentreThatHasMissedTheReleaseOfALockIsEnoughAfterTheRepair(Script script) {
+        start(script, FULL);
+        SimulatedNode behind = script.node(2);
+        script.sleep(3 * SECOND);
+        AtomicInteger commits = new AtomicInteger();
+        try (var _ =
+                script.faults.fail(frame ->
+                        frame.to().equals(behind.host)
+                                && (frame.isRequest(Verb.PAXOS)
+                                        || frame.isRequest(Verb.WRITE)
+                                                && commits.incrementAndGet() > 1))) {
+            String appends = ListTables.appends(2, 2, "x");
+            script.execute(
+                    script.node(0), QUORUM, "BEGIN TRANSACTION " + appends + "COMMIT TRANSACTION");
+            script.sleep(5 * SECOND);
+        }
+        script.define("ALTER TABLE x" + OFF);
+        awaitOff(script);
+        try (var _ = script.faults.isolate(behind)) {
+            assertThat(script.execute(behind, LOCAL_SERIAL, TWO_PARTITIONS))
+                    .containsExactly(List.of(2), List.of(2));
+        }
     }
 
     @ParameterizedTest
