@@ -2,6 +2,7 @@ package io.helenus.engine.replication;
 
 import io.helenus.commitlog.CommitLogException;
 import io.helenus.engine.cluster.clock.ClockGuard;
+import io.helenus.engine.cluster.clock.WriteClock;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
@@ -120,6 +121,10 @@ public final class Coordinator {
     /// The wall clock, which also decides whether this node may coordinate requests.
     public ClockGuard clock() {
         return environment.clock();
+    }
+
+    public WriteClock writeClock() {
+        return parts.writeClock;
     }
 
     public ChangeReader changeReader() {

@@ -1,6 +1,7 @@
 package io.helenus.engine.replication;
 
 import io.helenus.engine.cluster.clock.ClockProbe;
+import io.helenus.engine.cluster.clock.WriteClock;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.replication.batchlog.BatchIds;
@@ -47,6 +48,7 @@ import java.util.random.RandomGenerator;
 final class CoordinatorComponents {
     final ClientErrors failures;
     final PartitionLocks queues;
+    final WriteClock writeClock;
     final CounterClock counterClock;
     final RecoveryGate recoveryGate;
     final DurabilityBarrier barrier;
@@ -90,6 +92,8 @@ final class CoordinatorComponents {
         counterClock =
                 new CounterClock(environment.hostId(), environment.counterShards(), wallMicros);
         environment.clock().track(counterClock);
+        writeClock = new WriteClock(wallMicros);
+        environment.clock().track(writeClock);
         barrier = new DurabilityBarrier(storage, environment);
         counters = newCounterLeader(coordinator);
         rateLimiter =
@@ -135,7 +139,7 @@ final class CoordinatorComponents {
         PaxosAcceptor acceptor = newAcceptor();
         paxos = newPaxos(acceptor);
 
-        transactions = new Transactions(storage, environment, paxos, queues);
+        transactions = new Transactions(storage, environment, paxos, queues, writeClock);
         changeReader =
                 new ChangeReader(storage, calls, changeOrder, environment.readers(), recoveryGate);
 

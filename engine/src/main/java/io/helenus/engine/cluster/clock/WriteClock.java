@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Generates timestamps for writes that have no client timestamp: microseconds since 1970, strictly increasing. Also
-/// gives the time for serial operations without a register. Any thread.
+/// gives the time for serial operations on a single node. Any thread.
 public final class WriteClock implements IssuedTimes {
     /// A clock that was further ahead was wrong, and must not stop time for that long.
     private static final long STEP_SECONDS_MAX = 600;
@@ -41,7 +41,7 @@ public final class WriteClock implements IssuedTimes {
         }
     }
 
-    /// The time for a serial operation on a table's only replica, which has no register to keep an expiry mark. It does not follow
+    /// The time for a serial operation on a table's only replica, where most have no register to keep an expiry mark. It does not follow
     /// the clock back, so a cell that one such operation has found expired stays expired.
     public long serialMicros(long nowMicros) {
         long seconds = TimeUnit.MICROSECONDS.toSeconds(nowMicros);

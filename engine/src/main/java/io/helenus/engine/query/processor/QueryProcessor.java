@@ -89,8 +89,7 @@ public final class QueryProcessor implements RequestHandler {
         schemas = preparation.schemas;
         tables = preparation.tables;
         WallClock wallMicros = coordinator.environment().wallMicros();
-        clock = new WriteClock(wallMicros);
-        coordinator.clock().track(clock);
+        clock = coordinator.writeClock();
         coordinator.clock().track(timeUuids);
         Authorizer authorizer = roles.authorizer();
         admission = new RequestAdmission(authorizer, coordinator, guardrails);

@@ -162,6 +162,14 @@ final class TransactionPlan {
         return Objects.requireNonNull(members.lastEntry()).getValue();
     }
 
+    /// The time that decides expiry, unless a register has a later mark. The only replica of a table also runs serial operations
+    /// without the register, so both kinds take it from one clock.
+    long serialMicros(long nowMicros) {
+        return !members.isEmpty() && home().table.replicas().areHereOnly()
+                ? services.writeClock().serialMicros(nowMicros)
+                : nowMicros;
+    }
+
     /// See [PartitionHistory#scope].
     int scope() {
         ReplicaSet replicas =

@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.transaction;
 
 import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.clock.WriteClock;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
@@ -36,7 +37,8 @@ record TransactionServices(
         long run,
         HotPartitions hot,
         StandingPromises standing,
-        PartitionLocks locks) {
+        PartitionLocks locks,
+        WriteClock writeClock) {
     /// A transaction makes three Paxos decisions in a row before it responds.
     private static final int LWT_TIMEOUTS = 3;
 

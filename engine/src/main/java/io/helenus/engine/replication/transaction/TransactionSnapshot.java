@@ -37,7 +37,7 @@ final class TransactionSnapshot implements Snapshot {
         this.rows = rows;
         this.histories = histories;
         floor = Math.max(nowMicros, earlier);
-        long seconds = TimeUnit.MICROSECONDS.toSeconds(nowMicros);
+        long seconds = TimeUnit.MICROSECONDS.toSeconds(plan.serialMicros(nowMicros));
         for (PaxosKey key : statement.participants.keySet()) {
             seconds = Math.max(seconds, history(key).expiredSeconds());
         }

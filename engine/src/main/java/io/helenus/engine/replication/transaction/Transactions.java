@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.transaction;
 
 import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.clock.WriteClock;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
@@ -57,7 +58,8 @@ public final class Transactions implements AutoCloseable {
             StorageEngine storage,
             CoordinatorEnvironment environment,
             PaxosRequests paxos,
-            PartitionLocks locks) {
+            PartitionLocks locks,
+            WriteClock clock) {
         long run = paxos.ballots().run();
         services =
                 new TransactionServices(
@@ -71,7 +73,8 @@ public final class Transactions implements AutoCloseable {
                         run,
                         new HotPartitions(environment.timing(), run),
                         paxos.server().standing(),
-                        locks);
+                        locks,
+                        clock);
         sweep = new RecoverySweep(services);
         runner = new StatementRunner(services);
         forwarding = new Forwarding(services, runner);

@@ -185,6 +185,35 @@ final class SerialOrderTest {
         assertThat(script.value(node, ALL, append("x", 0, 8) + " IF last = 7")).isEqualTo(isLive);
     }
 
+    @ParameterizedTest
+    @CsvSource({"off, full, SERIAL", "full, off, ONE"})
+    void aCellStaysExpiredWhenASingleNodeChangesTheMode(
+            String from, String to, ConsistencyLevel level, Script script) {
+        script.start(1, table(from));
+        script.execute(ALL, "UPDATE x USING TTL 100 SET last = 7 WHERE p = 0 AND c = 0");
+        script.node(0).host.setClockError(105 * SECOND);
+        assertThat(script.execute(level, "SELECT last FROM x WHERE p = 0")).isEmpty();
+        script.node(0).host.setClockError(0);
+        script.define("ALTER TABLE x WITH transactional_mode = '%s'".formatted(to));
+        assertThat(script.execute(SERIAL, "SELECT last FROM x WHERE p = 0")).isEmpty();
+    }
+
+    /// Until the node has scanned for the other table's transactions, every LWT uses its register.
+    @Test
+    void aCellStaysExpiredForTheFirstLwtAfterARestart(Script script) {
+        script.start(1, table("off"), createTable("y") + FULL);
+        SimulatedNode node = script.node(0);
+        script.execute(ALL, "UPDATE x USING TTL 100 SET last = 7 WHERE p = 0 AND c = 0");
+        node.host.setClockError(105 * SECOND);
+        assertThat(script.execute(SERIAL, "SELECT last FROM x WHERE p = 0")).isEmpty();
+        script.sleep(2 * SECOND);
+        node.kill();
+        node.host.setClockError(0);
+        node.start();
+        script.awaitMoment("the node serves", node::isServing);
+        assertThat(script.value(node, ALL, append("x", 0, 8) + " IF last = 7")).isEqualTo(false);
+    }
+
     /// The third replica gets the withdrawal of a ballot, but not the commit before it.
     @Test
     void aWithdrawalDoesNotHideTheWriteBeforeIt(Script script) {
