@@ -159,6 +159,20 @@ public class CqlException extends RuntimeException {
             this.failures = Map.copyOf(failures);
         }
 
+        /// The same at another consistency level, given by its protocol number.
+        public Request atConsistency(int level) {
+            return new Request(
+                    code(),
+                    level,
+                    received,
+                    required,
+                    dataPresent,
+                    writeType,
+                    failures,
+                    contentions,
+                    String.valueOf(getMessage()));
+        }
+
         /// The same of another kind of write.
         public Request ofWriteType(String type) {
             return new Request(

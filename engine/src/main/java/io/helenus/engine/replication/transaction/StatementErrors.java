@@ -45,7 +45,7 @@ final class StatementErrors {
     static RuntimeException forClient(
             TransactionServices services, TransactionPlan plan, RuntimeException cause) {
         if (!(cause instanceof CqlException.Request error)) {
-            return cause;
+            return atClientLevel(plan.first(), cause);
         }
         CqlException worded = worded(services.calls().failures(), plan, error);
         if (!plan.isPlain() && worded.code() == ErrorCode.CAS_WRITE_UNKNOWN) {
@@ -55,7 +55,30 @@ final class StatementErrors {
                         || worded.code() == ErrorCode.READ_TIMEOUT)) {
             services.statistics().add(Event.TIMED_OUT);
         }
-        return worded;
+        return atClientLevel(plan.first(), worded);
+    }
+
+    /// Reports `LOCAL_SERIAL` where Paxos has used `EACH_QUORUM` for it. A driver's downgrading retry policy keeps a serial
+    /// level, but repeats a read that has failed at `EACH_QUORUM` at a weaker one.
+    static RuntimeException atClientLevel(SerialStatement statement, RuntimeException cause) {
+        if (statement.level.isSerial()) {
+            return cause;
+        }
+        ConsistencyLevel requested = statement.transaction.serialConsistency();
+        return switch (cause) {
+            case CqlException.Unavailable e when e.consistency() == statement.level.code() ->
+                    new CqlException.Unavailable(
+                            requested.code(),
+                            e.required(),
+                            e.alive(),
+                            "Cannot achieve consistency level %s: it needs every data centre while the table's transactional_mode is changing"
+                                    .formatted(requested));
+            case CqlException.Request e
+                    when e.consistency() == statement.level.code()
+                            && !WriteType.SIMPLE.name().equals(e.writeType()) ->
+                    e.atConsistency(requested.code());
+            default -> cause;
+        };
     }
 
     private static CqlException worded(

@@ -72,7 +72,11 @@ final class TransactionPlan {
             token.participants().forEach(participant -> add(List.of(participant)));
         }
         for (Member member : members.values()) {
-            int _ = member.request.requireQuorum();
+            try {
+                int _ = member.request.requireQuorum();
+            } catch (CqlException.Unavailable e) {
+                throw StatementErrors.atClientLevel(first(), e);
+            }
             member.request.limitResponses(
                     Math.max(
                             RESPONSE_BYTES_MIN,

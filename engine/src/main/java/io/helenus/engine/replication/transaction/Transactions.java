@@ -155,7 +155,7 @@ public final class Transactions implements AutoCloseable {
                 services.statistics().add(Event.READ_WITHOUT_LOCKS);
             }
             return new TransactionResult(result, false);
-        } catch (CqlException.Request e) {
+        } catch (CqlException.Request | CqlException.Unavailable e) {
             throw StatementErrors.forClient(services, plan, e);
         }
     }

@@ -248,6 +248,22 @@ final class ModeChangeTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"off, full", "full, off"})
+    void errorsNameTheLevelOfTheClient(String from, String to, Script script) {
+        start(script, " WITH transactional_mode = '%s'".formatted(from));
+        script.stop(script.node(1));
+        script.define("ALTER TABLE x WITH transactional_mode = '%s'".formatted(to));
+        Query lwt = new Query(LOCAL_QUORUM, append("x", 0, 2) + " IF last = 1");
+        for (Query query : List.of(new Query(LOCAL_SERIAL, ONE_PARTITION), lwt)) {
+            assertThat(
+                            script.attempt(query.serialLevel(LOCAL_SERIAL).via(script.node(0)))
+                                    .failure()
+                                    .message())
+                    .startsWith("Cannot achieve consistency level LOCAL_SERIAL");
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = ';',
             textBlock =
