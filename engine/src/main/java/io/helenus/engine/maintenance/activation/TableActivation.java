@@ -64,14 +64,15 @@ record TableActivation(
         }
     }
 
-    /// An LWT is decided before it is written, and an update of a list by index or value is read first.
+    /// An LWT is decided before it is written, which takes twice its timeout if it is in doubt, and an update of a list by index or value is read first.
     private Duration longestWrite() {
         RequestTimeouts timeouts = coordinator.environment().timeouts();
         boolean hasLists =
                 table.columns().stream()
                         .anyMatch(each -> each.isMultiCell() && each.type() instanceof ListType);
-        boolean isReadLonger = hasLists && timeouts.read().compareTo(timeouts.conditional()) > 0;
-        return timeouts.write().plus(isReadLonger ? timeouts.read() : timeouts.conditional());
+        Duration decision = timeouts.conditional().multipliedBy(2);
+        boolean isReadLonger = hasLists && timeouts.read().compareTo(decision) > 0;
+        return timeouts.write().plus(isReadLonger ? timeouts.read() : decision);
     }
 
     private void repair() throws ReplicaSyncException {

@@ -21,6 +21,7 @@ import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.transaction.PartitionRead;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.util.clock.WallClock;
@@ -29,13 +30,17 @@ import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /// Executes `SELECT` on stored tables, virtual tables and change feeds, and `EXPLAIN`. Any thread.
 public final class ReadExecution {
     /// Larger bound values hold `IN` lists that are too long for an event loop.
     private static final int LOOP_VALUE_BYTES_MAX = 4_096;
+
+    private static final long LWT_POLL_NANOS = 1_000_000;
 
     private final SchemaAuthority schemas;
     private final Authorizer authorizer;
@@ -125,8 +130,8 @@ public final class ReadExecution {
         }
         boolean isSerialOnOnlyReplica =
                 request.consistency.isSerial() && read.table().replicas().areHereOnly();
-        worker.startEvaluation(
-                request, values, isSerialOnOnlyReplica ? clock.serialMicros(begun) : begun);
+        long evaluated = isSerialOnOnlyReplica ? clock.serialMicros(begun) : begun;
+        worker.startEvaluation(request, values, evaluated);
         int start = body.length();
         int looks = worker.reads.looks();
         ReadCommand command = worker.select.begin(plan, request, read.table(), ioAllowed);
@@ -142,6 +147,15 @@ public final class ReadExecution {
             return ioAllowed
                     ? readInTransaction(worker, bound, read, request, command, body)
                     : Outcome.NEEDS_IO;
+        }
+        if (isSerialOnOnlyReplica && overtakesLwt(command, evaluated)) {
+            if (!ioAllowed) {
+                request.begunMicros = begun;
+                return Outcome.NEEDS_IO;
+            }
+            evaluated = awaitLwts(command, request);
+            worker.startEvaluation(request, values, evaluated);
+            command = worker.select.begin(plan, request, read.table(), true);
         }
         boolean isShared = SharedReads.join(read.sharingKey(), request, values, begun);
         if (isShared || !ioAllowed && !plan.mayRunOnLoop()) {
@@ -196,6 +210,39 @@ public final class ReadExecution {
         body.setLength(start);
         request.begunMicros = begun;
         return Outcome.NEEDS_IO;
+    }
+
+    /// On the only replica, whether the read could find a cell expired that an LWT has found live, without seeing that LWT's write,
+    /// which waits for its fsync.
+    private boolean overtakesLwt(ReadCommand command, long micros) {
+        long seconds = TimeUnit.MICROSECONDS.toSeconds(micros);
+        for (int i = 0; command.isByKey() && i < command.partitions(); i++) {
+            if (coordinator
+                    .queues()
+                    .isEvaluatedBefore(RowKeys.token(command.partitionOf(i), 0), seconds)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Polls, because waiters in the lock's queue need a thread of the pool that this one blocks.
+    ///
+    /// @return the time for the read
+    private long awaitLwts(ReadCommand command, Request request) {
+        CoordinatorEnvironment environment = coordinator.environment();
+        long deadlineNanos =
+                environment.nanoTime().getAsLong() + environment.timeouts().read().toNanos();
+        while (true) {
+            long micros = clock.serialMicros(wallMicros.getAsLong());
+            if (!overtakesLwt(command, micros)) {
+                return micros;
+            }
+            if (environment.nanoTime().getAsLong() - deadlineNanos >= 0) {
+                throw coordinator.replicaClient().failures().readTimeout(request.consistency, 0, 1);
+            }
+            environment.timer().sleep(LWT_POLL_NANOS);
+        }
     }
 
     private Outcome readInTransaction(

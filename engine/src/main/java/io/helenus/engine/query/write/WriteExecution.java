@@ -46,6 +46,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -466,6 +467,11 @@ public final class WriteExecution {
                 new ReplicatedLwt(runs, workers, batch.detach(), turn).begin(loop);
                 outcome = Outcome.LATER;
                 return outcome;
+            }
+            if (turn != null && batch.isConditional()) {
+                turn.evaluatesAt(
+                        TimeUnit.MICROSECONDS.toSeconds(
+                                runs.clock().serialMicros(wallMicros.getAsLong())));
             }
             BatchRun run = new BatchRun(runs, worker, batch);
             if (turn != null && batch.isConditional()) {

@@ -111,6 +111,11 @@ public final class PartitionLocks {
         advance(new Turn(all, task, null));
     }
 
+    /// Whether the holder of a partition's lock has [evaluated][Turn#evaluatesAt] its conditions at an earlier second.
+    public boolean isEvaluatedBefore(long token, long seconds) {
+        return stripes[Claim.of(token).stripe].evaluatedSeconds(token) < seconds;
+    }
+
     /// What is done in a turn, which it has to end.
     @FunctionalInterface
     public interface Task {
@@ -187,6 +192,7 @@ public final class PartitionLocks {
     /// A claim overtakes waiters for other tokens, but no exclusive one, which would starve. Guarded by its monitor.
     private static final class Stripe {
         private final long[] locked = new long[SLOTS];
+        private final long[] evaluatedSeconds = new long[SLOTS];
         private final Queue<Turn> waiting = new ArrayDeque<>(0);
         private int count;
         private boolean isExclusive;
@@ -212,8 +218,20 @@ public final class PartitionLocks {
             } else {
                 int slot = slotOf(claim.token);
                 locked[slot] = locked[--count];
+                evaluatedSeconds[slot] = evaluatedSeconds[count];
             }
             return waiting.isEmpty() ? List.of() : grant(claim.isExclusive ? SLOTS : 1);
+        }
+
+        synchronized long evaluatedSeconds(long token) {
+            int slot = slotOf(token);
+            return slot < 0 ? Long.MAX_VALUE : evaluatedSeconds[slot];
+        }
+
+        synchronized void evaluatesAt(Claim claim, long seconds) {
+            if (!claim.isExclusive) {
+                evaluatedSeconds[slotOf(claim.token)] = seconds;
+            }
         }
 
         synchronized boolean hasWaiters() {
@@ -266,6 +284,7 @@ public final class PartitionLocks {
             if (count == SLOTS || slotOf(claim.token) >= 0) {
                 return false;
             }
+            evaluatedSeconds[count] = Long.MAX_VALUE;
             locked[count++] = claim.token;
             return true;
         }
@@ -318,6 +337,13 @@ public final class PartitionLocks {
                 timeOut();
             } else if (task != null) {
                 task.run(this);
+            }
+        }
+
+        /// For the holder, before it reads the time of an LWT's conditions, which is no earlier than this.
+        public void evaluatesAt(long seconds) {
+            for (Claim claim : claims) {
+                stripes[claim.stripe].evaluatesAt(claim, seconds);
             }
         }
 

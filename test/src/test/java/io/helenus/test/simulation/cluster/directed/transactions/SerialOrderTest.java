@@ -214,6 +214,25 @@ final class SerialOrderTest {
         assertThat(script.value(node, ALL, append("x", 0, 8) + " IF last = 7")).isEqualTo(false);
     }
 
+    @Test
+    void aReadOfASingleNodeDoesNotOvertakeAnLwtAcrossAnExpiry(Script script) {
+        script.start(1, table("off"));
+        SimulatedNode node = script.node(0);
+        script.execute(ALL, "UPDATE x USING TTL 2 SET last = 7 WHERE p = 0 AND c = 0");
+        script.sleep(900 * MILLI);
+        CompletableFuture<Object> lwt;
+        CompletableFuture<List<List<Object>>> read;
+        try (var _ = script.faults.stallDisk(node)) {
+            lwt = script.fork(() -> script.value(node, ALL, append("x", 0, 8) + " IF last = 7"));
+            script.sleep(1_200 * MILLI);
+            read = script.fork(() -> script.execute(SERIAL, "SELECT last FROM x WHERE p = 0"));
+            assertThat(script.execute(SERIAL, "SELECT last FROM x WHERE p = 1")).isEmpty();
+            script.sleep(100 * MILLI);
+        }
+        assertThat(lwt.join()).isEqualTo(true);
+        assertThat(read.join()).containsExactly(List.of(8));
+    }
+
     /// The third replica gets the withdrawal of a ballot, but not the commit before it.
     @Test
     void aWithdrawalDoesNotHideTheWriteBeforeIt(Script script) {
