@@ -26,7 +26,7 @@ final class ContentionBugs {
                             "BatchPart part = batch.parts().get(i); timestamp = batch.isTransactional() ? timestamp : checked;"),
                     KnownBug.of(
                             "a transaction overlooks an LWT while the mode changes",
-                            3755,
+                            31399,
                             HOT + "mode-change",
                             "replication/transaction/Attempt.java",
                             "if (!wouldShow(state, earlier)) {",
@@ -40,7 +40,7 @@ final class ContentionBugs {
                             ""),
                     KnownBug.of(
                             "a statement that has waited sees an expired cell",
-                            11412,
+                            12360,
                             HOT + "slow-paxos !clock-skew !clock-step",
                             BATCH,
                             "next.now = next.nowSeconds(snapshot);",
@@ -54,14 +54,14 @@ final class ContentionBugs {
                             ""),
                     KnownBug.of(
                             "a serial read of several rounds is not validated",
-                            9841,
+                            11206,
                             HOT + "thread-stalls",
                             "replication/transaction/OptimisticRead.java",
                             "rows.areOfOneRound()",
                             "members.size() == 1"),
                     KnownBug.of(
                             "a proposal omits its predecessor",
-                            296793,
+                            317715,
                             HOT + "lost-commits hot-transactions no-hints !mode-change",
                             CHAIN,
                             "all.addAll(each.mutations())",
@@ -81,7 +81,7 @@ final class ContentionBugs {
                             ""),
                     KnownBug.of(
                             "a failed condition is reported before the decision",
-                            5973,
+                            10854,
                             HOT + "slow-paxos",
                             "replication/transaction/SerialStatement.java",
                             "account.run(evaluation);",

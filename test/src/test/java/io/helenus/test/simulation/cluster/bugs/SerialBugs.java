@@ -116,7 +116,7 @@ final class SerialBugs {
                             ""),
                     KnownBug.of(
                             "DROP KEYSPACE leaves a transaction partial",
-                            10360,
+                            39503,
                             "transactions drop-keyspace stop-proposer !data-centres !truncate !drop"
                                     + ALONE,
                             "replication/transaction/TransactionPlan.java",
