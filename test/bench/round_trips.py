@@ -97,7 +97,7 @@ def start_cassandra(stack: ExitStack, work: Path, number: int, datacenter: str, 
 def measure(address: str, proxy: Proxy, operations: list[Operation], datacenters: list[str],
             round_trip: float, repetitions: int) -> list[float]:
     cql = Cql(address)
-    replication = {"class": "NetworkTopologyStrategy", **Counter(datacenters)}
+    replication: dict[str, object] = {"class": "NetworkTopologyStrategy", **Counter(datacenters)}
     cql.query(f"CREATE KEYSPACE bench WITH replication = {replication}", QUORUM)
     for table, mode in ("plain", "off"), ("a", "full"), ("b", "full"):
         cql.query(f"CREATE TABLE bench.{table} (k int PRIMARY KEY, v int) WITH transactional_mode = '{mode}'",
