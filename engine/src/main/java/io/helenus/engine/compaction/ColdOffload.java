@@ -1,10 +1,10 @@
 package io.helenus.engine.compaction;
 
-import java.util.function.BooleanSupplier;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Sends the copy of a cold SSTable to the object store before it enters its table. Streaming and cleanup therefore need
 /// local disk space for one such file at a time. Any thread.

@@ -1,7 +1,7 @@
 package io.helenus.test.bench;
 
-import io.helenus.engine.compaction.ColdOffload;
 import com.sun.management.OperatingSystemMXBean;
+import io.helenus.engine.compaction.ColdOffload;
 import io.helenus.engine.compaction.CompactionEnvironment;
 import io.helenus.engine.compaction.CompactionListener;
 import io.helenus.engine.compaction.CompactionManager;

@@ -1,15 +1,12 @@
 package io.helenus.engine.backup.cold;
 
-import java.util.function.BooleanSupplier;
-import io.helenus.engine.compaction.ColdOffload;
-import io.helenus.engine.cluster.FeatureLevel;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import io.helenus.engine.backup.cold.TablePlacement.State;
 import io.helenus.engine.backup.objects.DamagedObjectException;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.backup.objects.TransferListener;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.compaction.ColdOffload;
 import io.helenus.engine.replication.sync.RepairTopology;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.SSTable;
@@ -35,6 +32,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,25 +1,25 @@
 package io.helenus.engine.cluster.health;
 
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import io.helenus.engine.cluster.disk.DiskUsage;
 import io.helenus.engine.cluster.disk.Disks;
-import io.helenus.gossip.Endpoint;
 import io.helenus.engine.cluster.gossip.GossipListener;
-import java.util.List;
 import io.helenus.engine.cluster.gossip.LocalState;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Predicate;
+import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.StateKey;
 import io.helenus.gossip.ring.Member;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Combines the failure detector, the disk levels and each node's own report into what that node can do now. Any thread.
 public final class ReplicaHealth implements GossipListener, LocalState {

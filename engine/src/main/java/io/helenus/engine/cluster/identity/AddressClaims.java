@@ -1,17 +1,17 @@
 package io.helenus.engine.cluster.identity;
 
 import io.helenus.engine.cluster.ClusterNode;
-import io.helenus.engine.cluster.gossip.GossipListener;
-import io.helenus.engine.cluster.messaging.MessagingVersion;
-import java.util.function.Predicate;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

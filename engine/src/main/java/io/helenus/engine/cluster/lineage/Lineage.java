@@ -1,8 +1,8 @@
 package io.helenus.engine.cluster.lineage;
 
-import java.util.ArrayList;
 import io.helenus.engine.cluster.ClusterInput;
 import io.helenus.engine.cluster.ClusterOutput;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

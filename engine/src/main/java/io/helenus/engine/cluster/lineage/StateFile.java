@@ -1,15 +1,15 @@
 package io.helenus.engine.cluster.lineage;
 
-import java.nio.ByteBuffer;
-import io.helenus.sstable.codec.Checksums;
 import io.helenus.engine.cluster.ClusterInput;
 import io.helenus.engine.cluster.ClusterOutput;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
+import io.helenus.sstable.codec.Checksums;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.helenus.engine.storage.metadatalog.MetadataFiles;
 
 /// A small file in the metadata directory that is replaced atomically and is safe to lose: a u8 version, the content, and
 /// the CRC32C of both. One thread at a time; blocks.

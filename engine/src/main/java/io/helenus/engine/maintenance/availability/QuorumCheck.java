@@ -1,6 +1,5 @@
 package io.helenus.engine.maintenance.availability;
 
-import java.util.Map;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.schema.KeyspaceSchema;
@@ -10,6 +9,7 @@ import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.Replicas;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;

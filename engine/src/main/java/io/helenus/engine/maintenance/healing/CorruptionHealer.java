@@ -1,9 +1,9 @@
 package io.helenus.engine.maintenance.healing;
 
-import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.Release;
+import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.maintenance.streaming.TransferEnvironment;
 import io.helenus.engine.maintenance.streaming.TransferException;
 import io.helenus.engine.maintenance.streaming.Transfers;

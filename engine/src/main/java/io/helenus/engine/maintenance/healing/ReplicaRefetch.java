@@ -1,9 +1,9 @@
 package io.helenus.engine.maintenance.healing;
 
-import io.helenus.engine.cluster.health.Capability;
-import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.placement.OwnedRanges;
 import io.helenus.engine.maintenance.streaming.QuorumOverlap;
 import io.helenus.engine.maintenance.streaming.RangeSet;

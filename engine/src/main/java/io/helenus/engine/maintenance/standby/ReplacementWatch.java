@@ -1,20 +1,20 @@
 package io.helenus.engine.maintenance.standby;
 
-import io.helenus.engine.util.background.BackgroundTasks;
-import io.helenus.engine.util.background.Backoff;
-import io.helenus.engine.cluster.health.Capability;
-import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.OperationKind;
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.health.ReplicaHealth;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.maintenance.streaming.Stall;
+import io.helenus.engine.maintenance.topology.Membership;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.helenus.engine.maintenance.topology.Membership;
-import io.helenus.engine.util.background.Next;
-import io.helenus.engine.cluster.OperationKind;
-import io.helenus.engine.cluster.health.ReplicaHealth;
-import io.helenus.engine.maintenance.streaming.Stall;
-import java.util.concurrent.TimeUnit;
 
 /// Aborts this node's automatic replacement if its own disk stalls the streaming, so that another node can take over. Any
 /// other cause would stall that node too, and a bootstrap as well, so the replacement then keeps retrying.

@@ -1,9 +1,8 @@
 package io.helenus.engine.maintenance.streaming;
 
-import io.helenus.engine.cluster.health.Capability;
-import java.util.Set;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.health.Capability;
 import io.helenus.engine.maintenance.streaming.RangeFetch.Part;
 import io.helenus.gossip.ring.TokenRange;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /// Chooses, for each range with several sources, the one that sends SSTables: preferably one in this data centre, then

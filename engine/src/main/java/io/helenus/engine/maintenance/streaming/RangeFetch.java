@@ -1,9 +1,9 @@
 package io.helenus.engine.maintenance.streaming;
 
-import io.helenus.engine.cluster.health.Capability;
-import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
 import io.helenus.engine.replication.sync.ReplicaSync;
 import io.helenus.engine.replication.sync.ReplicaSyncException;

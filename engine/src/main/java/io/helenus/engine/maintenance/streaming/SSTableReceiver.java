@@ -1,8 +1,5 @@
 package io.helenus.engine.maintenance.streaming;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
@@ -15,6 +12,7 @@ import io.helenus.engine.maintenance.streaming.TransferMessages.Opened;
 import io.helenus.engine.maintenance.streaming.TransferMessages.Read;
 import io.helenus.engine.maintenance.streaming.TransferMessages.Selection;
 import io.helenus.engine.replication.request.BlockingWaiter;
+import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.gossip.Endpoint;
 import java.io.IOException;
@@ -24,6 +22,8 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The receiving side of streaming: fetches token ranges of one table's SSTables from one source. Blocks; one thread at
 /// a time.

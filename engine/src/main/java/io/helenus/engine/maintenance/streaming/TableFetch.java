@@ -1,14 +1,14 @@
 package io.helenus.engine.maintenance.streaming;
 
-import io.helenus.engine.storage.SSTable;
-import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.engine.maintenance.streaming.RangeFetch.Part;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
 import io.helenus.engine.replication.sync.ReplicaSync;
 import io.helenus.engine.replication.sync.ReplicaSyncException;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.gossip.ring.TokenRange;
+import io.helenus.sstable.file.CorruptSSTableException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

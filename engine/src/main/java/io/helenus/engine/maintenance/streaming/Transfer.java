@@ -1,8 +1,8 @@
 package io.helenus.engine.maintenance.streaming;
 
-import java.time.Duration;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
 import io.helenus.engine.replication.request.BlockingWaiter;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;

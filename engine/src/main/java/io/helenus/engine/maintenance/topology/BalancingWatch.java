@@ -1,23 +1,23 @@
 package io.helenus.engine.maintenance.topology;
 
-import java.util.concurrent.atomic.AtomicLong;
-import io.helenus.engine.cluster.health.Capability;
-import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.health.Capability;
 import io.helenus.engine.cluster.health.ReplicaHealth;
-import java.util.Set;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.maintenance.streaming.Stall;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Aborts a balancing that makes no progress: its pending replicas make writes less available, and other operations wait
 /// for it. Every node watches its own streaming, and the group's driver watches the other nodes. [GroupDriver] calls it

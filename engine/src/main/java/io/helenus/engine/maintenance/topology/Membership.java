@@ -1,6 +1,5 @@
 package io.helenus.engine.maintenance.topology;
 
-import io.helenus.engine.maintenance.streaming.Stall;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterPlans;
@@ -17,6 +16,7 @@ import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
+import io.helenus.engine.maintenance.streaming.Stall;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package io.helenus.engine.maintenance.topology;
 
-import org.jspecify.annotations.Nullable;
-import io.helenus.engine.maintenance.streaming.Stall;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
+import io.helenus.engine.maintenance.streaming.Stall;
 import io.helenus.engine.maintenance.streaming.TransferException;
 import io.helenus.engine.maintenance.streaming.TransferProgress;
 import io.helenus.engine.maintenance.streaming.Transfers;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

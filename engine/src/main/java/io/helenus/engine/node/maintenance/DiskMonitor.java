@@ -1,12 +1,12 @@
 package io.helenus.engine.node.maintenance;
 
-import io.helenus.engine.cluster.placement.ReplicaNode;
-import io.helenus.engine.cluster.health.Capability;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.disk.DiskLevel;
 import io.helenus.engine.cluster.disk.DiskMeter;
 import io.helenus.engine.cluster.disk.DiskUsage;
+import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.config.GuardrailSettings;
 import io.helenus.engine.config.Setting;

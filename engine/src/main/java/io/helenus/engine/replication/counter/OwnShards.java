@@ -1,26 +1,26 @@
 package io.helenus.engine.replication.counter;
 
-import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.ClusterState;
-import java.util.Comparator;
-import java.util.concurrent.ConcurrentHashMap;
 import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.lineage.StateFile;
+import io.helenus.engine.cluster.placement.ClusterReplicas;
+import io.helenus.engine.replication.replica.ShardSelector;
+import io.helenus.engine.replication.sync.RepairTopology;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import io.helenus.engine.storage.metadatalog.MetadataFiles;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.random.RandomGenerator;
-import io.helenus.engine.replication.sync.RepairTopology;
-import io.helenus.engine.replication.replica.ShardSelector;
-import io.helenus.engine.cluster.lineage.StateFile;
-import io.helenus.engine.storage.StorageEngine;
-import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.storage.TableStore;
-import java.util.UUID;
 
 /// The counter shards that this node may continue, by the rule in the package's description. The thread that starts and
 /// closes the node calls [#load] and [#saveClean]; the rest is for any thread.

@@ -2,8 +2,8 @@ package io.helenus.engine.replication.counter;
 
 import io.helenus.engine.cluster.ClusterInput;
 import io.helenus.engine.cluster.ClusterOutput;
-import java.util.List;
 import io.helenus.engine.storage.verification.TokenMap;
+import java.util.List;
 import java.util.UUID;
 
 /// One table's entry in the file `counter-shards`; the package has the format.

@@ -1,17 +1,17 @@
 package io.helenus.engine.replication.counter;
 
-import java.util.ArrayList;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import io.helenus.engine.replication.counter.SavedShards.Retired;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.TokenMap;
-import java.util.UUID;
 import io.helenus.engine.storage.verification.VerifiedRange;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.LongSummaryStatistics;
-import io.helenus.engine.replication.counter.SavedShards.Retired;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// This node's shard for each token of one open counter table. Any thread, after [#inherit].
 final class TableShards {

@@ -1,10 +1,10 @@
 package io.helenus.engine.replication.hints;
 
-import io.helenus.engine.util.binary.Binary;
-import java.util.List;
 import io.helenus.engine.cluster.messaging.LogLimiter;
+import io.helenus.engine.util.binary.Binary;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;

@@ -1,10 +1,10 @@
 package io.helenus.engine.replication.paxos;
 
-import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.replication.replica.PartitionLocks;
 import io.helenus.engine.replication.replica.PartitionLocks.Turn;
+import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.engine.replication.replica.ReplicaReader;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;

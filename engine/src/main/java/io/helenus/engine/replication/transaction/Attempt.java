@@ -1,8 +1,8 @@
 package io.helenus.engine.replication.transaction;
 
-import io.helenus.engine.replication.paxos.ClaimRenewal;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.paxos.Ballot;
+import io.helenus.engine.replication.paxos.ClaimRenewal;
 import io.helenus.engine.replication.paxos.OpenBallot;
 import io.helenus.engine.replication.paxos.Register;
 import io.helenus.engine.replication.paxos.RegisterChange;

@@ -1,8 +1,7 @@
 package io.helenus.engine.replication.transaction;
 
-import org.jspecify.annotations.Nullable;
-import io.helenus.engine.replication.paxos.ClaimRenewal;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.paxos.ClaimRenewal;
 import io.helenus.engine.replication.paxos.PaxosStatistics;
 import io.helenus.engine.replication.paxos.RegisterRequest;
 import io.helenus.engine.replication.paxos.RegisterSession;
@@ -10,6 +9,7 @@ import io.helenus.engine.replication.paxos.RegisterWatchList;
 import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// Waits until a transaction may try a partition again: it is free, and no older transaction waits for it. Recovers the
 /// holder if that outlasts its lease. One thread.

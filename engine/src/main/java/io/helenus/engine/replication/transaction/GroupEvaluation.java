@@ -1,6 +1,5 @@
 package io.helenus.engine.replication.transaction;
 
-import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.forward.StatementId;
 import io.helenus.engine.replication.paxos.MutationList;
@@ -11,6 +10,7 @@ import io.helenus.engine.replication.transaction.SerialStatement.Done;
 import io.helenus.engine.replication.transaction.SerialStatement.Failed;
 import io.helenus.engine.replication.transaction.SerialStatement.Outcome;
 import io.helenus.engine.replication.write.MutationBatch;
+import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.helenus.engine.replication.transaction;
 
-import java.util.function.LongSupplier;
 import io.helenus.engine.replication.forward.StatementId;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
@@ -8,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// What a register remembers from feature level 7, so that outcomes can be resolved and expiry does not go back. Immutable.

@@ -1,9 +1,8 @@
 package io.helenus.engine.replication.transaction;
 
-import io.helenus.engine.replication.paxos.RegisterRequest;
-import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.paxos.PaxosKey;
+import io.helenus.engine.replication.paxos.RegisterRequest;
 import io.helenus.engine.replication.paxos.RegisterSession;
 import io.helenus.engine.replication.read.BufferedRows;
 import io.helenus.engine.replication.read.PartitionBuffer;
@@ -13,6 +12,7 @@ import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVersionException;
+import io.helenus.sstable.model.BlockNotCachedException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.helenus.engine.cluster.lineage;
 
-import io.helenus.engine.GoldenFile;
-import java.io.IOException;
-import io.helenus.engine.storage.metadatalog.NioMetadataFiles;
-import java.nio.file.Path;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.GoldenFile;
+import io.helenus.engine.storage.metadatalog.NioMetadataFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class LineageTest {

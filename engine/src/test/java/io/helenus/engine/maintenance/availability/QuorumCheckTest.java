@@ -1,12 +1,12 @@
 package io.helenus.engine.maintenance.availability;
 
-import java.util.Map;
 import static io.helenus.engine.cluster.ClusterFixture.host;
 import static io.helenus.engine.cluster.LevelThreeFixture.cluster;
 import static io.helenus.engine.cluster.LevelThreeFixture.withTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.ClusterState;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

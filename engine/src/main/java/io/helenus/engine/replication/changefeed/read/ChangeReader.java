@@ -1,11 +1,11 @@
 package io.helenus.engine.replication.changefeed.read;
 
-import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
+import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.engine.replication.replica.ReplicaRequest;
 import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.replication.request.ReplicaClient;

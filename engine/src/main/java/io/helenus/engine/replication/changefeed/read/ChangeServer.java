@@ -1,8 +1,8 @@
 package io.helenus.engine.replication.changefeed.read;
 
-import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
+import io.helenus.engine.replication.replica.RecoveryGate;
 import io.helenus.engine.replication.replica.ReplicaReader;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.replica.protocol.RequestDroppedException;

@@ -1,22 +1,23 @@
 package io.helenus.test.simulation.cluster.directed.disk;
 
-import io.helenus.test.simulation.cluster.bugs.HealthBugs;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import io.helenus.test.simulation.cluster.client.AdminClient;
-import io.helenus.test.simulation.cluster.directed.Directed;
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.helenus.engine.util.json.Json;
-import io.helenus.test.simulation.cluster.directed.Script;
-import io.helenus.test.simulation.cluster.directed.ScriptedFaults;
-import io.helenus.test.simulation.cluster.SimulatedNode;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import io.helenus.engine.cluster.messaging.Verb;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.util.json.Json;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.bugs.HealthBugs;
+import io.helenus.test.simulation.cluster.client.AdminClient;
+import io.helenus.test.simulation.cluster.directed.Directed;
+import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.cluster.directed.ScriptedFaults;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Stop permits and hints while a replica is up but rejects writes.
 @ExtendWith(Directed.class)

@@ -1,37 +1,37 @@
 package io.helenus.test.simulation.cluster.directed.recovery;
 
-import io.helenus.sstable.model.ByteWriter;
-import io.helenus.sstable.model.CounterShards;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.helenus.test.simulation.machine.disk.Disk;
-import org.junit.jupiter.api.extension.ExtendWith;
-import java.io.IOException;
-import io.helenus.test.simulation.cluster.bugs.KnownBugs;
-import io.helenus.test.simulation.cluster.bugs.KnownBug;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.helenus.gossip.ring.Murmur3Token;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.helenus.engine.storage.ReadContext;
-import io.helenus.sstable.file.ReadMode;
-import io.helenus.engine.storage.ReadView;
-import io.helenus.sstable.model.RowKeys;
-import io.helenus.engine.storage.read.RowResult;
-import io.helenus.sstable.model.RowView;
-import io.helenus.test.simulation.cluster.directed.Script;
-import io.helenus.test.simulation.cluster.SimulatedNode;
-import io.helenus.engine.storage.TableStore;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import io.helenus.engine.cluster.messaging.Verb;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.storage.ReadContext;
+import io.helenus.engine.storage.ReadView;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.read.RowResult;
+import io.helenus.gossip.ring.Murmur3Token;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.CounterShards;
+import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.RowView;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.bugs.KnownBug;
+import io.helenus.test.simulation.cluster.bugs.KnownBugs;
 import io.helenus.test.simulation.cluster.directed.Directed;
+import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.machine.disk.Disk;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A node never continues a counter shard from a stale total, and does not begin new ones without need.
 @Tag("ci")

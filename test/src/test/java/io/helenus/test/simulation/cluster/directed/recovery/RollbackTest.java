@@ -1,18 +1,5 @@
 package io.helenus.test.simulation.cluster.directed.recovery;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
-import io.helenus.test.simulation.machine.disk.Disk;
-import org.junit.jupiter.api.extension.ExtendWith;
-import java.io.IOException;
-import io.helenus.test.simulation.cluster.bugs.KnownBugs;
-import java.util.List;
-import io.helenus.test.simulation.cluster.directed.Script;
-import io.helenus.test.simulation.cluster.directed.ScriptedFaults;
-import io.helenus.test.simulation.cluster.SimulatedNode;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import io.helenus.engine.cluster.messaging.Verb;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
@@ -20,7 +7,20 @@ import static io.helenus.engine.coordinator.ConsistencyLevel.SERIAL;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.bugs.KnownBugs;
 import io.helenus.test.simulation.cluster.directed.Directed;
+import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.cluster.directed.ScriptedFaults;
+import io.helenus.test.simulation.machine.disk.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A node whose disk is rolled back, without any marker, learns that from its peers and catches up.
 @Tag("ci")

@@ -1,21 +1,22 @@
 package io.helenus.test.simulation.cluster.directed.topology;
 
-import io.helenus.test.simulation.cluster.bugs.HealthBugs;
-import java.io.IOException;
-import io.helenus.test.simulation.machine.disk.Disk;
-import static io.helenus.test.simulation.machine.World.SECOND;
-import io.helenus.test.simulation.cluster.directed.Directed;
-import org.junit.jupiter.api.extension.ExtendWith;
-import java.util.List;
-import io.helenus.engine.storage.SSTable;
-import io.helenus.test.simulation.cluster.directed.Script;
-import io.helenus.test.simulation.cluster.SimulatedNode;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
+import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.engine.storage.SSTable;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.bugs.HealthBugs;
+import io.helenus.test.simulation.cluster.directed.Directed;
+import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.machine.disk.Disk;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Range movements of a table whose cold rows are several times as large as a node's disk.
 @ExtendWith(Directed.class)

@@ -1,24 +1,25 @@
 package io.helenus.test.simulation.cluster.directed.topology;
 
-import io.helenus.test.simulation.cluster.bugs.HealthBugs;
-import java.io.IOException;
-import io.helenus.test.simulation.cluster.directed.Directed;
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.helenus.engine.util.json.Json;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.helenus.gossip.ring.Ring;
-import io.helenus.test.simulation.cluster.directed.Script;
-import io.helenus.test.simulation.cluster.directed.ScriptedFaults;
-import io.helenus.test.simulation.cluster.SimulatedNode;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.helenus.engine.cluster.messaging.Verb;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.util.json.Json;
+import io.helenus.gossip.ring.Ring;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.bugs.HealthBugs;
+import io.helenus.test.simulation.cluster.directed.Directed;
+import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.cluster.directed.ScriptedFaults;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Balancing and automatic replacement that cannot finish.
 @ExtendWith(Directed.class)
