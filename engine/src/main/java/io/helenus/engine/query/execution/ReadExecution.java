@@ -139,10 +139,7 @@ public final class ReadExecution {
             partitions.admitRead(command, begun);
             request.isPartitionAdmitted = true;
         }
-        if (PartitionRead.isNeededFor(command, request.consistency)
-                || PartitionRead.isPossibleFor(command, request.consistency)
-                        && coordinator.transactions().isUnified()
-                        && !worker.reads.isProfiling()) {
+        if (needsTransaction(worker, command, request)) {
             request.begunMicros = begun;
             return ioAllowed
                     ? readInTransaction(worker, bound, read, request, command, body)
@@ -153,8 +150,7 @@ public final class ReadExecution {
                 request.begunMicros = begun;
                 return Outcome.NEEDS_IO;
             }
-            evaluated = awaitLwts(command, request);
-            worker.startEvaluation(request, values, evaluated);
+            worker.startEvaluation(request, values, awaitLwts(command, request));
             command = worker.select.begin(plan, request, read.table(), true);
         }
         boolean isShared = SharedReads.join(read.sharingKey(), request, values, begun);
@@ -210,6 +206,13 @@ public final class ReadExecution {
         body.setLength(start);
         request.begunMicros = begun;
         return Outcome.NEEDS_IO;
+    }
+
+    private boolean needsTransaction(Worker worker, ReadCommand command, Request request) {
+        return PartitionRead.isNeededFor(command, request.consistency)
+                || PartitionRead.isPossibleFor(command, request.consistency)
+                        && coordinator.transactions().isUnified()
+                        && !worker.reads.isProfiling();
     }
 
     /// On the only replica, whether the read could find a cell expired that an LWT has found live, without seeing that LWT's write,
