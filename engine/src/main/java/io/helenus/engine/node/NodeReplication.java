@@ -23,6 +23,7 @@ import io.helenus.engine.server.monitoring.sources.CoordinatorSource;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import io.helenus.gossip.Endpoint;
+import java.util.List;
 import java.util.Random;
 
 /// Wires the [Coordinator] with its service level scheduler, and the health of the replicas.
@@ -109,6 +110,12 @@ final class NodeReplication implements NodeService {
     @Override
     public void collect(MetricSnapshot out) {
         out.include(new CoordinatorSource(context.coordinator()));
+        context.coordinator().replicaClient().slowReplicas().collect(out);
         scheduler.collect(out);
+    }
+
+    @Override
+    public List<String> notices() {
+        return context.coordinator().replicaClient().slowReplicas().notices();
     }
 }

@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.clock.ClockProbe;
 import io.helenus.engine.cluster.clock.WriteClock;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
+import io.helenus.engine.cluster.placement.SlowReplicas;
 import io.helenus.engine.replication.batchlog.BatchIds;
 import io.helenus.engine.replication.batchlog.Batchlog;
 import io.helenus.engine.replication.batchlog.LoggedBatchWriter;
@@ -72,6 +73,7 @@ final class CoordinatorComponents {
     private final CoordinatorEnvironment environment;
     private final ReplicaReader reader;
     private final ReplicaAdmission admission;
+    private final SlowReplicas slow;
 
     /// @param coordinator performs the reads of counter updates and the writes of siblings; not called before this
     ///     constructor returns
@@ -104,7 +106,8 @@ final class CoordinatorComponents {
         baseTables = new BaseTableWriter(storage, environment);
         admission =
                 new ReplicaAdmission(storage, environment.epochs(), nanoTime, environment.timer());
-        writes = new ReplicaWriter(storage, baseTables, admission, writeNanos);
+        slow = new SlowReplicas(replicas::all, messenger, nanoTime);
+        writes = new ReplicaWriter(storage, baseTables, admission, slow, writeNanos);
 
         // Replicated writes.
         calls = newReplicaClient();
@@ -176,6 +179,7 @@ final class CoordinatorComponents {
                 reader,
                 writes,
                 admission,
+                slow,
                 environment.epochs(),
                 environment.missed(),
                 environment.timeouts(),

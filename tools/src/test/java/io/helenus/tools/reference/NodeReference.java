@@ -45,7 +45,7 @@ public final class NodeReference {
                             "disk|writes|storage|memtable|flush|commitlog|compaction|block|expired"),
                     new Topic(
                             "Cluster",
-                            "peer|cluster|metadata|internode|automation|group|stop|standby|balanced|balancing"),
+                            "peer|replica|cluster|metadata|internode|automation|group|stop|standby|balanced|balancing"),
                     new Topic(
                             "Hints, streaming and repair",
                             "hints|stream|pacing|repair|auto_repair"),

@@ -45,11 +45,6 @@ public final class ForwardedRequest implements ResponseHandler {
         }
     }
 
-    /// Whether the forwarder has neither responded nor failed yet.
-    public synchronized boolean isForwarderSilent() {
-        return !hasEnded[0];
-    }
-
     /// Sends the request directly to the nodes behind the forwarder that have not responded. Only the first call has
     /// an effect.
     public void sendDirectly() {

@@ -35,6 +35,7 @@ public final class ClusterReplicas {
     private final Set<Endpoint> up = new HashSet<>();
     private Map<UUID, ReplicaNode> nodes = Map.of();
     private volatile List<ReplicaNode> neighbours = List.of();
+    private volatile List<ReplicaNode> all = List.of();
     private Ring ring = Ring.EMPTY;
     private List<RingChange> changes = List.of();
     private Map<String, Replication> replications = Map.of();
@@ -127,6 +128,12 @@ public final class ClusterReplicas {
             }
         }
         nodes = next;
+        all =
+                next.values().stream()
+                        .sorted(
+                                Comparator.comparing((ReplicaNode node) -> !node.isSelf())
+                                        .thenComparing(ReplicaNode::member))
+                        .toList();
         neighbours =
                 present.members().stream()
                         .map(member -> next.get(member.hostId()))
@@ -317,6 +324,11 @@ public final class ClusterReplicas {
     /// Nodes of this one's data centre that own ranges, itself included.
     public List<ReplicaNode> neighbours() {
         return neighbours;
+    }
+
+    /// The nodes that own ranges or are about to, this one first. Takes no lock.
+    public List<ReplicaNode> all() {
+        return all;
     }
 
     /// Of this node.

@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.SlowReplicas;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
@@ -28,12 +29,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Coordinates a logged batch over several partitions: stores it in the [Batchlog] of other nodes, writes it, and
 /// removes the entries. If this node dies in between, those nodes replay the batch. Any thread; nothing blocks.
 public final class LoggedBatchWriter {
-    /// A batchlog replica is slow after this fraction of the write timeout.
+    /// A batchlog replica is replaced after this fraction of the write timeout, even if its peers are no faster.
     private static final int SLOW_DIVISOR = 4;
 
     private final ReplicaClient calls;
@@ -67,10 +69,41 @@ public final class LoggedBatchWriter {
             throw new CqlException.Unavailable(
                     wanted.code(), 2, 0, "Cannot achieve consistency level " + wanted);
         }
-        Logged logged = new Logged(ids.next(), replicas, batch, end);
+        List<ReplicaNode> required = withoutAvoided(replicas, end.consistency());
+        // Where no other node takes a slow one's place, that still gets the entry. The batch does
+        // not wait for it.
+        List<ReplicaNode> contacted =
+                required.size() < replicas.size() ? union(required, replicas) : required;
+        Logged logged = new Logged(ids.next(), required, contacted, batch, end);
         logged.watch();
-        logged.store(replicas);
+        logged.store(contacted);
         return logged.together.isDone();
+    }
+
+    /// Chooses again if a chosen node is avoided, unless only avoided nodes could store the entry.
+    private List<ReplicaNode> withoutAvoided(List<ReplicaNode> chosen, ConsistencyLevel level) {
+        SlowReplicas slow = calls.slowReplicas();
+        long now = calls.lateAnswers().nanoTime();
+        boolean hasAvoided = false;
+        for (ReplicaNode node : chosen) {
+            hasAvoided |= slow.isAvoided(node, now);
+        }
+        List<ReplicaNode> others = hasAvoided ? chooseReplicas(level, avoided(now)) : List.of();
+        return others.isEmpty() ? chosen : others;
+    }
+
+    private Set<Endpoint> avoided(long nowNanos) {
+        Set<Endpoint> avoided = new HashSet<>();
+        for (ReplicaNode node : cluster.neighbours()) {
+            if (calls.slowReplicas().isAvoided(node, nowNanos)) {
+                avoided.add(node.endpoint());
+            }
+        }
+        return avoided;
+    }
+
+    private static List<ReplicaNode> union(List<ReplicaNode> first, List<ReplicaNode> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 
     /// @param unreachable nodes that count as down, although the failure detector may not know yet
@@ -81,6 +114,10 @@ public final class LoggedBatchWriter {
         return replicas.isEmpty() && level == ConsistencyLevel.ANY
                 ? neighbours.stream().filter(ReplicaNode::isSelf).toList()
                 : replicas;
+    }
+
+    private long slowNanos() {
+        return calls.timeouts().write().toNanos() / SLOW_DIVISOR;
     }
 
     private final class Logged implements WriteRound.Listener, SpeculativeRetryTimer.Retryable {
@@ -94,14 +131,22 @@ public final class LoggedBatchWriter {
         private final Set<Endpoint> stored = new HashSet<>(4);
         private final Set<Endpoint> unreachable = new HashSet<>();
         private SpeculativeRetryTimer.@Nullable Watch watch;
+        private long overdueNanos;
         private boolean isStoringOver;
         private int unsettled;
         private boolean isWritten = true;
 
-        Logged(UUID id, List<ReplicaNode> replicas, MutationBatch batch, WriteCompletion end) {
+        /// @param awaited those of the `replicas` that have to store the entry before the batch is written
+        Logged(
+                UUID id,
+                List<ReplicaNode> awaited,
+                List<ReplicaNode> replicas,
+                MutationBatch batch,
+                WriteCompletion end) {
             this.id = id;
             level = end.consistency();
-            required = replicas;
+            required = awaited;
+            overdueNanos = calls.lateAnswers().nanoTime() + slowNanos();
             replicas.forEach(replica -> contacted.put(replica.endpoint(), replica));
             List<WriteGroup> groups = WriteGroup.of(batch);
             together = new ReplicatedWrites.Together(groups.size(), end);
@@ -115,11 +160,7 @@ public final class LoggedBatchWriter {
         synchronized void watch() {
             if (!isStoringOver) {
                 SpeculativeRetryTimer timer = calls.lateAnswers();
-                watch =
-                        timer.watch(
-                                this,
-                                timer.nanoTime(),
-                                calls.timeouts().write().toNanos() / SLOW_DIVISOR);
+                watch = timer.watch(this, timer.nanoTime(), SlowReplicas.INTERVAL_NANOS);
             }
         }
 
@@ -133,13 +174,32 @@ public final class LoggedBatchWriter {
         /// Otherwise a node that hangs would fail most logged batches of its data centre until it is marked down.
         @Override
         public void isLate() {
-            Set<Endpoint> slow;
+            long now = calls.lateAnswers().nanoTime();
+            Set<Endpoint> late = new HashSet<>();
             synchronized (this) {
-                slow = new HashSet<>(contacted.keySet());
-                slow.removeAll(stored);
+                if (now - overdueNanos >= 0) {
+                    overdueNanos = now + slowNanos();
+                    late.addAll(contacted.keySet());
+                } else if (awaitsSlowReplica(now)) {
+                    late.addAll(avoided(now));
+                }
+                late.removeAll(stored);
             }
-            boolean _ = chooseAgain(slow);
+            if (!late.isEmpty()) {
+                boolean _ = chooseAgain(late);
+            }
             watch();
+        }
+
+        /// With the lock.
+        private boolean awaitsSlowReplica(long nowNanos) {
+            for (ReplicaNode replica : required) {
+                if (!stored.contains(replica.endpoint())
+                        && calls.slowReplicas().isSlow(replica, nowNanos)) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         void store(List<ReplicaNode> replicas) {

@@ -16,8 +16,9 @@
 /// # Writing a logged batch
 ///
 /// 1. The coordinator stores the batch on two other live nodes of its data centre, in different racks if possible. It
-///    uses fewer nodes, or itself, if the data centre has no more. If one is unreachable, refuses the entry or has not
-///    responded after a quarter of the write timeout, it chooses again without that node.
+///    uses fewer nodes, or itself, if the data centre has no more. If one is unreachable, refuses the entry, turns out
+///    to be slow or has not responded after a quarter of the write timeout, it chooses again without that node. A node that
+///    is already known to be slow gets the entry only if no other can take its place, and is awaited only if it is alone.
 /// 2. When all of them have acknowledged, it sends the mutations as ordinary writes.
 /// 3. When every replica has acknowledged or has a hint, it removes the entries.
 ///

@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.counter;
 
 import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
@@ -21,6 +22,7 @@ import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
 import io.helenus.engine.replication.replica.protocol.UnknownTableException;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.replication.request.ClientErrors;
+import io.helenus.engine.replication.request.LeaderOrder;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.write.MutationBatch;
@@ -43,9 +45,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Coordinates increments of replicated counters. One replica, the leader, adds the increment to its own shard and
-/// replicates that shard. The leader is this node if it is a replica, else the nearest replica; the next one takes over
-/// only if the leader has certainly applied nothing. Any thread.
+/// replicates that shard. The leader is this node if it is a replica, else the nearest replica, but a slow one comes last.
+/// The next one takes over only if the leader has certainly applied nothing. Any thread.
 public final class ReplicatedCounterWrites {
+    /// Since internode version 8, a flag in the consistency level's byte: the leader declines the increment if it is slow.
+    private static final int MAY_DECLINE = 0x80;
+
     private final ReplicaClient calls;
     private final CounterLeader counters;
     private final ReplicatedWrites writes;
@@ -80,13 +85,9 @@ public final class ReplicatedCounterWrites {
         ReplicatedWrites.Together together = new ReplicatedWrites.Together(bySet.size(), end);
         List<Runnable> starts = new ArrayList<>(bySet.size());
         bySet.forEach((set, part) -> {
-            Leaders leaders = new Leaders(set, part, end, together);
-            if (set.hasSelf()) {
-                starts.add(new LocalPart(part, end, together, leaders, bySet.size() > 1)::admit);
-            } else {
-                ReplicaNode first = leaders.first();
-                starts.add(() -> leaders.pass(first));
-            }
+            Leaders leaders = new Leaders(set, part, end, together, bySet.size() > 1);
+            ReplicaNode first = leaders.first();
+            starts.add(() -> leaders.pass(first));
         });
         starts.forEach(Runnable::run);
         return together.isDone();
@@ -231,21 +232,27 @@ public final class ReplicatedCounterWrites {
         }
     }
 
-    /// Passes the increments for one set of replicas to other nodes, nearest first and one at a time.
+    /// Passes the increments for one set of replicas to a leader, one at a time.
     private final class Leaders {
         private final ReplicaSet replicas;
         private final KeyspaceReplicas keyspace;
         private final ByteWriter payload; // encoded at once: the mutations are only borrowed
         private final WriteCompletion end;
         private final ReplicatedWrites.Together together;
-        private volatile int next;
+        private final boolean hasOtherParts;
+        private final LeaderOrder order;
+        private MutationBatch part; // borrowed, unless this node may lead it after the call
 
         Leaders(
                 ReplicaSet replicas,
                 MutationBatch part,
                 WriteCompletion end,
-                ReplicatedWrites.Together together) {
+                ReplicatedWrites.Together together,
+                boolean hasOtherParts) {
             this.replicas = replicas;
+            this.part = part;
+            this.hasOtherParts = hasOtherParts;
+            order = new LeaderOrder(calls, replicas, end.consistency());
             this.end = end;
             this.together = together;
             keyspace = part.table(0).replicas();
@@ -258,30 +265,25 @@ public final class ReplicatedCounterWrites {
         }
 
         ReplicaNode first() {
-            ReplicaNode leader = nextLeader();
+            ReplicaNode leader = order.next();
             if (leader == null) {
                 throw KeyspaceReplicas.unavailable(end.consistency(), 1, 0);
             }
-            return leader;
-        }
-
-        private @Nullable ReplicaNode nextLeader() {
-            for (int i = next; i < replicas.size(); i++) {
-                ReplicaNode node = replicas.get(i);
-                if (!node.isSelf() && node.isUp()) {
-                    next = i + 1;
-                    return node;
-                }
+            if (replicas.hasSelf() && !leader.isSelf()) {
+                part = part.copy();
             }
-            return null;
+            return leader;
         }
 
         /// A leader counts a local consistency level in its own data centre, so it has to be in this node's.
         ///
         /// @return false if no replica is left
         boolean passToNext() {
-            ReplicaNode leader = nextLeader();
+            ReplicaNode leader = order.next();
             if (leader == null || !leader.countsFor(end.consistency())) {
+                leader = order.nextRetry();
+            }
+            if (leader == null) {
                 return false;
             }
             pass(leader);
@@ -289,9 +291,12 @@ public final class ReplicatedCounterWrites {
         }
 
         void pass(ReplicaNode leader) {
-            calls.add(
-                    leader,
-                    payload,
+            if (leader.isSelf()) {
+                new LocalPart(part, end, together, this, hasOtherParts).admit();
+                return;
+            }
+            boolean mayDecline = order.hasAlternative() && calls.canDecline(leader);
+            ResponseHandler handler =
                     new ResponseHandler() {
                         @Override
                         public void onResponse(Endpoint from, Message response) {
@@ -301,15 +306,28 @@ public final class ReplicatedCounterWrites {
                         @Override
                         public void onFailure(Endpoint from, RequestFailure failure) {
                             ReplicaFailedException said = ReplicaFailedException.of(failure);
+                            boolean isDeclined = failure.code() == ReplicaServer.DECLINED;
+                            if (isDeclined && mayDecline) {
+                                order.retryLast(leader);
+                            }
                             boolean isUnapplied =
-                                    failure.code() == ReplicaServer.DECLINED
+                                    isDeclined
                                             || failure.reason()
                                                     == RequestFailure.Reason.UNREACHABLE;
                             if (!isUnapplied || !passToNext()) {
                                 together.failed(error(leader, failure.code(), said));
                             }
                         }
-                    });
+                    };
+            if (mayDecline) {
+                ByteWriter flagged =
+                        new ByteWriter(payload.length())
+                                .writeByte(payload.array()[0] | MAY_DECLINE)
+                                .writeBytes(payload.array(), 1, payload.length() - 1);
+                calls.add(leader, MessagingVersion.V8, flagged, handler);
+            } else {
+                calls.add(leader, payload, handler);
+            }
         }
 
         /// @param said null if the leader has not reported a failure
@@ -326,8 +344,15 @@ public final class ReplicatedCounterWrites {
 
     /// Serves an increment that another coordinator has forwarded.
     public void serve(ReplicaRequest request) {
+        byte[] payload = request.bytes();
+        if (payload.length > 0
+                && (payload[0] & MAY_DECLINE) != 0
+                && calls.slowReplicas().isLocalReplicaSlow()) {
+            request.refused(ReplicaServer.DECLINED, "The replica is slow, and leads no increments");
+            return;
+        }
         addFor(
-                request.bytes(),
+                payload,
                 level ->
                         new WriteCompletion(level, WriteType.COUNTER) {
                             private volatile boolean isDeclined;
@@ -359,7 +384,8 @@ public final class ReplicatedCounterWrites {
     /// @param payload the level, and mutations as [WritePayload] has them
     /// @param end made for the level; told in any case
     private void addFor(byte[] payload, Function<ConsistencyLevel, WriteCompletion> end) {
-        ConsistencyLevel level = payload.length == 0 ? null : ConsistencyLevel.of(payload[0]);
+        ConsistencyLevel level =
+                payload.length == 0 ? null : ConsistencyLevel.of(payload[0] & (MAY_DECLINE - 1));
         WriteCompletion ended = end.apply(level == null ? ConsistencyLevel.ONE : level);
         List<ReplicatedTable> served = new ArrayList<>();
         WriteBatch batch;

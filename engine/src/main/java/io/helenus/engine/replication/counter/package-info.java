@@ -7,7 +7,8 @@
 /// | `CounterLeader` | applies increments to this node's shards |
 /// | `OwnShards`, `TableShards`, `SavedShards` | select these shards, and pass them to the next process |
 ///
-/// 1. The coordinator chooses one replica as the leader: itself if it is a replica, else the nearest.
+/// 1. The coordinator chooses one replica as the leader: itself if it is a replica, else the nearest. A slow
+///    replica comes last ([io.helenus.engine.replication.request.LeaderOrder]).
 /// 2. The leader takes the partition lock, reads its own shard, adds the increment
 ///    ([io.helenus.engine.replication.replica.IncrementResolver]) and writes the new shard locally.
 /// 3. The leader then replicates the shard as an ordinary mutation. That mutation is idempotent, so it may arrive twice
@@ -16,6 +17,10 @@
 /// The increment itself is not idempotent, so it is applied at most once. The next replica leads it only if the leader
 /// cannot be connected to or refuses writes, as with a full disk. After a timeout the client cannot know whether it was
 /// applied.
+///
+/// So an increment cannot be taken away from a leader that hangs, and a replica that finds itself slow declines new ones.
+/// It does so only if the request allows it, by the high bit of its consistency level (internode version 8). The
+/// coordinator sets that bit while it has another candidate, and returns to the slow replica if no other can lead.
 ///
 /// Called by `Coordinator`, and by `ReplicaServer` for forwarded increments, on any thread. An increment runs within
 /// the call if its partitions are unlocked and its shards are in memory, and otherwise on an executor.

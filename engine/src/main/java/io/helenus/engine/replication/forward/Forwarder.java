@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.cluster.placement.SlowReplicas;
 import io.helenus.engine.replication.forward.ForwardResponse.Status;
 import io.helenus.engine.replication.paxos.RegisterSession;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
@@ -22,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses the preferred replica, sends statements to it, and notices when it falls silent. Any thread.
+/// Chooses the preferred replica, sends statements to it, and notices when it is silent or slow. Any thread.
 public final class Forwarder {
     private static final long PING_NANOS = 50_000_000;
 
@@ -38,14 +39,17 @@ public final class Forwarder {
     private record Reading(long run, long remoteNanos, long localNanos) {}
 
     private final CoordinatorEnvironment environment;
+    private final SlowReplicas slow;
     private final Map<ReplicaNode, Peer> peers = new ConcurrentHashMap<>();
 
-    public Forwarder(CoordinatorEnvironment environment) {
+    public Forwarder(CoordinatorEnvironment environment, SlowReplicas slow) {
+        this.slow = slow;
         this.environment = environment;
     }
 
     /// The responsive replica with the highest rank. Ranks depend on the table and not on the partition, so that transactions
-    /// with common partitions mostly choose the same node.
+    /// with common partitions mostly choose the same node. A slow one ranks last until it has fully recovered, because
+    /// two proposers that shared its statements would contend.
     ///
     /// @return null if there is none
     public @Nullable ReplicaNode preferred(
@@ -56,13 +60,21 @@ public final class Forwarder {
                 ReplicaNode node = replicas.get(i);
                 if (node.takesWrites()
                         && (!isLocalOnly || node.isInLocalDatacenter())
-                        && (best == null || rank(table, node) > rank(table, best))
+                        && (best == null || outranks(table, node, best))
                         && isResponsive(node)) {
                     best = node;
                 }
             }
         }
         return best;
+    }
+
+    private boolean outranks(UUID table, ReplicaNode node, ReplicaNode other) {
+        long now = now();
+        boolean isHealthy = slow.isHealthy(node, now);
+        return isHealthy == slow.isHealthy(other, now)
+                ? rank(table, node) > rank(table, other)
+                : isHealthy;
     }
 
     private static long rank(UUID table, ReplicaNode node) {
@@ -78,7 +90,7 @@ public final class Forwarder {
         return false;
     }
 
-    /// Blocks until the statement has a response, the replica is silent, or the session ends.
+    /// Blocks until the statement has a response, the replica turns silent or slow, or the session ends.
     ///
     /// @param deadlineNanos by this node's clock; the replica does not evaluate the statement after it
     public ForwardResponse send(
@@ -130,6 +142,7 @@ public final class Forwarder {
 
         ForwardResponse call(ByteWriter payload, RegisterSession session) {
             long sentNanos = now();
+            boolean wasSlow = slow.isSlow(node, sentNanos); // then there was no better choice
             CompletableFuture<ForwardResponse> response = new CompletableFuture<>();
             request(
                     payload,
@@ -142,12 +155,12 @@ public final class Forwarder {
                 Reading last = reading;
                 if (now() - sentNanos >= SILENCE_NANOS
                         && (last == null || now() - last.localNanos() >= SILENCE_NANOS)) {
-                    node.wasSlowToForward(now());
                     isSuspected = true;
                 }
-                if (isSuspected) {
+                if (isSuspected || !wasSlow && slow.isSlow(node, now())) {
                     break;
                 }
+                slow.probe(node);
                 pingIfDue();
             }
             return response.getNow(ForwardResponse.of(Status.UNKNOWN));

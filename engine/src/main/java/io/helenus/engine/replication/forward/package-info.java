@@ -10,7 +10,8 @@
 /// | `ForwardedStatement`, `StatementId`, `ForwardResponse` | the messages |
 ///
 /// A waiting coordinator pings the replica every 50 ms. After 400 ms of silence it resolves its statements itself, and prefers
-/// the next replica until a ping is answered.
+/// the next replica until a ping is answered. It does the same when [io.helenus.engine.cluster.placement.SlowReplicas] finds
+/// the replica slow, until that has fully recovered. That class uses the same ping, as a request of the oldest version.
 ///
 /// A statement that was delayed in the network must not be evaluated after its client has got an error, as a serial read
 /// would then not settle it. So each response carries the replica's monotonic clock, and a request has its deadline on that clock.

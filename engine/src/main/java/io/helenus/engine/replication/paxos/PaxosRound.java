@@ -146,12 +146,14 @@ final class PaxosRound
                 }
             }
             for (ReplicaNode node : participants) {
-                if (node.isSlowToForward(now) && others.remove(node)) {
+                if (calls.slowReplicas().isAvoided(node, now) && others.remove(node)) {
                     others.add(node);
                 }
             }
             asked = asksHere ? 1 : 0;
-            while (asked < count && !others.isEmpty()) {
+            // A slow local acceptor is still asked, which costs no message, but is not relied on.
+            int wanted = asksHere && isLocalAcceptorAvoided(now) ? count + 1 : count;
+            while (asked < wanted && !others.isEmpty()) {
                 first.add(others.remove());
                 asked++;
             }
@@ -175,6 +177,15 @@ final class PaxosRound
         if (!asksAll) {
             watch = calls.lateAnswers().watch(this, now, LATE_NANOS);
         }
+    }
+
+    private boolean isLocalAcceptorAvoided(long nowNanos) {
+        for (ReplicaNode node : participants) {
+            if (node.isSelf()) {
+                return calls.slowReplicas().isAvoided(node, nowNanos);
+            }
+        }
+        return false;
     }
 
     /// Asks nobody any more.

@@ -138,7 +138,7 @@ public final class RegisterRequest {
         begin(priority, rows, function, false, ballot);
     }
 
-    /// Asks only this node's acceptor. The outcome is `CONTENDED` if it knows of a later ballot.
+    /// Asks only this node's acceptor. The outcome is `CONTENDED` if it knows of a later ballot, or is slow.
     public void checkLocally(Ballot standing) {
         replicas = null;
         required = 1;
@@ -146,7 +146,7 @@ public final class RegisterRequest {
         startTimeout();
         PaxosRound round = send(rounds.prepare(Ballot.NONE, null), false);
         when(
-                round::isOver,
+                () -> round.isOver() || calls.slowReplicas().isLocalReplicaSlow(),
                 () -> {
                     List<Promise> local = round.answers();
                     outcome =

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /// Runs [RegisterRequest]s concurrently until a deadline: on the thread that creates it, which blocks, or on an event
 /// loop, where a wait throws [io.helenus.sstable.model.BlockNotCachedException].
 public final class RegisterSession {
+    /// Long enough to share its timer with other waits.
+    private static final long POLL_NANOS = 40_000_000;
+
     private final PaxosRequests paxos;
 
     private final Predicate<byte[]> isDecodable;
@@ -80,6 +83,15 @@ public final class RegisterSession {
             }
             waiter.await(() -> isAnyReady(requests));
         }
+    }
+
+    /// As [#await(List)], for a request whose first step also depends on something that wakes no waiter.
+    public void awaitPolling(RegisterRequest request) {
+        boolean isReady = false;
+        while (!isReady && nanosLeft() > 0) {
+            isReady = await(request::isReady, POLL_NANOS);
+        }
+        await(List.of(request));
     }
 
     private static boolean isAnyReady(List<RegisterRequest> requests) {

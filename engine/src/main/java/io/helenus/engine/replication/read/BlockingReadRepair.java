@@ -3,6 +3,7 @@ package io.helenus.engine.replication.read;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.cluster.placement.SlowReplicas;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.request.ReplicaClient;
@@ -36,7 +37,7 @@ final class BlockingReadRepair implements SpeculativeRetryTimer.Retryable {
     private final List<ReplicaNode> substitutes = new ArrayList<>(); // unused, nearest first
     private final List<RepairRound.Failure> failures = new ArrayList<>();
     private int required; // shares
-    private volatile boolean isOverdue;
+    private volatile boolean hasTimerFired;
 
     /// @param level of the read
     BlockingReadRepair(
@@ -77,23 +78,38 @@ final class BlockingReadRepair implements SpeculativeRetryTimer.Retryable {
         }
     }
 
-    /// Waits for all shares while they are prompt, and after that only for as many as are required.
+    /// Waits for all shares while they are prompt, and after that only for as many as are required. A share whose replica
+    /// is known to be slow is overdue at once.
     private void awaitShares() {
         SpeculativeRetryTimer timer = calls.lateAnswers();
-        SpeculativeRetryTimer.Watch watch = timer.watch(this, timer.nanoTime(), slowNanos());
-        try {
-            while (shares.stream().anyMatch(Share::isInFlight)) {
-                waiting.await(() -> isOverdue || shares.stream().anyMatch(Share::hasNews));
-                shares.forEach(Share::advance);
-                if (isOverdue) {
-                    isOverdue = false;
-                    if (stored() >= required) {
-                        return;
-                    }
-                    shares.forEach(Share::substitute);
-                    watch = timer.watch(this, timer.nanoTime(), slowNanos());
+        long overdueNanos = timer.nanoTime() + slowNanos();
+        while (shares.stream().anyMatch(Share::isInFlight)) {
+            long now = timer.nanoTime();
+            boolean isOverdue = now - overdueNanos >= 0;
+            boolean hasPrompt = false;
+            for (Share share : shares) {
+                if (share.isInFlight() && (isOverdue || share.awaitsSlowReplica(now))) {
+                    share.substitute();
+                } else {
+                    hasPrompt |= share.isInFlight();
                 }
             }
+            if (!hasPrompt && stored() >= required) {
+                return;
+            }
+            if (isOverdue) {
+                overdueNanos = now + slowNanos();
+            }
+            awaitNews(now, Math.min(overdueNanos - now, SlowReplicas.INTERVAL_NANOS));
+            shares.forEach(Share::advance);
+        }
+    }
+
+    private void awaitNews(long nowNanos, long nanosMax) {
+        hasTimerFired = false;
+        SpeculativeRetryTimer.Watch watch = calls.lateAnswers().watch(this, nowNanos, nanosMax);
+        try {
+            waiting.await(() -> hasTimerFired || shares.stream().anyMatch(Share::hasNews));
         } finally {
             watch.end();
         }
@@ -108,7 +124,7 @@ final class BlockingReadRepair implements SpeculativeRetryTimer.Retryable {
 
     @Override
     public void isLate() {
-        isOverdue = true;
+        hasTimerFired = true;
         waiting.wake();
     }
 
@@ -125,11 +141,13 @@ final class BlockingReadRepair implements SpeculativeRetryTimer.Retryable {
         private final ReplicaNode replica;
         private final List<ReplicaDiff.Missing> missing;
         private final List<RepairRound> rounds = new ArrayList<>(1); // in flight
+        private ReplicaNode latestTarget;
         private boolean isStored;
 
         Share(ReplicaNode replica, List<ReplicaDiff.Missing> missing) {
             this.replica = replica;
             this.missing = missing;
+            latestTarget = replica;
             isStored = missing.isEmpty();
         }
 
@@ -146,11 +164,16 @@ final class BlockingReadRepair implements SpeculativeRetryTimer.Retryable {
                             .toList();
             RepairRound round = new RepairRound(calls, table.id(), mutations, waiting);
             rounds.add(round);
+            latestTarget = target;
             boolean _ = round.beginStep();
         }
 
         boolean isInFlight() {
             return !isStored && !rounds.isEmpty();
+        }
+
+        boolean awaitsSlowReplica(long nowNanos) {
+            return calls.slowReplicas().isSlow(latestTarget, nowNanos);
         }
 
         boolean hasNews() {
@@ -204,7 +227,9 @@ final class BlockingReadRepair implements SpeculativeRetryTimer.Retryable {
     private void noteFailure(RepairRound.Failure failure) {
         failures.add(failure);
         ReplicaNode replica = failure.replica();
-        replica.tookToRead(calls.timeouts().read().toNanos(), calls.lateAnswers().nanoTime());
+        calls.slowReplicas()
+                .recordRead(
+                        replica, calls.timeouts().read().toNanos(), calls.lateAnswers().nanoTime());
         if (calls.mayLog(replica + " " + table.id())) {
             LOG.warn("Read repair of replica {} failed: it {}", replica, describe(failure));
         }

@@ -1,7 +1,9 @@
 package io.helenus.engine.replication.read;
 
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.LatencySample;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.cluster.placement.RequestKind;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.replica.IncrementResolver;
 import io.helenus.engine.replication.replica.protocol.IndexNotBuiltException;
@@ -30,6 +32,9 @@ public final class ReadExecutor implements AutoCloseable {
     private static final byte[] STATICS_START = {RowKeys.POSITION_STATIC};
     private static final byte[] STATICS_END = {RowKeys.POSITION_STATIC + 1};
 
+    /// The time of a larger read says more about the query than about the disk.
+    private static final int SAMPLED_ROWS_MAX = 128;
+
     private final ReadContext context;
     private final Local local = new Local();
     private final IncrementResolver increments;
@@ -48,12 +53,37 @@ public final class ReadExecutor implements AutoCloseable {
     ///     [io.helenus.sstable.model.BlockNotCachedException]
     public RowAccess open(ReadCommand command, ConsistencyLevel level, boolean mayWait) {
         if (isHere(command, level)) {
-            return local.open(command, mayWait);
+            return mayWait && hasOtherReplicas(command)
+                    ? openOnDisk(command, level)
+                    : local.open(command, mayWait);
         }
         if (!mayWait) {
             throw BlockNotCachedException.INSTANCE;
         }
         return openOnReplicas(command, level);
+    }
+
+    private static boolean hasOtherReplicas(ReadCommand command) {
+        KeyspaceReplicas replicas = command.table().replicas();
+        return !replicas.areHereOnly()
+                && command.partitions() > 0
+                && replicas.required(ConsistencyLevel.ALL) > 1;
+    }
+
+    /// Reads from the local disk, unless that is late.
+    private RowAccess openOnDisk(ReadCommand command, ConsistencyLevel level) {
+        boolean isScan = command.kind() == ReadCommand.Kind.SCAN;
+        if (calls.slowReplicas().isLocalDiskLate(isScan)) {
+            return openOnReplicas(command, level);
+        }
+        RowAccess rows = local.open(command, true);
+        boolean isSmall =
+                command.kind() == ReadCommand.Kind.ROW
+                        || !isScan
+                                && command.partitions() == 1
+                                && command.rowsMax() <= SAMPLED_ROWS_MAX;
+        local.sample = isSmall ? calls.slowReplicas().sampleLocally(RequestKind.READ) : null;
+        return rows;
     }
 
     /// Reads this node's own copy, and may wait for the disk.
@@ -175,6 +205,7 @@ public final class ReadExecutor implements AutoCloseable {
         private @Nullable ReadCommand command;
         private ReadMode mode = ReadMode.CACHED;
         private boolean hasFarther;
+        private @Nullable LatencySample sample;
 
         RowAccess open(ReadCommand wanted, boolean mayWait) {
             command = wanted;
@@ -346,6 +377,10 @@ public final class ReadExecutor implements AutoCloseable {
 
         @Override
         public void close() {
+            if (sample != null) {
+                sample.completed();
+                sample = null;
+            }
             if (view != null) {
                 view.close();
                 view = null;

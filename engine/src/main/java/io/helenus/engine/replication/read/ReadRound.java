@@ -5,8 +5,11 @@ import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.LatencySample;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.cluster.placement.RequestKind;
+import io.helenus.engine.cluster.placement.SlowReplicas;
 import io.helenus.engine.cluster.placement.SpeculativeRetryDelay;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
@@ -31,9 +34,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Sends one read request to as many replicas as the consistency level requires, nearest first. It replaces each
-/// replica that fails, and adds others by speculative retry. The thread of the request starts it; responses arrive on any
-/// thread.
+/// Sends one read request to as many replicas as the consistency level requires, nearest first and slow ones last. It
+/// replaces each replica that fails, and adds others by speculative retry. The thread of the request starts it; responses
+/// arrive on any thread.
 public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     /// What came.
     ///
@@ -56,6 +59,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     }
 
     private final ReplicaClient calls;
+    private final SlowReplicas slow;
     private final KeyspaceReplicas keyspace;
     private final ReplicaSet replicas;
     private final ReadRequest question;
@@ -90,6 +94,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
             long retryNanos,
             ResponseWaiter waiting) {
         this.calls = calls;
+        slow = calls.slowReplicas();
         this.keyspace = keyspace;
         this.replicas = replicas;
         this.question = question;
@@ -140,6 +145,21 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
             retrySpeculatively();
         } else if (retryNanos != SpeculativeRetryDelay.NEVER && required < replicas.size()) {
             watch = calls.lateAnswers().watch(this, begunNanos, retryNanos);
+        }
+        mirrorToSlowReplicas();
+    }
+
+    private boolean isScan() {
+        return question.ranges().getFirst().isScan();
+    }
+
+    /// A speculative retry may race with this, and then only costs the replica a second read.
+    private void mirrorToSlowReplicas() {
+        for (int i = 0; i < replicas.size(); i++) {
+            ReplicaNode node = replicas.get(i);
+            if (!asked[i] && node.isUp() && slow.isSlow(node, begunNanos) && !isScan()) {
+                MirroredRead.send(calls, node, question, begunNanos);
+            }
         }
     }
 
@@ -226,7 +246,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
             }
             for (int i = 0; i < silent.length; i++) {
                 if (silent[i] && retryNanos > 0) {
-                    replicas.get(i).tookToRead(now - begunNanos, now);
+                    slow.recordRead(replicas.get(i), now - begunNanos, now);
                 }
             }
         }
@@ -261,9 +281,14 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         int count = 0;
         for (Map.Entry<String, Integer> each : keyspace.byDatacenter().entrySet()) {
             int missing = each.getValue() / 2 + 1;
-            for (int i = 0; i < replicas.size() && missing > 0; i++) {
+            // The first pass over the replicas leaves out the avoided ones.
+            for (int step = 0; step < 2 * replicas.size() && missing > 0; step++) {
+                int i = step % replicas.size();
                 ReplicaNode node = replicas.get(i);
-                if (!asked[i] && node.isUp() && node.datacenter().equals(each.getKey())) {
+                if (!asked[i]
+                        && node.isUp()
+                        && node.datacenter().equals(each.getKey())
+                        && (step >= replicas.size() || !slow.isAvoided(node, begunNanos))) {
                     ask(i, begunNanos);
                     missing--;
                     count++;
@@ -273,7 +298,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         return count;
     }
 
-    /// Asks the nearest of those that were not asked, or one that is as near and answers much sooner.
+    /// Asks the nearest of those that were not asked, unless another responds much sooner.
     ///
     /// @param datacenter whose replicas count; null if all do
     /// @return false if there is no other that is up
@@ -289,7 +314,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                         || datacenter != null && !datacenter.equals(node.datacenter())) {
                     continue;
                 }
-                if (next < 0 || isBetter(node, replicas.get(next), nowNanos)) {
+                if (next < 0 || slow.replacesForRead(node, replicas.get(next), nowNanos)) {
                     next = i;
                 }
             }
@@ -316,12 +341,6 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                         <= factor / 2;
     }
 
-    private static boolean isBetter(ReplicaNode node, ReplicaNode first, long nowNanos) {
-        return !first.isSelf()
-                && first.datacenter().equals(node.datacenter())
-                && node.isMuchFasterThan(first, nowNanos);
-    }
-
     @SuppressWarnings("ReferenceEquality") // the encoded request is reused unless it was adapted
     private void ask(int index, long nowNanos) {
         ReplicaNode node = replicas.get(index);
@@ -341,6 +360,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
             request = request.omitting(null);
         }
         SentRequest handler = new SentRequest(index, nowNanos, request);
+        handler.sample = isScan() ? null : slow.sample(node, RequestKind.READ, nowNanos);
         long left = timeoutNanos - (nowNanos - begunNanos);
         if (node.isSelf()) {
             calls.readHere(request, begunNanos + timeoutNanos, handler);
@@ -356,6 +376,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         private final ReplicaNode node;
         private final long atNanos;
         private final ReadRequest request;
+        private @Nullable LatencySample sample; // set before the request is sent
 
         SentRequest(int index, long atNanos, ReadRequest request) {
             this.request = request;
@@ -370,6 +391,9 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         }
 
         private void receive(byte[] array, int length) {
+            if (sample != null) {
+                sample.completed();
+            }
             if (request.unneeded() == null) {
                 receiveRows(array, length);
             } else if (length == 0) {
@@ -404,12 +428,15 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
 
         @Override
         public void failed(RuntimeException failure) {
+            if (sample != null) {
+                MirroredRead.endLocal(sample, failure);
+            }
             fail(index, ReplicaFailedException.of(failure));
         }
 
         private void noteTime() {
             long now = calls.lateAnswers().nanoTime();
-            node.tookToRead(now - atNanos, now);
+            slow.recordRead(node, now - atNanos, now);
         }
 
         @Override
@@ -423,6 +450,9 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
 
         @Override
         public void onFailure(Endpoint from, RequestFailure failure) {
+            if (sample != null) {
+                sample.failed(failure);
+            }
             if (failure.reason() == RequestFailure.Reason.TIMEOUT) { // none is left for others
                 noteTime();
                 synchronized (ReadRound.this) {

@@ -9,6 +9,7 @@
 /// | `AsyncRead` | a replicated read that no thread waits for |
 /// | `ReplicaReadMerger` | requests ranges in rounds, merges the responses and triggers read repair |
 /// | `ReadRound` | one request to the replicas of some ranges, with speculative retry |
+/// | `MirroredRead` | a copy of that request, which only measures and warms a slow replica |
 /// | `PartitionRanges` | the key ranges of a read by partition key |
 /// | `RangeReadAhead` | how many token ranges a scan requests at a time |
 /// | `ReplicaIndexScan`, `GroupedReads` | an index query across replicas, with one request per replica set |
@@ -22,7 +23,8 @@
 /// # Threads
 ///
 /// - If the consistency level needs one replica and this node is a replica, the read is local. It runs on the event
-///   loop unless it needs a block from disk. If that block is corrupt, the read restarts as a replicated one.
+///   loop unless it needs a block from disk. If that block is corrupt or the disk is late, the read restarts as a
+///   replicated one.
 /// - A read of one row or a few ranges sends its requests from the event loop, and runs there again when the responses
 ///   have arrived (`AsyncRead`). No thread waits.
 /// - If that read needs read repair or a second round, it restarts on a virtual thread, which blocks. All other
@@ -34,10 +36,10 @@
 /// round trip. A replica may end its response early ([io.helenus.engine.replication.replica.protocol]). The coordinator merges, by
 /// timestamp as for SSTables, only up to the key that all responses cover, and then requests the rest.
 ///
-/// Replicas are chosen in order of proximity, but a replica that is much slower than another in its data centre comes
-/// after that one. A failed replica is replaced by the next. If responses to a read by partition key take longer than
-/// the table's `speculative_retry`, the coordinator sends the request to one more replica and uses the first responses
-/// to arrive.
+/// Replicas are chosen in order of proximity, but a slow one comes last, even if it is this node
+/// ([io.helenus.engine.cluster.placement.SlowReplicas]). A failed replica is replaced by the next. If responses to a read by
+/// partition key take longer than the table's `speculative_retry`, the coordinator sends the request to one more replica
+/// and uses the first responses to arrive.
 ///
 /// # Projection
 ///
@@ -60,9 +62,9 @@
 ///    timestamps. Live pending replicas get them too, because they may have streamed from a stale replica.
 ///    `RepairRound` sends a mutation that exceeds a commit log record in parts, in order.
 /// 3. The read waits for the acknowledgements before it returns, so a later quorum read cannot return older data.
-/// 4. If a replica fails, or has not responded after a tenth of the write timeout, its mutations also go to a replica
-///    that was not read and counts for the consistency level, and either acknowledgement will do. If none is left, the
-///    client gets a read failure, or a read timeout if no replica has given a reason.
+/// 4. If a replica fails, is slow, or has not responded after a tenth of the write timeout, its mutations also go to a
+///    replica that was not read and counts for the consistency level, and either acknowledgement will do. If none is left,
+///    the client gets a read failure, or a read timeout if no replica has given a reason.
 ///
 /// Quorum reads are therefore monotonic, with one exception:
 /// a write that was never acknowledged may be read and then disappear when its range moves.

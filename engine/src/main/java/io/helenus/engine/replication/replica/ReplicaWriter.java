@@ -1,5 +1,9 @@
 package io.helenus.engine.replication.replica;
 
+import io.helenus.engine.cluster.placement.LatencySample;
+import io.helenus.engine.cluster.placement.RequestKind;
+import io.helenus.engine.cluster.placement.SlowReplicas;
+import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
 import io.helenus.engine.replication.replica.protocol.UnknownTableException;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.schema.SchemaNames;
@@ -33,6 +37,7 @@ public final class ReplicaWriter {
     private final StorageEngine storage;
     private final ViewMaintenance views;
     private final ReplicaAdmission admission;
+    private final SlowReplicas slow;
     private final long timeoutNanos;
     private volatile ChangeFence fence = ChangeFence.NONE;
     private volatile @Nullable String fullDisk;
@@ -42,10 +47,12 @@ public final class ReplicaWriter {
             StorageEngine storage,
             ViewMaintenance views,
             ReplicaAdmission admission,
+            SlowReplicas slow,
             long timeoutNanos) {
         this.storage = storage;
         this.views = views;
         this.admission = admission;
+        this.slow = slow;
         this.timeoutNanos = timeoutNanos;
     }
 
@@ -147,7 +154,37 @@ public final class ReplicaWriter {
                 task.failed(new EndedIncarnationException(ended.toString()));
                 return;
             }
-            begin(batch, isForced, fence.guard(batch, isFenced, task));
+            WriteCallback guarded = fence.guard(batch, isFenced, task);
+            // Repair and streaming write large batches, which no peer's writes compare with.
+            LatencySample sample =
+                    origin == WriteOrigin.CLIENT
+                            ? slow.sampleLocally(RequestKind.ofWrite(isForced))
+                            : null;
+            begin(batch, isForced, sample == null ? guarded : new Sampled(sample, guarded));
+        }
+    }
+
+    /// Measures a write to the local replica, whichever node coordinates it.
+    private record Sampled(LatencySample sample, WriteCallback callback) implements WriteCallback {
+        @Override
+        public void applied() {
+            sample.completed();
+            callback.applied();
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            if (RequestDroppedException.isCauseOf(failure)) {
+                sample.rejected();
+            } else {
+                sample.discard();
+            }
+            callback.failed(failure);
+        }
+
+        @Override
+        public boolean isExpired() {
+            return callback.isExpired();
         }
     }
 

@@ -2,13 +2,17 @@ package io.helenus.engine.replication.request;
 
 import io.helenus.engine.cluster.messaging.ForwardedRequest;
 import io.helenus.engine.cluster.messaging.LogLimiter;
+import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.placement.ClusterEpochs;
 import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.RequestKind;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.cluster.placement.SlowReplicas;
 import io.helenus.engine.replication.replica.HintSink;
 import io.helenus.engine.replication.replica.LocalQueryTask;
 import io.helenus.engine.replication.replica.ReplicaAdmission;
@@ -43,9 +47,13 @@ public final class ReplicaClient {
     /// A forwarder is slow after this fraction of the timeout. It has to exceed the round trip between data centres.
     private static final int FORWARDING_DIVISOR = 4;
 
+    /// A leader is probed when it has not responded after this time.
+    private static final long PROBE_NANOS = 20_000_000;
+
     private final ReplicaReader ranges;
     private final ReplicaWriter writes;
     private final ReplicaAdmission admission;
+    private final SlowReplicas slow;
     private final ClusterEpochs epochs;
     private final HintSink missed;
     private final Messenger messenger;
@@ -61,6 +69,7 @@ public final class ReplicaClient {
             ReplicaReader ranges,
             ReplicaWriter writes,
             ReplicaAdmission admission,
+            SlowReplicas slow,
             ClusterEpochs epochs,
             HintSink missed,
             RequestTimeouts timeouts,
@@ -72,6 +81,7 @@ public final class ReplicaClient {
         this.ranges = ranges;
         this.writes = writes;
         this.admission = admission;
+        this.slow = slow;
         this.epochs = epochs;
         this.missed = missed;
         this.timeouts = timeouts;
@@ -156,6 +166,10 @@ public final class ReplicaClient {
 
     public ReplicaAdmission admission() {
         return admission;
+    }
+
+    public SlowReplicas slowReplicas() {
+        return slow;
     }
 
     /// The metadata epoch of this node.
@@ -257,13 +271,18 @@ public final class ReplicaClient {
             WriteOrigin origin,
             long timeoutNanos,
             ResponseHandler handler) {
-        if (origin == WriteOrigin.CLIENT
-                || messenger.versionOf(to.endpoint()) < MessagingVersion.V4) {
+        if (origin == WriteOrigin.CLIENT) {
+            write(to, payload, timeoutNanos, sampled(to, payload, handler));
+        } else if (messenger.versionOf(to.endpoint()) < MessagingVersion.V4) {
             write(to, payload, timeoutNanos, handler);
         } else {
             ByteBuffer marked = WritePayload.withOrigin(payload, origin.code());
             request(to.endpoint(), Verb.WRITE, MessagingVersion.V4, marked, timeoutNanos, handler);
         }
+    }
+
+    private ResponseHandler sampled(ReplicaNode to, ByteBuffer write, ResponseHandler handler) {
+        return slow.sampled(to, RequestKind.ofWrite(WritePayload.isForced(write)), handler);
     }
 
     /// Sends a write to the replicas of a remote data centre through one of them, the forwarder. The others get it
@@ -273,33 +292,28 @@ public final class ReplicaClient {
     public void write(
             List<ReplicaNode> to, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
         if (to.size() == 1) {
-            write(to.getFirst(), payload, timeoutNanos, handler);
+            write(to.getFirst(), payload, WriteOrigin.CLIENT, timeoutNanos, handler);
             return;
         }
         long now = lateAnswers.nanoTime();
         Collections.swap(to, 0, chooseForwarder(to, now));
-        ReplicaNode forwarder = to.getFirst();
         List<Endpoint> endpoints = new ArrayList<>(to.size());
         for (int i = 0; i < to.size(); i++) {
             endpoints.add(to.get(i).endpoint());
         }
-        ForwardedRequest request = forward(endpoints, payload, timeoutNanos, handler);
-        SpeculativeRetryTimer.Retryable bypass =
-                () -> {
-                    if (request.isForwarderSilent()) {
-                        forwarder.wasSlowToForward(lateAnswers.nanoTime());
-                    }
-                    request.sendDirectly();
-                };
+        // The other replicas are not sampled, because they would be blamed for the forwarder.
+        ForwardedRequest request =
+                forward(endpoints, payload, timeoutNanos, sampled(to.getFirst(), payload, handler));
+        SpeculativeRetryTimer.Retryable bypass = request::sendDirectly;
         request.whenEnded(lateAnswers.watch(bypass, now, timeoutNanos / FORWARDING_DIVISOR)::end);
     }
 
-    /// The index of a random replica, if possible of one that has not been slow lately.
+    /// The index of a random replica, if possible of one that is not avoided.
     private int chooseForwarder(List<ReplicaNode> replicas, long nowNanos) {
         int drawn = random.nextInt(replicas.size());
         for (int i = 0; i < replicas.size(); i++) {
             int index = (drawn + i) % replicas.size();
-            if (!replicas.get(index).isSlowToForward(nowNanos)) {
+            if (!slow.isAvoided(replicas.get(index), nowNanos)) {
                 return index;
             }
         }
@@ -325,12 +339,42 @@ public final class ReplicaClient {
 
     /// Has a replica add to counters.
     public void add(ReplicaNode leader, ByteWriter payload, ResponseHandler handler) {
+        add(leader, MessagingVersion.OLDEST, payload, handler);
+    }
+
+    /// Whether a replica understands that it may decline an increment while it is slow.
+    public boolean canDecline(ReplicaNode leader) {
+        return messenger.versionOf(leader.endpoint()) >= MessagingVersion.V8;
+    }
+
+    /// @param version that the payload is encoded for
+    public void add(ReplicaNode leader, int version, ByteWriter payload, ResponseHandler handler) {
         request(
                 leader.endpoint(),
                 Verb.COUNTER,
+                version,
                 ByteBuffer.wrap(payload.array(), 0, payload.length()),
                 timeouts.counterWrite().toNanos(),
-                handler);
+                probedIfLate(leader, handler));
+    }
+
+    /// A leader's latency includes that of the other replicas, so pings decide whether it is to blame.
+    private ResponseHandler probedIfLate(ReplicaNode leader, ResponseHandler handler) {
+        SpeculativeRetryTimer.Watch watch =
+                lateAnswers.watch(() -> slow.probe(leader), lateAnswers.nanoTime(), PROBE_NANOS);
+        return new ResponseHandler() {
+            @Override
+            public void onResponse(Endpoint from, Message response) {
+                watch.end();
+                handler.onResponse(from, response);
+            }
+
+            @Override
+            public void onFailure(Endpoint from, RequestFailure failure) {
+                watch.end();
+                handler.onFailure(from, failure);
+            }
+        };
     }
 
     /// Has a replica assign the dot of a write to a table with siblings.
@@ -341,7 +385,7 @@ public final class ReplicaClient {
                 MessagingVersion.V6,
                 ByteBuffer.wrap(payload.array(), 0, payload.length()),
                 timeouts.write().toNanos(),
-                handler);
+                probedIfLate(leader, handler));
     }
 
     /// Asks for a promise or a vote.
@@ -349,14 +393,16 @@ public final class ReplicaClient {
     /// @param payload see [io.helenus.engine.replication.paxos.PaxosMessage]
     public void askOfBallot(
             ReplicaNode node, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
-        request(node.endpoint(), Verb.PAXOS, payload, timeoutNanos, handler);
+        ResponseHandler sampled = slow.sampled(node, RequestKind.PAXOS, handler);
+        request(node.endpoint(), Verb.PAXOS, payload, timeoutNanos, sampled);
     }
 
     /// @param payload see [io.helenus.engine.replication.paxos.EarlyCommit]
     public void commitEarly(
             ReplicaNode node, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
         long nanos = Math.min(timeoutNanos, timeouts.write().toNanos());
-        request(node.endpoint(), Verb.EARLY_COMMIT, MessagingVersion.V8, payload, nanos, handler);
+        ResponseHandler sampled = slow.sampled(node, RequestKind.SYNCED_WRITE, handler);
+        request(node.endpoint(), Verb.EARLY_COMMIT, MessagingVersion.V8, payload, nanos, sampled);
     }
 
     /// Has a node keep a logged batch, or forget it.
@@ -364,7 +410,8 @@ public final class ReplicaClient {
     /// @param message see [io.helenus.engine.replication.batchlog.BatchlogEntry]
     public void log(ReplicaNode keeper, ByteBuffer message, ResponseHandler handler) {
         long nanos = timeouts.write().toNanos();
-        request(keeper.endpoint(), Verb.BATCH_LOG, message, nanos, handler);
+        ResponseHandler sampled = slow.sampled(keeper, RequestKind.WRITE, handler);
+        request(keeper.endpoint(), Verb.BATCH_LOG, message, nanos, sampled);
     }
 
     /// Has a node keep a write for a replica that is down.

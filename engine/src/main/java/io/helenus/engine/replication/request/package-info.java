@@ -8,6 +8,7 @@
 /// | `WriteType` | the kind of write that such an error names |
 /// | `ResponseWaiter`, `BlockingWaiter` | how a request waits for responses; the latter parks its virtual thread |
 /// | `SpeculativeRetryTimer` | notifies a request when its responses are overdue |
+/// | `LeaderOrder` | the order in which replicas are tried as the leader of an increment or a sibling |
 /// | `TracedRequest` | wraps a request so that the replica returns its trace events |
 /// | `CoordinatorEnvironment` | the injected clocks, timer, executors, randomness and cluster state |
 ///

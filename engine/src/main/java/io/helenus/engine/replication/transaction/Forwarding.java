@@ -31,7 +31,7 @@ final class Forwarding {
     Forwarding(TransactionServices services, StatementRunner runner) {
         this.services = services;
         this.runner = runner;
-        forwarder = new Forwarder(services.environment());
+        forwarder = new Forwarder(services.environment(), services.calls().slowReplicas());
     }
 
     void decodeWith(StatementDecoder statements) {

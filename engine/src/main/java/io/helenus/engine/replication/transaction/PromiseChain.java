@@ -30,7 +30,8 @@ final class PromiseChain {
         epoch = services.calls().epoch();
     }
 
-    /// Plain writes bypass Paxos, and would outdate the rows. This node's acceptor shows whether others have come in between.
+    /// Plain writes bypass Paxos, and would outdate the rows. This node's acceptor shows whether others have come in between,
+    /// so it must not be slow.
     private boolean isPossible() {
         Member home = plan.home();
         ReplicaSet replicas = home.request.replicas();
@@ -39,7 +40,8 @@ final class PromiseChain {
                 && plan.members().size() == 1
                 && replicas != null
                 && replicas.hasSelf()
-                && home.table.acceptsTransactions();
+                && home.table.acceptsTransactions()
+                && !services.calls().slowReplicas().isLocalReplicaSlow();
     }
 
     /// Takes the standing promises of all members.
@@ -68,7 +70,7 @@ final class PromiseChain {
             return false;
         }
         home.request.checkLocally(entry.ballot().ballot());
-        plan.session().await(List.of(home.request));
+        plan.session().awaitPolling(home.request);
         return home.request.outcome() == RegisterRequest.Outcome.READ;
     }
 

@@ -16,6 +16,7 @@ import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.replica.protocol.UnknownTableException;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
+import io.helenus.engine.replication.request.LeaderOrder;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.siblings.Dot;
 import io.helenus.engine.replication.siblings.SiblingLimit;
@@ -147,7 +148,7 @@ public final class SiblingWrites {
         private final Consumer<String> warnings;
         private final ReplicatedWrites.Together result;
         private final ReplicaSet replicas;
-        private int nextLeader;
+        private @Nullable LeaderOrder leaders; // null if this node is the only replica
 
         Write(
                 ReplicatedTable table,
@@ -167,33 +168,29 @@ public final class SiblingWrites {
             KeyspaceReplicas keyspace = table.replicas();
             if (keyspace.areHereOnly()) {
                 // As for other tables, a write to the only replica has no deadline.
-                nextLeader = replicas.size();
                 new LocalLeader(null).start();
             } else {
                 // UNAVAILABLE promises that nothing was written, so it has to be found before the
                 // leader writes.
                 SloppyQuorumSubstitutes substitutes = SloppyQuorumSubstitutes.of(replicas);
                 int _ = keyspace.requireAliveForWrite(replicas, consistency(), substitutes);
+                leaders = new LeaderOrder(calls, replicas, consistency());
                 tryNextLeader();
             }
             return result.isDone();
         }
 
         private void tryNextLeader() {
-            while (nextLeader < replicas.size()) {
-                ReplicaNode leader = replicas.get(nextLeader++);
-                if (leader.isSelf()) {
-                    calls.admission().write(new LocalLeader(leader));
-                    return;
-                }
-                if (leader.isUp()) {
-                    ByteWriter payload = WritePayload.begin(false);
-                    WritePayload.add(payload, table.id(), mutation, 0, mutation.length);
-                    calls.leadSibling(leader, payload, new RemoteLeader(leader));
-                    return;
-                }
+            ReplicaNode leader = leaders == null ? null : leaders.next();
+            if (leader == null) {
+                replicate(() -> ordinary.write(table, draft.withDot(actors.singleUse()), this));
+            } else if (leader.isSelf()) {
+                calls.admission().write(new LocalLeader(leader));
+            } else {
+                ByteWriter payload = WritePayload.begin(false);
+                WritePayload.add(payload, table.id(), mutation, 0, mutation.length);
+                calls.leadSibling(leader, payload, new RemoteLeader(leader));
             }
-            replicate(() -> ordinary.write(table, draft.withDot(actors.singleUse()), this));
         }
 
         /// @param leader null if it was the keyspace's only replica

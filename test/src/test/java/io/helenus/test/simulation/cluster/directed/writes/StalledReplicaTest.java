@@ -159,7 +159,10 @@ final class StalledReplicaTest {
     void anIncrementThatTimedOutKeepsItsLockAndThoseBehindItAreDropped(Script script) {
         script.settings.put("commitlog_sync", "batch");
         script.start(3, Script.COUNTERS);
-        try (var _ = script.faults.stallDisk(script.node(0))) {
+        // The other replicas decline, so the stalled one has to lead every increment.
+        try (var _ = script.faults.stallDisk(script.node(0));
+                var _ = script.faults.rejectWrites(script.node(1));
+                var _ = script.faults.rejectWrites(script.node(2))) {
             for (int i = 0; i < 3; i++) {
                 var pair =
                         List.of(
