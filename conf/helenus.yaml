@@ -294,8 +294,8 @@
 # An unlogged batch with more partitions causes a warning.
 # unlogged_batch_across_partitions_warn_threshold: 10
 
-# Slower statements are logged with their client, duration and row count: at most 20 per minute, slowest
-# first. Literals in writes are omitted. 0s disables the slow query log.
+# Slower statements are logged with their keyspace, client, row count and where their time went: at most 20
+# per minute, slowest first. Literals in writes are omitted. 0s disables the slow query log.
 # slow_query_log_timeout: 500ms
 
 # Allow clients to define and call Java functions and aggregates. Functions are sandboxed, but use the

@@ -284,6 +284,7 @@ public final class Coordinator {
     ///
     /// @param forced seen after its record has been forced
     private void defer(WriteBatch borrowed, boolean forced, WriteCompletion end) {
+        end.heldBack();
         parts.writes.enqueue(borrowed.copy(), forced, end);
     }
 

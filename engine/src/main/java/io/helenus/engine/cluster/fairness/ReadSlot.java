@@ -1,6 +1,8 @@
 package io.helenus.engine.cluster.fairness;
 
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.metrics.Delay;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -66,7 +68,9 @@ public final class ReadSlot {
                 });
         long left = waitNanosMax;
         while (!isDecided.get() && left > 0 && !thread.isInterrupted()) {
-            LockSupport.parkNanos(this, left);
+            try (var _ = Charge.waitFor(Delay.QUEUE)) {
+                LockSupport.parkNanos(this, left);
+            }
             left = deadline - nanoTime.getAsLong();
         }
         isHeld = !isDecided.compareAndSet(false, true);

@@ -51,6 +51,7 @@ public final class NodeStatistics implements NodeService {
                 new NodeMetrics(
                         () -> node.storage().tables().stream().map(TableStore::metrics),
                         TimeUnit.NANOSECONDS.toMicros(slowQueryTimeout.toNanos()),
+                        new JvmPauses(node.nanoTime()),
                         node.nanoTime());
         views =
                 new SystemViewsSource(

@@ -9,20 +9,26 @@ import io.helenus.engine.query.modification.MutationCollector;
 import io.helenus.engine.query.select.SelectExecution;
 import io.helenus.engine.query.statement.BatchPart;
 import io.helenus.engine.query.statement.Statement;
+import io.helenus.engine.util.budget.Charge;
+import io.helenus.engine.util.budget.WaitTimer;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.Counts;
+import io.helenus.engine.util.metrics.Delay;
 import io.helenus.engine.util.metrics.Measure;
 import io.helenus.engine.util.metrics.NodeMetrics;
 import io.helenus.engine.util.metrics.Operation;
 import io.helenus.engine.util.metrics.RequestCounts;
 import io.helenus.engine.util.metrics.SlowQueries;
+import io.helenus.engine.util.metrics.TimeSpent;
 import io.helenus.engine.util.metrics.TopPartitions;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /// Records the metrics of finished requests: latencies, rows read, slow queries and top partitions. Any thread.
 public final class RequestMeter {
@@ -125,11 +131,15 @@ public final class RequestMeter {
         counts.add(Measure.ROWS_PER_READ, select.rowsRead());
         counts.add(Measure.TOMBSTONES_PER_READ, select.tombstonesRead());
         counts.add(Measure.SSTABLES_PER_READ, sstables);
-        if (slow.isSlow(micros)) {
+        if (isSlow(micros, request.queuedNanos)) {
             slow.add(
+                    read.table().keyspace(),
                     PasswordRedaction.redact(bound.text()),
                     request.client.remoteAddress(),
-                    micros,
+                    timeSpent(
+                            micros,
+                            request.queuedNanos,
+                            request.asked == null ? null : Delay.REPLICA),
                     select.rowsReturned());
         }
         TopPartitions.Sample sample = top.running();
@@ -154,69 +164,134 @@ public final class RequestMeter {
         top.countSharedRead();
     }
 
-    /// A write to one partition has ended.
+    private boolean isSlow(long micros, long queuedNanos) {
+        return slow.isSlow(micros + TimeUnit.NANOSECONDS.toMicros(queuedNanos));
+    }
+
+    /// @param waitedFor by a request that no thread has waited for; null if it has run on this thread
+    private static TimeSpent timeSpent(long micros, long queuedNanos, @Nullable Delay waitedFor) {
+        long queued = TimeUnit.NANOSECONDS.toMicros(queuedNanos);
+        TimeSpent time = new TimeSpent(micros + queued).add(Delay.QUEUE, queued);
+        WaitTimer waits = Charge.waits();
+        if (waitedFor != null) {
+            time.add(waitedFor, micros);
+        } else if (waits != null) {
+            waits.addTo(time);
+        }
+        return time;
+    }
+
+    /// A write to one partition has ended within the call that began it.
     ///
     /// @return its duration in microseconds
     public long write(
             int slot,
             ReplicatedTable table,
             Statement.Bound bound,
-            ClientState client,
+            Request request,
             long begunMicros) {
         long micros = wallMicros.getAsLong() - begunMicros;
         count(slot, table, micros);
-        logIfSlow(bound, client, micros);
+        logIfSlow(table, bound, request.client, micros, request.queuedNanos, null);
         return micros;
     }
 
-    private void logIfSlow(Statement.Bound write, ClientState client, long micros) {
-        if (slow.isSlow(micros)) {
-            slow.add(withoutValues(write.text()), client.remoteAddress(), micros, 1);
+    /// A write to one partition has ended later.
+    ///
+    /// @param localWait what it has waited for if this node is its only replica
+    public void pendingWrite(
+            ReplicatedTable table,
+            Statement.Bound bound,
+            ClientState client,
+            long begunMicros,
+            long queuedNanos,
+            Delay localWait) {
+        long micros = wallMicros.getAsLong() - begunMicros;
+        count(Counts.SHARED_SLOT, table, micros);
+        Delay waitedFor = table.replicas().areHereOnly() ? localWait : Delay.REPLICA;
+        logIfSlow(table, bound, client, micros, queuedNanos, waitedFor);
+    }
+
+    private void logIfSlow(
+            ReplicatedTable table,
+            Statement.Bound write,
+            ClientState client,
+            long micros,
+            long queuedNanos,
+            @Nullable Delay waitedFor) {
+        if (isSlow(micros, queuedNanos)) {
+            TimeSpent time = timeSpent(micros, queuedNanos, waitedFor);
+            slow.add(
+                    table.keyspace(), withoutValues(write.text()), client.remoteAddress(), time, 1);
         }
     }
 
     /// What is needed to count a batch when it has ended.
     ///
     /// @param tables of each partition that it writes to
+    /// @param evaluatedMicros when its last evaluation began
     public BatchEnd batch(
-            ReplicatedTable[] tables, List<BatchPart> parts, ClientState client, long begunMicros) {
-        return new BatchEnd(tables, parts.getFirst().bound(), parts.size(), client, begunMicros);
+            ReplicatedTable[] tables,
+            List<BatchPart> parts,
+            Request request,
+            long evaluatedMicros,
+            boolean isConditional) {
+        return new BatchEnd(tables, parts, request, evaluatedMicros, isConditional);
     }
 
-    /// A batch that is being written.
+    /// A batch that is being written. It keeps neither the request nor its values.
     public final class BatchEnd {
         private final ReplicatedTable[] tables;
+        private final ReplicatedTable firstTable;
         private final Statement.Bound first;
         private final int statements;
         private final ClientState client;
         private final long begunMicros;
+        private final long evaluatedMicros;
+        private final long queuedNanos;
+        private final boolean isConditional;
 
         private BatchEnd(
                 ReplicatedTable[] tables,
-                Statement.Bound first,
-                int statements,
-                ClientState client,
-                long begunMicros) {
+                List<BatchPart> parts,
+                Request request,
+                long evaluatedMicros,
+                boolean isConditional) {
             this.tables = tables;
-            this.first = first;
-            this.statements = statements;
-            this.client = client;
-            this.begunMicros = begunMicros;
+            this.evaluatedMicros = evaluatedMicros;
+            this.isConditional = isConditional;
+            firstTable = parts.getFirst().write().table();
+            first = parts.getFirst().bound();
+            statements = parts.size();
+            client = request.client;
+            begunMicros = request.begunMicros == 0 ? evaluatedMicros : request.begunMicros;
+            queuedNanos = request.queuedNanos;
         }
 
-        public void count(int slot) {
-            long micros = wallMicros.getAsLong() - begunMicros;
+        /// @param localWait as for [#pendingWrite]; null if the caller has written it
+        public void count(int slot, @Nullable Delay localWait) {
+            long now = wallMicros.getAsLong();
             for (ReplicatedTable table : tables) {
-                RequestMeter.count(slot, table, micros);
+                RequestMeter.count(slot, table, now - evaluatedMicros);
             }
-            if (slow.isSlow(micros)) {
+            if (isConditional) {
+                conditional(slot, firstTable, begunMicros);
+            }
+            if (isSlow(now - begunMicros, queuedNanos)) {
                 String text = withoutValues(first.text());
                 slow.add(
+                        firstTable.keyspace(),
                         statements == 1 ? text : "batch of %s: %s".formatted(statements, text),
                         client.remoteAddress(),
-                        micros,
+                        timeSpent(now - begunMicros, queuedNanos, waitedFor(localWait)),
                         statements);
             }
+        }
+
+        /// An LWT that stays on its event loop has no timer, and waits only for replicas.
+        private @Nullable Delay waitedFor(@Nullable Delay localWait) {
+            boolean hasWaited = localWait != null || isConditional && Charge.waits() == null;
+            return hasWaited && !firstTable.replicas().areHereOnly() ? Delay.REPLICA : localWait;
         }
     }
 
@@ -232,7 +307,7 @@ public final class RequestMeter {
             ReplicatedTable table, Statement.Bound bound, Request request, long begunMicros) {
         conditional(Counts.SHARED_SLOT, table, begunMicros);
         request.elapsedMicros = wallMicros.getAsLong() - begunMicros;
-        logIfSlow(bound, request.client, request.elapsedMicros);
+        logIfSlow(table, bound, request.client, request.elapsedMicros, request.queuedNanos, null);
     }
 
     private static void count(int slot, ReplicatedTable table, long micros) {

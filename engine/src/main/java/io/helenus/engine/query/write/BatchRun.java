@@ -36,6 +36,7 @@ import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.Counts;
+import io.helenus.engine.util.metrics.Delay;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,7 +45,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// One attempt to evaluate the statements of a batch and write their mutations. All have one timestamp, unless a
@@ -286,7 +286,7 @@ final class BatchRun {
             if (!isConditional) {
                 shared.admission().admitBatch(worker.collector, micros);
             }
-            IntConsumer counter = counter(end());
+            RequestMeter.BatchEnd counter = end();
             meter.sample(worker.collector);
             Runnable capture = captureCheck(type);
             WriteCompletion waiting =
@@ -295,7 +295,7 @@ final class BatchRun {
                 return Outcome.LATER;
             }
             capture.run();
-            counter.accept(worker.slot);
+            counter.count(worker.slot, null);
         }
         body.writeBytes(answer);
         return Outcome.DONE;
@@ -335,21 +335,7 @@ final class BatchRun {
     }
 
     private RequestMeter.BatchEnd end() {
-        return meter.batch(tables(), batch.parts(), request.client, micros);
-    }
-
-    /// Counts the write when it has ended, by the slot of the thread.
-    private IntConsumer counter(RequestMeter.BatchEnd end) {
-        if (!isConditional) {
-            return end::count;
-        }
-        ReplicatedTable table = batch.parts().getFirst().write().table();
-        long begun = begunMicros;
-        RequestMeter counts = meter; // a waiting write holds on to nothing else of this
-        return slot -> {
-            end.count(slot);
-            counts.conditional(slot, table, begun);
-        };
+        return meter.batch(tables(), batch.parts(), request, micros, isConditional);
     }
 
     /// The change of a conditional write that is yet to be decided among replicas. Good until the next run.
@@ -394,7 +380,7 @@ final class BatchRun {
     /// That has been written.
     void countChange() {
         meter.sample(worker.collector);
-        counter(end()).accept(worker.slot);
+        end().count(worker.slot, null);
     }
 
     void countConditional(int slot) {
@@ -415,9 +401,8 @@ final class BatchRun {
     private static final class PendingBatch extends PendingWrite {
         private final byte[] answer;
         private final Runnable capture;
-        private final IntConsumer meter;
+        private final RequestMeter.BatchEnd meter;
 
-        /// @param meter counts it in the given slot
         PendingBatch(
                 Completion later,
                 Request request,
@@ -425,7 +410,7 @@ final class BatchRun {
                 @Nullable Turn turn,
                 byte[] answer,
                 Runnable capture,
-                IntConsumer meter) {
+                RequestMeter.BatchEnd meter) {
             super(later, request, type, turn);
             this.answer = answer;
             this.capture = capture;
@@ -443,8 +428,8 @@ final class BatchRun {
         }
 
         @Override
-        void measure() {
-            meter.accept(Counts.SHARED_SLOT);
+        void measure(Delay waitedFor) {
+            meter.count(Counts.SHARED_SLOT, waitedFor);
         }
     }
 }

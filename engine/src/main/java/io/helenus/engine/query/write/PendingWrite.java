@@ -7,6 +7,7 @@ import io.helenus.engine.replication.replica.PartitionLocks.Turn;
 import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.write.WriteCompletion;
+import io.helenus.engine.util.metrics.Delay;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ abstract class PendingWrite extends WriteCompletion {
     private final Completion later;
     private final List<String> warnings;
     private List<String> addedWarnings = List.of(); // published by the end of the write
+    private Delay localWait = Delay.DISK; // likewise
     private final @Nullable Turn turn;
     private final @Nullable RequestDeadline deadline;
 
@@ -50,8 +52,15 @@ abstract class PendingWrite extends WriteCompletion {
     /// @throws CqlException if the write must not be acknowledged, because a change feed lacks it
     abstract void requireCaptured();
 
+    @Override
+    public void heldBack() {
+        localWait = Delay.BACKPRESSURE;
+    }
+
     /// Counts the write.
-    abstract void measure();
+    ///
+    /// @param waitedFor if this node is its only replica
+    abstract void measure(Delay waitedFor);
 
     /// What the client is told when it is done.
     byte[] answer() {
@@ -67,7 +76,7 @@ abstract class PendingWrite extends WriteCompletion {
             return;
         }
         endTurn();
-        measure();
+        measure(localWait);
         later.done(answer(), concat(warnings, addedWarnings));
     }
 

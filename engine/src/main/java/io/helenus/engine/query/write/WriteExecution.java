@@ -36,7 +36,7 @@ import io.helenus.engine.replication.view.update.ViewWriteLimit;
 import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.util.clock.WallClock;
-import io.helenus.engine.util.metrics.Counts;
+import io.helenus.engine.util.metrics.Delay;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVersionException;
@@ -148,7 +148,7 @@ public final class WriteExecution {
         }
         coordinator.changeOrder().requireCaptured(table, request.consistency, type, begun);
         body.writeBytes(VOID);
-        request.elapsedMicros = meter.write(worker.slot, table, bound, request.client, begun);
+        request.elapsedMicros = meter.write(worker.slot, table, bound, request, begun);
         return Outcome.DONE;
     }
 
@@ -182,7 +182,7 @@ public final class WriteExecution {
         }
         end.addedWarnings().forEach(request::warn);
         body.writeBytes(VOID);
-        request.elapsedMicros = meter.write(worker.slot, table, bound, request.client, begun);
+        request.elapsedMicros = meter.write(worker.slot, table, bound, request, begun);
         return Outcome.DONE;
     }
 
@@ -200,6 +200,7 @@ public final class WriteExecution {
         private final ReplicatedTable table;
         private final ClientState client;
         private final long begunMicros;
+        private final long queuedNanos;
 
         SingleWrite(
                 Completion later,
@@ -213,6 +214,7 @@ public final class WriteExecution {
             this.table = table;
             this.begunMicros = begunMicros;
             client = request.client;
+            queuedNanos = request.queuedNanos;
         }
 
         @Override
@@ -221,8 +223,8 @@ public final class WriteExecution {
         }
 
         @Override
-        void measure() {
-            var _ = meter.write(Counts.SHARED_SLOT, table, bound, client, begunMicros);
+        void measure(Delay waitedFor) {
+            meter.pendingWrite(table, bound, client, begunMicros, queuedNanos, waitedFor);
         }
     }
 

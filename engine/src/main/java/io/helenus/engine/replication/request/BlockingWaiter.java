@@ -2,6 +2,8 @@ package io.helenus.engine.replication.request;
 
 import io.helenus.engine.cluster.fairness.ReadSlot;
 import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.util.budget.Charge;
+import io.helenus.engine.util.metrics.Delay;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -44,8 +46,10 @@ public final class BlockingWaiter implements ResponseWaiter {
     }
 
     private void park(BooleanSupplier done) {
-        while (!done.getAsBoolean()) {
-            LockSupport.park(this);
+        try (var _ = Charge.waitFor(Delay.REPLICA)) {
+            while (!done.getAsBoolean()) {
+                LockSupport.park(this);
+            }
         }
     }
 

@@ -70,6 +70,9 @@ public abstract class WriteCompletion implements WriteCallback {
     /// The write is about to be sent to replicas. If it succeeds, [#settled] follows.
     public void replicating() {}
 
+    /// The write to this node as the only replica has to wait until storage has caught up.
+    public void heldBack() {}
+
     /// A replica has acknowledged the write, whether the consistency level counts it or not.
     public void acknowledgedBy(ReplicaNode replica) {}
 

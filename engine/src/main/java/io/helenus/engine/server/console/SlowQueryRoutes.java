@@ -2,6 +2,7 @@ package io.helenus.engine.server.console;
 
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.util.json.Json;
+import io.helenus.engine.util.metrics.Delay;
 import io.helenus.engine.util.metrics.SlowQueries;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +17,7 @@ public final class SlowQueryRoutes {
                 new AdminRoute(
                         "GET",
                         "/v1/slow-queries",
-                        "The latest 100 distinct slow statements.",
+                        "The latest 100 distinct slow statements, with where their time went.",
                         Set.of(),
                         _ -> CompletableFuture.completedStage(json(slow))));
     }
@@ -30,12 +31,19 @@ public final class SlowQueryRoutes {
     }
 
     private static Json json(SlowQueries.Summary query) {
+        Json.Members time = Json.object();
+        for (Delay delay : Delay.values()) {
+            time.put(delay.label(), query.time().micros(delay));
+        }
         return Json.object()
                 .put("statement", query.statement())
                 .put("count", query.count())
-                .put("max_micros", query.maxMicros())
+                .put("max_micros", query.time().totalMicros())
                 .put("rows", query.rows())
                 .put("client", query.client())
-                .put("age_millis", query.ageMillis());
+                .put("age_millis", query.ageMillis())
+                .put("keyspace", query.keyspace())
+                .put("cause", query.time().largestFirst().getFirst().label())
+                .put("time_micros", time);
     }
 }

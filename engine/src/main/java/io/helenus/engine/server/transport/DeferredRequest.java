@@ -13,6 +13,8 @@ import io.helenus.engine.query.SharedRead;
 import io.helenus.engine.replication.read.AsyncRead;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.RequestAccount;
+import io.helenus.engine.util.budget.WaitTimer;
+import io.helenus.engine.util.metrics.Delay;
 import io.helenus.engine.util.metrics.RequestCounts;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
@@ -44,17 +46,6 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
     /// How long an answer of several rows without pages waits for memory. Most clients wait no longer either.
     private static final long ROOM_MILLIS_MAX = 5_000;
 
-    /// An answer was given up, and is made anew when there is as much memory as it needs.
-    private static final class NoRoomException extends RuntimeException {
-        // Shared on purpose: it has neither stack trace nor suppressed exceptions.
-        @SuppressWarnings("StaticAssignmentOfThrowable")
-        private static final NoRoomException INSTANCE = new NoRoomException();
-
-        private NoRoomException() {
-            super("Not enough memory for the response", null, false, false);
-        }
-    }
-
     /// What is done for a request, on a reader thread or when others have answered.
     @FunctionalInterface
     interface Work {
@@ -76,6 +67,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
     private @Nullable Supplier<String> task;
     private long begunNanos;
     private volatile long startedNanos; // 0 until then
+    private @Nullable WaitTimer waits; // once it needs a reader thread
 
     // Where the response is counted; set by countIn.
     private @Nullable RequestCounts counts;
@@ -205,6 +197,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
             drop();
             return;
         }
+        waits().switchTo(Delay.BACKPRESSURE); // unless it passes the next two checks
         if (!client.takesResults()) { // results would pile up: wait until the client reads
             giveBackTaken();
             leaveSharedRead(null);
@@ -228,6 +221,8 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
         readerBody = out;
         RequestAccount charged = theirs.openAccount();
         account = charged;
+        waits().switchTo(null);
+        charged.timeWaitsWith(waits());
         try {
             Outcome outcome = charged.run(() -> mine.run(theirs, out, true, this));
             if (outcome == Outcome.DONE) {
@@ -236,6 +231,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
                 throw new IllegalStateException("NEEDS_IO where I/O is allowed");
             }
         } catch (NoRoomException e) {
+            waits().switchTo(Delay.BACKPRESSURE);
             closeAccount();
             giveBackTaken();
             theirs.startOver();
@@ -250,6 +246,15 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
             LOG.error("Request of {} failed", theirs.client.remoteAddress(), e);
             finish(out.array(), 0, List.of(), Dispatcher.serverError(e));
         }
+    }
+
+    /// A request that has started before it has a timer did so on the loop, by sending to replicas.
+    private WaitTimer waits() {
+        if (waits == null) {
+            Delay first = startedNanos == 0 ? Delay.QUEUE : Delay.REPLICA;
+            waits = new WaitTimer(loop.shared.nanoTime, first, begunNanos);
+        }
+        return waits;
     }
 
     /// Waits for other nodes, which were asked, and tries again on the loop.
@@ -329,6 +334,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
     private void runOnReader(Request again) {
         again.asked = null;
         again.startOver();
+        waits().switchTo(Delay.QUEUE);
         loop.submit(this);
     }
 
@@ -370,7 +376,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
         long max = loop.shared.results.clientBytesMax();
         boolean oneRow = rows <= 1; // whatever its size, it is the smallest answer
         if (made > max && !canEnd && !oneRow) {
-            throw tooLarge(max);
+            throw ResultMemory.tooLarge(max);
         }
         long more = oneRow ? 0 : Math.max(FREE_BYTES, made / 4);
         long wanted = Math.min(max, made + more);
@@ -387,13 +393,6 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
         needed = oneRow ? wanted : Math.min(max, 2 * made);
         patient = oneRow;
         throw NoRoomException.INSTANCE;
-    }
-
-    /// INVALID, as drivers do not try that again on other nodes.
-    private static CqlException tooLarge(long max) {
-        return CqlException.invalid(
-                "The response is larger than %s bytes, the limit for one client (half of native_transport_max_result_data_in_flight): read it in pages by setting the driver's page size (fetch size), or add a LIMIT"
-                        .formatted(max));
     }
 
     private void awaitNeeded() {

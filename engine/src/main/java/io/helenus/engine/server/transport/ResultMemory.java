@@ -1,5 +1,6 @@
 package io.helenus.engine.server.transport;
 
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.Recipient;
 import io.helenus.engine.util.budget.ByteBudget;
 import java.util.Queue;
@@ -118,5 +119,12 @@ final class ResultMemory {
             }
             first = growing.peek();
         }
+    }
+
+    /// INVALID, as drivers do not try that again on other nodes.
+    static CqlException tooLarge(long max) {
+        return CqlException.invalid(
+                "The response is larger than %s bytes, the limit for one client (half of native_transport_max_result_data_in_flight): read it in pages by setting the driver's page size (fetch size), or add a LIMIT"
+                        .formatted(max));
     }
 }

@@ -1,5 +1,7 @@
 package io.helenus.engine.storage.files;
 
+import io.helenus.engine.util.budget.Charge;
+import io.helenus.engine.util.metrics.Delay;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.ReadBuffer;
 import java.io.IOException;
@@ -31,6 +33,12 @@ public final class DiskReadLimiter extends ForwardingFiles {
     private record SharedFile(BlockFile file, Semaphore turns) implements BlockFile {
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
+            try (var _ = Charge.waitFor(Delay.DISK)) {
+                return readInTurn(target, position);
+            }
+        }
+
+        private int readInTurn(ByteBuffer target, long position) throws IOException {
             if (!Thread.currentThread().isVirtual()) {
                 return file.read(target, position);
             }

@@ -1,5 +1,6 @@
 package io.helenus.engine.util.budget;
 
+import io.helenus.engine.util.metrics.Delay;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -21,6 +22,17 @@ public final class Charge {
     /// The account of the request on this thread, for another thread that works for that request; null if it has none.
     public static @Nullable RequestAccount requestAccount() {
         return CURRENT.get() instanceof RequestAccount account ? account : null;
+    }
+
+    /// The timer of the request on this thread; null on an event loop, and for other work than a client's.
+    public static @Nullable WaitTimer waits() {
+        return CURRENT.get() instanceof RequestAccount account ? account.waits() : null;
+    }
+
+    /// Times a wait of the request on this thread, for the slow query log.
+    public static WaitTimer.Wait waitFor(Delay delay) {
+        WaitTimer timer = waits();
+        return timer == null ? WaitTimer.Wait.UNTIMED : timer.begin(delay);
     }
 
     public static boolean hasAccount() {

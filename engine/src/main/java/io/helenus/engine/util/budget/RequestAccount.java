@@ -2,10 +2,12 @@ package io.helenus.engine.util.budget;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.util.metrics.Delay;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The account of a request on a thread that may wait. That thread charges; any thread closes.
 public final class RequestAccount implements Account, AutoCloseable {
@@ -25,6 +27,7 @@ public final class RequestAccount implements Account, AutoCloseable {
     /// The request, and each thread that runs it. A response can overtake the thread that started the work.
     private final AtomicInteger holders = new AtomicInteger(1);
 
+    private @Nullable WaitTimer waits;
     private long bytes;
     private long granted = FREE_BYTES;
     private long workLeft = SLICE_WORK;
@@ -40,6 +43,15 @@ public final class RequestAccount implements Account, AutoCloseable {
         this.budget = budget;
         this.owner = owner;
         this.requireWanted = requireWanted;
+    }
+
+    /// Before the account is used.
+    public void timeWaitsWith(WaitTimer timer) {
+        waits = timer;
+    }
+
+    @Nullable WaitTimer waits() {
+        return waits;
     }
 
     /// Runs work on the calling thread and charges it to this account.
@@ -90,7 +102,11 @@ public final class RequestAccount implements Account, AutoCloseable {
                                     RequestBudget.REQUEST_SETTING));
         }
         long wanted = Math.min(max, Math.max(needed, granted + granted / 4));
-        if (!budget.take(this, wanted - granted)) {
+        boolean isGranted;
+        try (var _ = Charge.waitFor(Delay.BACKPRESSURE)) {
+            isGranted = budget.take(this, wanted - granted);
+        }
+        if (!isGranted) {
             throw new CqlException(
                     ErrorCode.OVERLOADED,
                     "The request needs at least %s bytes of memory for %s, and other requests are using the budget of %s bytes (%s): retry later"
@@ -122,7 +138,9 @@ public final class RequestAccount implements Account, AutoCloseable {
         int running = budget.countLongRunning(this, isLong.getAndSet(true) ? 0 : 1);
         if (running > PROCESSORS) {
             long pause = SLICE_WORK * (running - PROCESSORS) / PROCESSORS;
-            LockSupport.parkNanos(this, Math.min(pause, PAUSE_NANOS_MAX));
+            try (var _ = Charge.waitFor(Delay.QUEUE)) {
+                LockSupport.parkNanos(this, Math.min(pause, PAUSE_NANOS_MAX));
+            }
         } else if (Thread.currentThread().isVirtual()) {
             Thread.yield();
         }

@@ -16,6 +16,9 @@
 ///
 /// Work is counted in units of about a nanosecond, which is one byte for code that handles bytes one at a time. It is
 /// counted rather than timed, because the simulation must repeat a run exactly.
+///
+/// The account of a CQL request also has a [WaitTimer] for the slow query log. Code that blocks a request does so within
+/// [Charge#waitFor].
 @NullMarked
 package io.helenus.engine.util.budget;
 

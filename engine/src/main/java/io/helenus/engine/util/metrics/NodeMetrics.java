@@ -20,11 +20,14 @@ public final class NodeMetrics {
     /// @param tables of the node, as they are now
     /// @param slowMicros from when on a statement is slow; 0 for never
     public NodeMetrics(
-            Supplier<Stream<TableMetrics>> tables, long slowMicros, MonotonicClock nanoTime) {
+            Supplier<Stream<TableMetrics>> tables,
+            long slowMicros,
+            CollectionPauses pauses,
+            MonotonicClock nanoTime) {
         this.tables = tables;
         this.nanoTime = nanoTime;
         topPartitions = new TopPartitions(nanoTime);
-        slowQueries = new SlowQueries(slowMicros, nanoTime);
+        slowQueries = new SlowQueries(slowMicros, pauses, nanoTime);
     }
 
     /// The named metrics of all components of the node.

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,48 +24,71 @@ public final class SlowQueries {
     private static final int TEXT_CHARS_MAX = 1_000;
     private static final double MICROS = TimeUnit.MILLISECONDS.toMicros(1);
 
-    /// The slow executions of one statement.
+    /// The slow executions of one statement in one keyspace.
     ///
+    /// @param time of the slowest one
     /// @param rows of the slowest one
     /// @param client of the slowest one
     /// @param ageMillis since the latest one
     public record Summary(
+            String keyspace,
             String statement,
             long count,
-            long maxMicros,
+            TimeSpent time,
             int rows,
             String client,
             long ageMillis) {}
 
+    private record Key(String keyspace, String statement) {}
+
+    /// One slow execution.
+    private static final class Execution {
+        final String client;
+        final TimeSpent time;
+        final int rows;
+        final long endNanos;
+        boolean hasCollection;
+
+        Execution(String client, TimeSpent time, int rows, long endNanos) {
+            this.client = client;
+            this.time = time;
+            this.rows = rows;
+            this.endNanos = endNanos;
+        }
+    }
+
     /// Executions of one statement.
     private static final class Slow {
         long times;
-        long slowestMicros;
-        int rows;
-        String client = "";
+        Execution slowest;
         long latestNanos;
 
-        void add(String from, long micros, int rowCount) {
+        Slow(Execution first) {
+            slowest = first;
+        }
+
+        void add(Execution execution) {
             times++;
-            if (micros >= slowestMicros) {
-                slowestMicros = micros;
-                rows = rowCount;
-                client = from;
+            latestNanos = execution.endNanos;
+            if (execution.time.totalMicros() >= slowest.time.totalMicros()) {
+                slowest = execution;
             }
         }
     }
 
     private final long thresholdMicros;
     private final LineBudget lines;
+    private final CollectionPauses pauses;
     private final MonotonicClock nanoTime;
 
     // Guarded by this.
-    private Map<String, Slow> statements = new LinkedHashMap<>();
+    private final Map<Key, Slow> statements = new LinkedHashMap<>();
     private long others;
-    private final SequencedMap<String, Slow> recent = new LinkedHashMap<>();
+    private final SequencedMap<Key, Slow> recent = new LinkedHashMap<>();
 
     /// @param thresholdMicros that a statement may take; 0 for any time
-    public SlowQueries(long thresholdMicros, MonotonicClock nanoTime) {
+    public SlowQueries(long thresholdMicros, CollectionPauses pauses, MonotonicClock nanoTime) {
+        this.pauses = pauses;
         this.thresholdMicros = thresholdMicros == 0 ? Long.MAX_VALUE : thresholdMicros;
         this.nanoTime = nanoTime;
         lines = new LineBudget(LINES_PER_MINUTE, nanoTime);
@@ -75,51 +99,76 @@ public final class SlowQueries {
         return micros >= thresholdMicros;
     }
 
+    /// Records an execution that has just ended.
+    ///
     /// @param text without what must not be in a log
+    /// @param time without collections; this log takes it over
     /// @param rows that were returned or written
-    public void add(String text, String client, long micros, int rows) {
-        addLine(LogText.line(text, TEXT_CHARS_MAX), client, micros, rows);
+    public void add(String keyspace, String text, String client, TimeSpent time, int rows) {
+        Execution execution = new Execution(client, time, rows, nanoTime.getAsLong());
+        pauses.update();
+        add(new Key(keyspace, LogText.line(text, TEXT_CHARS_MAX)), execution);
     }
 
-    private synchronized void addLine(String key, String client, long micros, int rows) {
-        remember(key, client, micros, rows);
-        Slow slow = statements.get(key);
-        if (slow == null) {
-            if (statements.size() >= STATEMENTS_MAX) {
-                others++;
-                return;
-            }
-            slow = new Slow();
-            statements.put(key, slow);
-        }
-        slow.add(client, micros, rows);
-    }
-
-    private void remember(String key, String client, long micros, int rows) {
-        Slow slow = recent.computeIfAbsent(key, _ -> new Slow());
-        slow.add(client, micros, rows);
-        slow.latestNanos = nanoTime.getAsLong();
-        recent.putLast(key, slow);
+    private synchronized void add(Key key, Execution execution) {
+        Slow latest = recent.computeIfAbsent(key, _ -> new Slow(execution));
+        latest.add(execution);
+        recent.putLast(key, latest);
         if (recent.size() > RECENT_MAX) {
             recent.pollFirstEntry();
         }
+        if (statements.size() < STATEMENTS_MAX || statements.containsKey(key)) {
+            statements.computeIfAbsent(key, _ -> new Slow(execution)).add(execution);
+        } else {
+            others++;
+        }
     }
 
-    /// The latest first.
-    public synchronized List<Summary> recent() {
-        long now = nanoTime.getAsLong();
-        List<Summary> summaries = new ArrayList<>();
-        recent.reversed()
-                .forEach((statement, slow) ->
-                        summaries.add(
-                                new Summary(
-                                        statement,
-                                        slow.times,
-                                        slow.slowestMicros,
-                                        slow.rows,
-                                        slow.client,
-                                        TimeUnit.NANOSECONDS.toMillis(now - slow.latestNanos))));
-        return summaries;
+    /// The latest first. May block.
+    public List<Summary> recent() {
+        addCollections();
+        synchronized (this) {
+            List<Summary> summaries = new ArrayList<>();
+            recent.reversed().forEach((key, slow) -> summaries.add(summary(key, slow)));
+            return summaries;
+        }
+    }
+
+    private Summary summary(Key key, Slow slow) {
+        return new Summary(
+                key.keyspace(),
+                key.statement(),
+                slow.times,
+                withCollection(slow.slowest).copy(),
+                slow.slowest.rows,
+                slow.slowest.client,
+                TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - slow.latestNanos));
+    }
+
+    /// Pauses are attributed here and not when a query ends, because an event loop must not start to watch the collector.
+    private void addCollections() {
+        synchronized (this) {
+            if (recent.isEmpty()) {
+                return;
+            }
+        }
+        pauses.start();
+        synchronized (this) {
+            recent.values().forEach(slow -> withCollection(slow.slowest));
+            statements.values().forEach(slow -> withCollection(slow.slowest));
+        }
+    }
+
+    private TimeSpent withCollection(Execution execution) {
+        if (!execution.hasCollection) {
+            execution.hasCollection = true;
+            long from =
+                    execution.endNanos
+                            - TimeUnit.MICROSECONDS.toNanos(execution.time.totalMicros());
+            execution.time.addCollection(
+                    TimeUnit.NANOSECONDS.toMicros(pauses.nanosWithin(from, execution.endNanos)));
+        }
+        return execution.time;
     }
 
     /// 0 if no statement counts as slow.
@@ -130,21 +179,34 @@ public final class SlowQueries {
     /// Writes what has come since the last call, as far as the budget allows; the rest waits. To be called
     /// every few seconds.
     public void tick() {
-        List<Map.Entry<String, Slow>> told = take();
-        for (Map.Entry<String, Slow> entry : told) {
-            Slow slow = entry.getValue();
+        addCollections();
+        for (Summary slow : take()) {
             LOG.info(
-                    "Slow: {} ms, {} rows, client {}{}: {}",
-                    String.format(Locale.ROOT, "%.1f", slow.slowestMicros / MICROS),
-                    slow.rows,
-                    slow.client,
-                    slow.times == 1 ? "" : ", the slowest of " + slow.times,
-                    UserText.statement(entry.getKey()));
+                    "Slow: {} ms, {} rows, client {}{}, keyspace {}, spent on {}: {}",
+                    millis(slow.time().totalMicros()),
+                    slow.rows(),
+                    slow.client(),
+                    slow.count() == 1 ? "" : ", the slowest of " + slow.count(),
+                    slow.keyspace(),
+                    describe(slow.time()),
+                    UserText.statement(slow.statement()));
         }
         long more = takeOthers();
         if (more > 0) {
             LOG.info("Slow: {} more distinct statements", more);
         }
+    }
+
+    /// The parts that take at least a hundredth of the time.
+    private static String describe(TimeSpent time) {
+        return time.largestFirst().stream()
+                .filter(delay -> 100 * time.micros(delay) >= time.totalMicros())
+                .map(delay -> "%s %s ms".formatted(delay.label(), millis(time.micros(delay))))
+                .collect(Collectors.joining(" + "));
+    }
+
+    private static String millis(long micros) {
+        return String.format(Locale.ROOT, "%.1f", micros / MICROS);
     }
 
     // Nothing is written under the lock, which event loops take.
@@ -158,22 +220,18 @@ public final class SlowQueries {
         return more;
     }
 
-    private synchronized List<Map.Entry<String, Slow>> take() {
-        if (statements.isEmpty()) {
-            return List.of();
-        }
-        List<Map.Entry<String, Slow>> slowest = new ArrayList<>(statements.entrySet());
+    private synchronized List<Summary> take() {
+        List<Summary> slowest = new ArrayList<>();
+        statements.forEach((key, slow) -> slowest.add(summary(key, slow)));
         slowest.sort(
-                Comparator.comparingLong(
-                                (Map.Entry<String, Slow> entry) -> entry.getValue().slowestMicros)
-                        .reversed());
-        List<Map.Entry<String, Slow>> told = new ArrayList<>();
-        for (Map.Entry<String, Slow> entry : slowest) {
+                Comparator.comparingLong((Summary slow) -> slow.time().totalMicros()).reversed());
+        List<Summary> told = new ArrayList<>();
+        for (Summary slow : slowest) {
             if (!lines.take()) {
                 break;
             }
-            told.add(entry);
-            statements.remove(entry.getKey());
+            told.add(slow);
+            statements.remove(new Key(slow.keyspace(), slow.statement()));
         }
         return told;
     }

@@ -12,6 +12,7 @@
 /// | [DecayingHistogram]        | a decaying histogram: a sample weighs a third after a minute, and nothing after five |
 /// | [NodeMetrics]   | the metrics of all tables                                                            |
 /// | [SlowQueries]   | the slow query log                                                                   |
+/// | [TimeSpent]     | the duration of a slow query by [Delay], with the help of [CollectionPauses]         |
 /// | [LineBudget]    | limits a frequent log message to a number of lines per minute                        |
 /// | [TopPartitions] | the hot partitions: always in a [PartitionSketch], exactly during `toppartitions`    |
 ///

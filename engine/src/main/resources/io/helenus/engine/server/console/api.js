@@ -68,6 +68,8 @@
  * @property {number} rows
  * @property {string} client
  * @property {number} age_millis
+ * @property {string} [keyspace] absent on nodes of release 1.0, as is the next
+ * @property {string} [cause]
  *
  * @typedef {object} Reports
  * @property {number} uptime_millis

@@ -14,7 +14,8 @@ final class NodeMetricsTest {
     private final AtomicLong nanos = new AtomicLong();
     private final TableMetrics items = new TableMetrics();
     private final TableMetrics orders = new TableMetrics();
-    private final NodeMetrics node = new NodeMetrics(() -> Stream.of(items, orders), 0, nanos::get);
+    private final NodeMetrics node =
+            new NodeMetrics(() -> Stream.of(items, orders), 0, FixedPauses.NONE, nanos::get);
 
     private void pass(long seconds) {
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(seconds));

@@ -2,6 +2,7 @@ package io.helenus.engine.util.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -30,25 +31,58 @@ final class SlowQueriesTest {
 
     @Test
     void noTimeIsSlowIfThereIsNoLimit() {
-        assertThat(new SlowQueries(0, nanos::get).isSlow(Long.MAX_VALUE - 1)).isFalse();
-        assertThat(new SlowQueries(500, nanos::get).isSlow(500)).isTrue();
-        assertThat(new SlowQueries(500, nanos::get).isSlow(499)).isFalse();
+        assertThat(new SlowQueries(0, FixedPauses.NONE, nanos::get).isSlow(Long.MAX_VALUE - 1))
+                .isFalse();
+        assertThat(new SlowQueries(500, FixedPauses.NONE, nanos::get).isSlow(500)).isTrue();
+        assertThat(new SlowQueries(500, FixedPauses.NONE, nanos::get).isSlow(499)).isFalse();
     }
 
     @Test
     void keepsTheLatestHundredDistinctStatements() {
-        SlowQueries slow = new SlowQueries(1, nanos::get);
-        slow.add("repeated", "a", 900, 7);
+        SlowQueries slow = new SlowQueries(1, FixedPauses.NONE, nanos::get);
+        slow.add("ks", "repeated", "a", new TimeSpent(900), 7);
         for (int i = 0; i < 150; i++) {
-            slow.add("statement " + i, "b", 10, 1);
-            slow.add("repeated", "c", 20, 1);
+            slow.add("ks", "statement " + i, "b", new TimeSpent(10), 1);
+            slow.add("ks", "repeated", "c", new TimeSpent(20), 1);
         }
         slow.tick();
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(3));
         assertThat(slow.recent())
+                .map(each ->
+                        List.<Object>of(
+                                each.statement(),
+                                each.count(),
+                                each.time().totalMicros(),
+                                each.rows(),
+                                each.client(),
+                                each.ageMillis()))
                 .hasSize(100)
-                .startsWith(new SlowQueries.Summary("repeated", 151, 900, 7, "a", 3_000))
-                .endsWith(new SlowQueries.Summary("statement 51", 1, 10, 1, "b", 3_000));
+                .startsWith(List.of("repeated", 151L, 900L, 7, "a", 3_000L))
+                .endsWith(List.of("statement 51", 1L, 10L, 1, "b", 3_000L));
+    }
+
+    @Test
+    void theSameTextInTwoKeyspacesIsTwoStatements() {
+        SlowQueries slow = new SlowQueries(1, FixedPauses.NONE, nanos::get);
+        slow.add("shop", "SELECT * FROM t", "a", new TimeSpent(10), 1);
+        slow.add("audit", "SELECT * FROM t", "a", new TimeSpent(10), 1);
+        assertThat(slow.recent())
+                .map(SlowQueries.Summary::keyspace)
+                .containsExactly("audit", "shop");
+    }
+
+    @Test
+    void aCollectionIsNotBlamedOnTheWaitThatItLengthened() {
+        SlowQueries slow = new SlowQueries(1, new FixedPauses(700_000), nanos::get);
+        slow.add("ks", "SELECT", "a", new TimeSpent(1_000).add(Delay.REPLICA, 900), 1);
+        slow.tick();
+
+        TimeSpent time = slow.recent().getFirst().time();
+        assertThat(time.largestFirst())
+                .startsWith(Delay.COLLECTION, Delay.REPLICA, Delay.EXECUTION);
+        assertThat(time.largestFirst())
+                .map(time::micros)
+                .containsExactly(700L, 200L, 100L, 0L, 0L, 0L);
     }
 
     @Test

@@ -236,6 +236,12 @@ public final class SystemCalls extends JdkCalls {
         return PROCESSORS;
     }
 
+    /// Real pauses take no simulated time.
+    @Replaces("java/lang/management/ManagementFactory.getGarbageCollectorMXBeans")
+    public static List<?> getGarbageCollectorMXBeans() {
+        return List.of();
+    }
+
     /// A killed process would keep its native memory until a full collection.
     @Replaces("java/nio/ByteBuffer.allocateDirect")
     public static ByteBuffer allocateDirect(int bytes) {

@@ -1,6 +1,8 @@
 package io.helenus.engine.backup.cold.files;
 
 import io.helenus.engine.storage.files.ReadOnlyFile;
+import io.helenus.engine.util.budget.Charge;
+import io.helenus.engine.util.metrics.Delay;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.ReadBuffer;
 import java.io.IOException;
@@ -59,7 +61,7 @@ final class ColdFile implements ReadOnlyFile {
     private int readChunk(ByteBuffer target, long offset) {
         int chunk = stub.chunkAt(offset);
         byte[] content;
-        try {
+        try (var _ = Charge.waitFor(Delay.DISK)) {
             content = source.chunk(stub, chunk, readAhead(chunk));
         } catch (IOException e) {
             throw ChunkSource.failure(path(), e);

@@ -23,7 +23,9 @@ function list(nodes) {
     latest.sort((a, b) => b.max_micros - a.max_micros),
     [
       { title: 'Statement', style: 'code wide', cell: ({ statement }) => highlight(statement) },
+      { title: 'Keyspace', cell: ({ keyspace }) => keyspace ?? '' },
       { title: 'Slowest', style: 'number', cell: (query) => latency(query.max_micros / 1e6) },
+      { title: 'Mostly', cell: ({ cause }) => cause ?? '' },
       { title: 'Count', style: 'number', cell: (query) => count(query.count) },
       { title: 'Rows', style: 'number', cell: ({ rows }) => count(rows) },
       { title: 'Coordinator', cell: ({ address }) => address },
