@@ -34,6 +34,7 @@ import io.helenus.engine.node.maintenance.NodePacing;
 import io.helenus.engine.node.maintenance.NodeRepair;
 import io.helenus.engine.node.maintenance.NodeTaskStatus;
 import io.helenus.engine.node.maintenance.NodeViewBuilds;
+import io.helenus.engine.node.monitoring.NodeStalls;
 import io.helenus.engine.node.monitoring.NodeStatistics;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.service.ClientService;
@@ -147,6 +148,7 @@ public final class Node implements AutoCloseable {
         local = new LocalNode(options, node, ports::nativeAddress);
         services.add(REQUESTS, new SystemTables(node, local));
         statistics = services.add(REQUESTS, new NodeStatistics(node, threads, ports::clients));
+        services.add(REQUESTS, new NodeStalls(ports.loops().watchdog()));
         NodeMetrics metrics = statistics.metrics();
         var views =
                 new NodeViewBuilds(node, catalog, local, threads.queuedWrites(), stored.events());

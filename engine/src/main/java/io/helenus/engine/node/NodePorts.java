@@ -29,7 +29,7 @@ final class NodePorts {
     NodePorts(NodeOptions options, NodeEnvironment environment, NodeParts parts)
             throws IOException {
         this.options = options;
-        loops = new NodeLoops(options.transport());
+        loops = new NodeLoops(options.transport(), environment.nanoTime());
         monitoring = new NodeMonitoring(options);
         tls =
                 parts.add(

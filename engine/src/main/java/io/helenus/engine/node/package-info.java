@@ -30,6 +30,7 @@
 /// | thread | count | work |
 /// |---|---|---|
 /// | `helenus-loop-…` | setting | client and internode event loops; requests that can be served from memory |
+/// | `helenus-watchdog` | 0 or 1 | logs the stalls of event loops |
 /// | `helenus-reader-…` | setting | requests that may wait for a disk; at startup, up to 8 replay the commit log |
 /// | `helenus-writer-…` | 0 to 4 | read-before-write operations that had to wait for a partition lock |
 /// | `helenus-storage-…` | up to 2 | flushes and file deletions |

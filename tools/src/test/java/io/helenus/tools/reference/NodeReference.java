@@ -52,7 +52,9 @@ public final class NodeReference {
                     new Topic("Transactions and change feeds", "paxos|transaction|change_feed"),
                     new Topic("Backups and the archive", "backup|archive"),
                     new Topic("Cold storage", "cold"),
-                    new Topic("Node and JVM", "info|ready|mode|thread_pool|failed|jvm|process"));
+                    new Topic(
+                            "Node and JVM",
+                            "info|ready|mode|thread_pool|event_loop|failed|jvm|process"));
 
     private NodeReference() {}
 

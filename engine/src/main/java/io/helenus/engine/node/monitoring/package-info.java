@@ -1,4 +1,5 @@
-/// The wiring of [io.helenus.engine.server.monitoring]: the metrics port with its threads, from the start of a node to its end.
+/// The wiring of [io.helenus.engine.server.monitoring]: the metrics port with its threads, from the start of a node to its
+/// end, and the services that collect request statistics and stalls.
 @NullMarked
 package io.helenus.engine.node.monitoring;
 

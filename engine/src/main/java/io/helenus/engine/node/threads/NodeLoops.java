@@ -6,20 +6,32 @@ import io.helenus.engine.cluster.messaging.connection.Sockets;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.server.transport.EventLoops;
 import io.helenus.engine.server.transport.TransportOptions;
+import io.helenus.engine.util.clock.MonotonicClock;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The node's event loops, shared by clients and other nodes. They start on first use, because an embedded node may
 /// have no sockets. Any thread.
 public final class NodeLoops implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LoopWatchdog.class);
+
     private final TransportOptions options;
+    private final LoopWatchdog watchdog;
     private volatile @Nullable EventLoops loops; // written under the lock
 
-    public NodeLoops(TransportOptions options) {
+    public NodeLoops(TransportOptions options, MonotonicClock nanoTime) {
         this.options = options;
+        // Not a warning: a busy host, or loading classes after a start, also stalls a loop.
+        watchdog = new LoopWatchdog(nanoTime, LOG::info);
+    }
+
+    public LoopWatchdog watchdog() {
+        return watchdog;
     }
 
     /// @throws IOException if the kind that is wanted does not work here
@@ -30,7 +42,8 @@ public final class NodeLoops implements AutoCloseable {
                     EventLoops.start(
                             options.transport(),
                             options.loops(),
-                            NodeThreads.factory("helenus-loop"));
+                            NodeThreads.factory("helenus-loop"),
+                            handlers -> watchdog.watch(handlers));
             loops = present;
         }
         return present;
@@ -82,6 +95,7 @@ public final class NodeLoops implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        watchdog.close();
         if (loops != null) {
             loops.close();
         }

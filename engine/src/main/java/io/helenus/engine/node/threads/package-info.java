@@ -7,6 +7,7 @@
 /// | `NodeThreads` | the pools that all components share: readers, writers, storage and the tick thread |
 /// | `RequestThreads` | runs requests that may wait, on the readers or on virtual threads |
 /// | `NodeLoops` | the event loops of the client port and the storage port |
+/// | `LoopWatchdog`, `TimedHandler` | count and log the stalls of those loops |
 /// | `PauseTolerantWait` | the timeouts of the thread that starts the node |
 @NullMarked
 package io.helenus.engine.node.threads;

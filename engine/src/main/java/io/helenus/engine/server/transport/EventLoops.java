@@ -1,5 +1,6 @@
 package io.helenus.engine.server.transport;
 
+import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +37,16 @@ public final class EventLoops implements AutoCloseable {
     /// @throws IOException if that does not work on this machine
     public static EventLoops start(IoTransport wanted, int count, ThreadFactory threads)
             throws IOException {
+        return start(wanted, count, threads, UnaryOperator.identity());
+    }
+
+    /// The same, with a wrapper around the transport's handlers.
+    public static EventLoops start(
+            IoTransport wanted,
+            int count,
+            ThreadFactory threads,
+            UnaryOperator<IoHandlerFactory> wrapper)
+            throws IOException {
         Throwable reason = null;
         for (IoTransport candidate : wanted.candidates()) {
             if (!candidate.isAvailable()) {
@@ -43,7 +55,8 @@ public final class EventLoops implements AutoCloseable {
             }
             try {
                 return new EventLoops(
-                        new MultiThreadIoEventLoopGroup(count, threads, candidate.handlers()),
+                        new MultiThreadIoEventLoopGroup(
+                                count, threads, wrapper.apply(candidate.handlers())),
                         candidate);
             } catch (RuntimeException | LinkageError e) {
                 LOG.warn("There are no event loops of kind {}", candidate, e);

@@ -294,6 +294,12 @@ public final class SystemCalls extends JdkCalls {
         return LocalIoHandler.newFactory();
     }
 
+    /// The watchdog would only add wakeups to every run.
+    @Replaces("io/helenus/engine/node/threads/LoopWatchdog.watch")
+    public static IoHandlerFactory watch(Object watchdog, IoHandlerFactory handlers) {
+        return handlers;
+    }
+
     @Replaces("io/helenus/engine/server/transport/IoTransport.serverChannel")
     public static Class<? extends ServerChannel> serverChannel(IoTransport transport) {
         return SimulatedServerChannel.class;

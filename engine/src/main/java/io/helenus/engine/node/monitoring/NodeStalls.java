@@ -1,0 +1,26 @@
+package io.helenus.engine.node.monitoring;
+
+import io.helenus.engine.node.service.NodeService;
+import io.helenus.engine.node.threads.LoopWatchdog;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
+
+/// The metrics of stalled threads.
+public final class NodeStalls implements NodeService {
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final LoopWatchdog watchdog;
+
+    public NodeStalls(LoopWatchdog watchdog) {
+        this.watchdog = watchdog;
+    }
+
+    @Override
+    public void collect(MetricSnapshot out) {
+        out.counter(
+                        "helenus_event_loop_stalls_total",
+                        "Times that an event loop did not poll its sockets for 50 ms or more.")
+                .add(watchdog.stalls());
+        out.counter("helenus_event_loop_stall_seconds_total", "Duration of event loop stalls.")
+                .add(watchdog.stalledNanos() / NANOS_PER_SECOND);
+    }
+}
