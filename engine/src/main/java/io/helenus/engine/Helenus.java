@@ -13,6 +13,7 @@ import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.replication.transaction.Transactions;
+import io.helenus.engine.server.admin.ProcessLog;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import java.io.IOException;
@@ -105,7 +106,11 @@ public final class Helenus implements AutoCloseable {
 
     /// For policies that want a node dead. Its process is the node's own.
     private static void endProcess() {
-        Runtime.getRuntime().halt(DEATH_CODE);
+        try {
+            ProcessLog.find().flush();
+        } finally {
+            Runtime.getRuntime().halt(DEATH_CODE);
+        }
     }
 
     /// The configuration of an embedded node.

@@ -2,9 +2,10 @@ package io.helenus.engine.node.monitoring;
 
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.node.threads.LoopWatchdog;
+import io.helenus.engine.server.admin.ProcessLog;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 
-/// The metrics of stalled threads.
+/// The metrics of stalled event loops and of a stalled log.
 public final class NodeStalls implements NodeService {
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -22,5 +23,9 @@ public final class NodeStalls implements NodeService {
                 .add(watchdog.stalls());
         out.counter("helenus_event_loop_stall_seconds_total", "Duration of event loop stalls.")
                 .add(watchdog.stalledNanos() / NANOS_PER_SECOND);
+        out.counter(
+                        "helenus_log_dropped_messages_total",
+                        "Log messages that were dropped because the log could not be written fast enough.")
+                .add(ProcessLog.find().dropped());
     }
 }

@@ -52,7 +52,13 @@ final class NodeProcess implements AutoCloseable {
                 .ifPresent(notice -> LoggerFactory.getLogger(NodeProcess.class).warn("{}", notice));
         Thread.setDefaultUncaughtExceptionHandler(NodeProcess::logUncaught);
         System.setProperty(ZstdLibrary.DIRECTORY_PROPERTY, settings.dataDirectory().toString());
-        NodeProcess process = new NodeProcess(settings, Helenus.start(settings));
+        NodeProcess process;
+        try {
+            process = new NodeProcess(settings, Helenus.start(settings));
+        } finally {
+            new ServerLog()
+                    .flush(); // the log of the start precedes the line that reports its result
+        }
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(
@@ -99,6 +105,7 @@ final class NodeProcess implements AutoCloseable {
         }
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) {
             EscapingLayout.install(log);
+            ServerLog.install(log);
             if (settings.encryption().enabled()) {
                 log.addTurboFilter(new UserTextFilter());
             }
@@ -191,9 +198,17 @@ final class NodeProcess implements AutoCloseable {
             boolean _ = Files.deleteIfExists(addressFile(settings));
             boolean _ = Files.deleteIfExists(adminAddressFile(settings));
         } finally {
-            node.close();
+            closeNode();
         }
         return true;
+    }
+
+    private void closeNode() throws IOException {
+        try {
+            node.close();
+        } finally {
+            new ServerLog().flush(); // halting the JVM does not wait for other shutdown hooks
+        }
     }
 
     @Override
