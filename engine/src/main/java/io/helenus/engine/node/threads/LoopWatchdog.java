@@ -81,9 +81,9 @@ public final class LoopWatchdog implements AutoCloseable {
 
     private void run() {
         while (!isClosed) {
-            if (watches.stream().noneMatch(Watch::hasWork)) {
+            if (isIdle()) {
                 isAsleep = true;
-                if (watches.stream().noneMatch(Watch::hasWork)) {
+                if (isIdle()) {
                     LockSupport.park(this);
                 }
                 isAsleep = false;
@@ -96,6 +96,15 @@ public final class LoopWatchdog implements AutoCloseable {
                 LockSupport.parkNanos(this, waitNanos);
             }
         }
+    }
+
+    private boolean isIdle() {
+        for (Watch watch : watches) {
+            if (watch.hasWork()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override
