@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// They let a thread that must not wait for the disk read data that is in memory. Also blocking reads that add nothing to
 /// that cache: `RWF_DONTCACHE`, which ext4 and XFS support in recent kernels.
 ///
+/// `RWF_NOWAIT` does not wait for a missing page, but it starts reading it, and that waits for the disk's queue. So a read
+/// first asks `cachestat` (Linux 6.5) whether all its pages are present.
+///
 /// No method fails. If the operating system, the C library, the file system or the JVM's flags
 /// (`--enable-native-access`) do not support the call, every read is a miss. Stateless.
 final class PageCache {
@@ -28,6 +31,8 @@ final class PageCache {
     static final int NO_FILE = -1;
 
     private static final int READ_ONLY_CLOSE_ON_EXEC = 0x80000;
+    private static final int NO_ACCESS_TIME = 0x40000;
+    private static final long SYS_CACHESTAT = 451;
     private static final int UNCACHED_BYTES_MAX = 1 << 20;
     private static final int RWF_NOWAIT = 8;
     private static final int RWF_DONTCACHE = 0x80;
@@ -52,6 +57,19 @@ final class PageCache {
                             ValueLayout.JAVA_INT,
                             ValueLayout.JAVA_LONG,
                             ValueLayout.JAVA_INT));
+
+    private static final @Nullable MethodHandle SYSCALL =
+            function(
+                    "syscall",
+                    FunctionDescriptor.of(
+                            ValueLayout.JAVA_LONG,
+                            ValueLayout.JAVA_LONG,
+                            ValueLayout.JAVA_LONG,
+                            ValueLayout.JAVA_LONG,
+                            ValueLayout.JAVA_LONG,
+                            ValueLayout.JAVA_LONG),
+                    Linker.Option.firstVariadicArg(1));
+    private static final int PAGE_SHIFT = pageShift();
 
     /// Linked when the first large file is written.
     private static final class Eviction {
@@ -111,6 +129,15 @@ final class PageCache {
                 .orElse(null);
     }
 
+    private static int pageShift() {
+        MethodHandle size = function("getpagesize", FunctionDescriptor.of(ValueLayout.JAVA_INT));
+        try {
+            return size == null ? 0 : Integer.numberOfTrailingZeros((int) size.invokeExact());
+        } catch (Throwable e) {
+            throw unexpected(e);
+        }
+    }
+
     /// Opens a file once more, for this.
     ///
     /// @return its descriptor, or [#NO_FILE]
@@ -123,7 +150,12 @@ final class PageCache {
         }
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocateFrom(path.toString());
-            return Math.max(NO_FILE, (int) open.invokeExact(name, READ_ONLY_CLOSE_ON_EXEC));
+            // Updating the access time can wait for the file system's journal.
+            int descriptor = (int) open.invokeExact(name, READ_ONLY_CLOSE_ON_EXEC | NO_ACCESS_TIME);
+            if (descriptor < 0) { // only the file's owner may use that flag
+                descriptor = (int) open.invokeExact(name, READ_ONLY_CLOSE_ON_EXEC);
+            }
+            return Math.max(NO_FILE, descriptor);
         } catch (Throwable e) {
             throw unexpected(e);
         }
@@ -144,7 +176,30 @@ final class PageCache {
     ///
     /// @return whether all of it was in memory
     static boolean read(int descriptor, MemorySegment memory, int bytes, long position) {
-        return preadv2(descriptor, memory, bytes, position, RWF_NOWAIT) == bytes;
+        long pages = ((position + bytes - 1) >> PAGE_SHIFT) - (position >> PAGE_SHIFT) + 1;
+        long cached = cachedPages(descriptor, memory, bytes, position);
+        return (cached < 0 || cached >= pages)
+                && preadv2(descriptor, memory, bytes, position, RWF_NOWAIT) == bytes;
+    }
+
+    /// @param memory for a `struct cachestat_range` of 16 bytes and a `struct cachestat` of 40
+    /// @return negative if the system does not tell
+    static long cachedPages(int descriptor, MemorySegment memory, int bytes, long position) {
+        MethodHandle syscall = SYSCALL;
+        if (syscall == null || PAGE_SHIFT == 0) {
+            return -1;
+        }
+        memory.set(LONG, 0, position);
+        memory.set(LONG, Long.BYTES, bytes);
+        long range = memory.address();
+        long counts = memory.asSlice(VECTOR_BYTES, 5 * Long.BYTES).address();
+        try {
+            long result =
+                    (long) syscall.invokeExact(SYS_CACHESTAT, (long) descriptor, range, counts, 0L);
+            return result < 0 ? -1 : memory.get(LONG, VECTOR_BYTES);
+        } catch (Throwable e) {
+            throw unexpected(e);
+        }
     }
 
     /// Reads as `FileChannel` does. Pages that were cached stay, and the others are dropped again.

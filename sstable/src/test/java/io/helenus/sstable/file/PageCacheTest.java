@@ -2,8 +2,12 @@ package io.helenus.sstable.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +55,27 @@ class PageCacheTest {
         file.close();
         file.close();
         assertThat(file.readNow(buffer, 10, 0)).isFalse();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aMissStartsNoRead() throws IOException {
+        Path path = directory.resolve("sparse.sst");
+        try (RandomAccessFile sparse = new RandomAccessFile(path.toFile(), "rw")) {
+            sparse.setLength(64 << 20);
+        }
+        int descriptor = PageCache.open(path);
+        try (BlockFile file = new ChannelFiles().open(path);
+                Arena arena = Arena.ofConfined()) {
+            MemorySegment memory = arena.allocate(64);
+            assumeTrue(PageCache.cachedPages(descriptor, memory, 64 << 20, 0) == 0);
+
+            assertThat(file.readNow(new ReadBuffer(), 16 << 10, 1 << 20)).isFalse();
+
+            assertThat(PageCache.cachedPages(descriptor, memory, 64 << 20, 0)).isZero();
+        } finally {
+            PageCache.close(descriptor);
+        }
     }
 
     @Test
