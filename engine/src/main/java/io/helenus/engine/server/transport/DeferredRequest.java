@@ -260,7 +260,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
     /// Waits for other nodes, which were asked, and tries again on the loop.
     void awaitAnswers(AsyncRead asked) {
         asked.whenAnswered(() -> {
-            if (loop.eventLoop.inEventLoop() && !loop.busy) {
+            if (loop.isBetweenMessages()) {
                 answered();
             } else {
                 post(this::answered);
@@ -456,7 +456,17 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
 
     @Override
     public void done(byte[] body, List<String> warnings) {
-        finish(body, body.length, warnings, null);
+        if (level != null || readerBody != null || taken > 0 || !loop.isBetweenMessages()) {
+            finish(body, body.length, warnings, null);
+        } else if (settle(body, body.length, warnings, null)) {
+            // How most writes end. A response that does not wait needs no task and no charge.
+            loop.busy = true;
+            try {
+                sendOrClose();
+            } finally {
+                loop.busy = false;
+            }
+        }
     }
 
     @Override
@@ -483,6 +493,17 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
 
     private boolean complete(
             byte[] bytes, int length, List<String> texts, @Nullable CqlException failure) {
+        if (!settle(bytes, length, texts, failure)) {
+            return false;
+        }
+        connection().onItsWay(length);
+        connection().results().take(length);
+        giveBackTaken();
+        return true;
+    }
+
+    private boolean settle(
+            byte[] bytes, int length, List<String> texts, @Nullable CqlException failure) {
         if (!completed.compareAndSet(false, true)) {
             return false; // a second outcome is a mistake of its sender; the first one stands
         }
@@ -492,9 +513,6 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
         bodyLength = length;
         warnings = texts;
         error = failure;
-        connection().onItsWay(length);
-        connection().results().take(length);
-        giveBackTaken();
         return true;
     }
 
@@ -519,6 +537,16 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
 
     private void deliver() {
         connection().onItsWay(-bodyLength);
+        try {
+            sendOrClose();
+        } finally {
+            poolBody();
+            body = NOTHING;
+            connection().results().giveBack(bodyLength);
+        }
+    }
+
+    private void sendOrClose() {
         boolean sent = false;
         try {
             send();
@@ -527,9 +555,6 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
             if (!sent) { // no memory: better no connection than one on which an answer never comes
                 connection().close();
             }
-            poolBody();
-            body = NOTHING;
-            connection().results().giveBack(bodyLength);
         }
     }
 

@@ -94,6 +94,11 @@ final class LoopState {
         pages = new PageBuffer(eventLoop);
     }
 
+    /// Whether the caller runs on this loop and may use its scratch space. Any thread.
+    boolean isBetweenMessages() {
+        return eventLoop.inEventLoop() && !busy;
+    }
+
     /// An empty writer. One that grew for a large result is not kept.
     ByteWriter bodyWriter() {
         if (body.array().length > KEPT_BYTES_MAX) {
