@@ -10,19 +10,17 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// An append-only log in one directory. The package documentation describes its files and guarantees.
 ///
-/// Any thread may call any method, except that [#replay] is for the thread that starts the node. [#close] waits for an
-/// fsync in progress. [#append] and the other methods that event loops call never park. The critical section is a spin
-/// lock around the allocation, copying and publication of one record, so all earlier bytes of a segment are written
-/// whenever a position is returned. The checksum is computed before the critical section; encryption depends on the
-/// position and runs inside it. The other mutable fields are grouped below by the thread that may change them.
+/// Any thread may call any method, except that [#replay] is for the thread that starts the node. [#append] holds a lock
+/// around the allocation, copying and publication of one record, so all earlier bytes of a segment are written whenever
+/// a position is returned. The copy can wait for the disk, and so can all methods that take the lock. Event loops use
+/// only [#enqueue], [#enqueueForSync], [#requireAppendable], the `may` and `when` methods, and those that report state.
 public final class CommitLog implements AutoCloseable {
-    /// What [#tryAppend] returns in place of a position when it has appended nothing.
-    public static final long CONTENDED = -1;
-
     /// What [#mayAppend()] asks for: enough for the mutations that one turn of a loop takes in.
     private static final int USUAL_ROOM_BYTES = 64 << 10;
 
@@ -34,7 +32,9 @@ public final class CommitLog implements AutoCloseable {
     private final Syncer syncer;
     private final Preparer preparer;
     private final ThreadLocal<RecordParts> scratch = ThreadLocal.withInitial(RecordParts::new);
-    private final SpinLock lock = new SpinLock();
+    private final AppendQueue writer;
+    private final AppendQueue syncedAppends;
+    private final Lock lock = new ReentrantLock();
     private final LogReader reader;
 
     // Guarded by the lock, and read by any thread.
@@ -44,7 +44,6 @@ public final class CommitLog implements AutoCloseable {
             segments; // oldest first, the active one last; never changed in place
     private final AtomicLong tailPosition;
     private volatile boolean closed;
-    private volatile int wantedBytes; // a record of this size found no room
 
     private volatile long retainedFromSegment = Long.MAX_VALUE;
 
@@ -69,7 +68,9 @@ public final class CommitLog implements AutoCloseable {
         segments[found.size()] = first;
         active = first;
         tailPosition = new AtomicLong(LogPosition.of(first.id, first.tail));
-        syncer = new Syncer(this, options, environment, tailPosition.get());
+        writer = new AppendQueue(this, preparer);
+        syncedAppends = new AppendQueue(this, preparer);
+        syncer = new Syncer(this, syncedAppends, options, environment, tailPosition.get());
         preparer.attach(this);
     }
 
@@ -89,6 +90,11 @@ public final class CommitLog implements AutoCloseable {
         List<Segment> found = preparer.openDirectory();
         Segment first = preparer.createFirst();
         return new CommitLog(options, environment, found, preparer, first);
+    }
+
+    /// Performs the appends of [#enqueue].
+    public LogAgent writeAgent() {
+        return writer;
     }
 
     /// Makes bytes durable and tells who waits for it.
@@ -124,26 +130,13 @@ public final class CommitLog implements AutoCloseable {
 
     /// Appends a record with several parts, which are replayed together or not at all. Throws as the
     /// other one does. The parts stay as they are; their owner clears them.
-    public long append(RecordParts parts) {
-        return append(parts, true);
-    }
-
-    /// Like [#append(RecordParts)], but returns [#CONTENDED] instead of queueing for the lock.
-    public long tryAppend(RecordParts parts) {
-        return append(parts, false);
-    }
-
-    private long append(RecordParts parts, boolean waits) {
+    public long append(LogRecord parts) {
         int recordBytes = checkedBytes(parts) + tagBytes;
         int checksum = tagBytes == 0 ? parts.checksum() : 0;
         long position = 0;
         boolean wakePreparer = false;
         boolean switched = false;
-        if (waits) {
-            lock.lock();
-        } else if (!lock.tryLock()) {
-            return CONTENDED;
-        }
+        lock.lock();
         try {
             Segment before = active;
             Segment segment = failure() == null ? roomFor(recordBytes) : null;
@@ -173,22 +166,45 @@ public final class CommitLog implements AutoCloseable {
         return position;
     }
 
-    private int checkedBytes(RecordParts parts) {
+    /// Has the write agent append a record. The caller bounds the queue by heeding [#mayAppend].
+    public void enqueue(QueuedAppend append) {
+        writer.add(append);
+    }
+
+    /// The same for a record that will wait for [#whenDurable]. The sync agent appends it, which saves a thread switch.
+    public void enqueueForSync(QueuedAppend append) {
+        syncedAppends.add(append);
+    }
+
+    /// Throws as [#append] would if a record of this size is too large, or the log has failed or is closed.
+    public void requireAppendable(long recordBytes) {
+        requireSize(recordBytes);
+        if (closed || failure() != null) {
+            throw refusal(0);
+        }
+    }
+
+    private int checkedBytes(LogRecord parts) {
         if (parts.count() == 0) {
             throw new IllegalArgumentException("A commit log record has no parts");
         }
-        if (parts.recordBytes() > recordBytesMax) {
-            throw new RecordTooLargeException(parts.recordBytes(), recordBytesMax);
-        }
+        requireSize(parts.recordBytes());
         return (int) parts.recordBytes();
     }
 
+    private void requireSize(long recordBytes) {
+        if (recordBytes > recordBytesMax) {
+            throw new RecordTooLargeException(recordBytes, recordBytesMax);
+        }
+    }
+
     /// Under the lock: copies the record to the segment's tail and publishes it.
-    private long write(RecordParts parts, Segment segment, int recordBytes, int checksum) {
+    private long write(LogRecord parts, Segment segment, int recordBytes, int checksum) {
         int at = segment.tail;
         int end = at + recordBytes;
         int length = recordBytes - SegmentFormat.RECORD_HEADER_BYTES;
         try {
+            segment.memory().probe(end);
             RecordCipher cipher = segment.cipher;
             if (cipher == null) {
                 int salt = SegmentFormat.salt(segment.id, at, length);
@@ -226,7 +242,7 @@ public final class CommitLog implements AutoCloseable {
         Segment next = spare;
         boolean fits = current.tail + recordBytes <= current.capacity;
         if (fits || next == null || next.tail + recordBytes > next.readyTo) {
-            wantedBytes = Math.max(wantedBytes, recordBytes);
+            preparer.want(recordBytes);
             return null;
         }
         current.sealed = true;
@@ -246,7 +262,7 @@ public final class CommitLog implements AutoCloseable {
                     "The commit log has failed: " + failed.getMessage(), failed);
         }
         if (closed) {
-            return new CommitLogException("The commit log is closed", null);
+            return CommitLogException.closed();
         }
         preparer.wake();
         CommitLogException unprepared = preparer.failure();
@@ -255,7 +271,7 @@ public final class CommitLog implements AutoCloseable {
                 : new CommitLogFullException(recordBytes, unprepared);
     }
 
-    /// Whether the next mutations will find room, and forces keep up. When this says no, take in no
+    /// Whether the next mutations will find room, and the agents keep up. When this says no, take in no
     /// more work and ask again in a callback of [#whenMayAppend]. It says yes when the log has failed
     /// or is closed, so that the append that follows can say why.
     public boolean mayAppend() {
@@ -264,7 +280,13 @@ public final class CommitLog implements AutoCloseable {
 
     /// The same for one record whose bytes are known.
     public boolean mayAppend(int bytes) {
-        return failure() != null || closed || hasRoom(bytes) && !syncer.lags();
+        boolean keepsUp = !writer.isFull() && !syncedAppends.isFull() && !syncer.lags();
+        return keepsUp ? isPrepared(bytes) : failure() != null || closed;
+    }
+
+    /// Whether an append would not be refused as busy.
+    boolean isPrepared(int bytes) {
+        return failure() != null || closed || hasRoom(bytes);
     }
 
     /// Runs the callback on the prepare agent's thread as soon as [#mayAppend(int)] is true.
@@ -272,10 +294,8 @@ public final class CommitLog implements AutoCloseable {
         preparer.whenMayAppend(bytes, callback);
     }
 
-    private int recordBytes(int bytes) {
-        long record =
-                (long) bytes + SegmentFormat.RECORD_HEADER_BYTES + SegmentFormat.PART_HEADER_BYTES;
-        return (int) Math.min(record, recordBytesMax) + tagBytes;
+    int recordBytes(int bytes) {
+        return (int) Math.min(RecordBuffer.recordBytes(1, bytes), recordBytesMax) + tagBytes;
     }
 
     private boolean hasRoom(int bytes) {
@@ -367,24 +387,13 @@ public final class CommitLog implements AutoCloseable {
 
     /// Whether the segment of a position is still in the log, and replay has found no damage from there on.
     public boolean isReadableFrom(long position) {
-        long first = LogPosition.segmentId(position);
-        List<Segment> later = Arrays.stream(segments).filter(each -> each.id >= first).toList();
-        return !later.isEmpty()
-                && later.getFirst().id == first
-                && later.stream().noneMatch(each -> each.damaged);
+        return LogReader.isReadableFrom(segments, position);
     }
 
     /// The size of the log after a position, counting all segments but the active one as full.
     public long bytesAfter(long position) {
         long tail = position();
-        long bytes = LogPosition.offset(tail) - (long) LogPosition.offset(position);
-        for (Segment segment : segments) {
-            if (segment.id >= LogPosition.segmentId(position)
-                    && segment.id < LogPosition.segmentId(tail)) {
-                bytes += segment.capacity;
-            }
-        }
-        return Math.max(0, bytes);
+        return LogReader.bytesBetween(segments, position, tail);
     }
 
     /// Reads the records after one position, up to and including another, while appends go on. Blocks.
@@ -421,6 +430,7 @@ public final class CommitLog implements AutoCloseable {
     public void close() {
         Segment last;
         Segment unused;
+        drainQueues();
         lock.lock();
         try {
             if (closed) {
@@ -438,10 +448,16 @@ public final class CommitLog implements AutoCloseable {
             lock.unlock();
         }
         try {
+            drainQueues(); // fails what is left
             syncer.close();
         } finally {
             preparer.close(last, unused);
         }
+    }
+
+    private void drainQueues() {
+        writer.drain();
+        syncedAppends.drain();
     }
 
     // What follows is for the agents.
@@ -487,10 +503,6 @@ public final class CommitLog implements AutoCloseable {
         return segments;
     }
 
-    int wantedBytes() {
-        return wantedBytes;
-    }
-
     /// Wakes the prepare agent if that has something to do after a force.
     ///
     /// @param isSegmentComplete whether one is that can go
@@ -510,25 +522,6 @@ public final class CommitLog implements AutoCloseable {
                 spare = segment;
             }
             return !closed;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /// Has the prepare agent make room for a record.
-    void want(int bytes) {
-        lock.lock();
-        try {
-            wantedBytes = Math.max(wantedBytes, recordBytes(bytes));
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    void clearWanted() {
-        lock.lock();
-        try {
-            wantedBytes = 0;
         } finally {
             lock.unlock();
         }

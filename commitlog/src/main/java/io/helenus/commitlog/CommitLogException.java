@@ -11,4 +11,8 @@ public class CommitLogException extends RuntimeException {
     CommitLogException(String message, @Nullable Throwable cause, boolean withStackTrace) {
         super(message, cause, withStackTrace, withStackTrace);
     }
+
+    static CommitLogException closed() {
+        return new CommitLogException("The commit log is closed", null);
+    }
 }

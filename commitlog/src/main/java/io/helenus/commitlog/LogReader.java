@@ -6,20 +6,41 @@ import io.helenus.commitlog.files.SegmentFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.locks.Lock;
 
 /// Reads an open log's records back, for [CommitLog#replay] and [CommitLog#read], and marks the segments that replay
 /// retains. Blocks; appends may go on meanwhile.
 final class LogReader {
     private final LogFiles files;
-    private final SpinLock lock;
+    private final Lock lock;
     private final List<Segment> segmentsToReplay;
     private boolean replayed; // of the replaying thread
 
-    LogReader(LogFiles files, SpinLock lock, List<Segment> segmentsToReplay) {
+    LogReader(LogFiles files, Lock lock, List<Segment> segmentsToReplay) {
         this.files = files;
         this.lock = lock;
         this.segmentsToReplay = segmentsToReplay;
+    }
+
+    static boolean isReadableFrom(Segment[] segments, long position) {
+        long first = LogPosition.segmentId(position);
+        List<Segment> later = Arrays.stream(segments).filter(each -> each.id >= first).toList();
+        return !later.isEmpty()
+                && later.getFirst().id == first
+                && later.stream().noneMatch(each -> each.damaged);
+    }
+
+    static long bytesBetween(Segment[] segments, long from, long to) {
+        long bytes = LogPosition.offset(to) - (long) LogPosition.offset(from);
+        for (Segment segment : segments) {
+            if (segment.id >= LogPosition.segmentId(from)
+                    && segment.id < LogPosition.segmentId(to)) {
+                bytes += segment.capacity;
+            }
+        }
+        return Math.max(0, bytes);
     }
 
     void read(Segment[] segments, long from, long to, ReplayVisitor visitor) throws IOException {

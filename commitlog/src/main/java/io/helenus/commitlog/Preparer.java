@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Preallocates segment space ahead of the appends, and retires full segments. [#doWork] runs on the prepare agent's
@@ -41,7 +42,7 @@ final class Preparer implements LogAgent {
 
     private static final long MICROS_PER_SECOND = 1_000_000L;
 
-    private record RoomWaiter(int bytes, Runnable callback) {}
+    private record RoomWaiter(BooleanSupplier isReady, Runnable callback) {}
 
     // Constant after construction; the log after attach.
     private final CommitLogOptions options;
@@ -53,6 +54,9 @@ final class Preparer implements LogAgent {
     // Any thread adds, the agent takes.
     private final ConcurrentLinkedQueue<RoomWaiter> arrivals = new ConcurrentLinkedQueue<>();
     private final AtomicInteger notTold = new AtomicInteger();
+
+    /// The size of the largest record that waits for space.
+    private final AtomicInteger wantedBytes = new AtomicInteger();
 
     // Written by the agent (the waker by the wiring), read by any thread.
     private volatile @Nullable CommitLogException failure;
@@ -103,10 +107,23 @@ final class Preparer implements LogAgent {
         return notTold.get() > 0;
     }
 
+    void want(int recordBytes) {
+        int _ = wantedBytes.accumulateAndGet(recordBytes, Math::max);
+    }
+
     void whenMayAppend(int bytes, Runnable callback) {
-        log().want(bytes);
+        await(bytes, new RoomWaiter(() -> log().mayAppend(bytes), callback));
+    }
+
+    /// For an append that is queued already, and so must not wait for the queues to shrink.
+    void whenPrepared(int bytes, Runnable callback) {
+        await(bytes, new RoomWaiter(() -> log().isPrepared(bytes), callback));
+    }
+
+    private void await(int bytes, RoomWaiter waiter) {
+        want(log().recordBytes(bytes));
         int _ = notTold.incrementAndGet();
-        arrivals.add(new RoomWaiter(bytes, callback));
+        arrivals.add(waiter);
         wake();
         if (log().isClosed()) {
             tellLateWaiters(); // nobody else will
@@ -247,7 +264,7 @@ final class Preparer implements LogAgent {
             return false;
         }
         int tail = tailOf(active);
-        int wanted = log().wantedBytes();
+        int wanted = wantedBytes.get();
         boolean fits = tail + wanted <= active.capacity;
         if (step(active, tail + (fits ? Math.max(wanted, ahead()) : 0))) {
             return true;
@@ -266,10 +283,7 @@ final class Preparer implements LogAgent {
         if (spare != null && step(spare, spare.tail + Math.max(wanted, ahead()))) {
             return true;
         }
-        if (wanted > 0) {
-            log().clearWanted();
-        }
-        return false;
+        return !wantedBytes.compareAndSet(wanted, 0);
     }
 
     private int ahead() {
@@ -485,7 +499,7 @@ final class Preparer implements LogAgent {
         List<RoomWaiter> ready = new ArrayList<>();
         for (RoomWaiter waiter : waiters) {
             // Also when preparation fails: the append that follows says why.
-            if (failure != null || log().mayAppend(waiter.bytes())) {
+            if (failure != null || waiter.isReady().getAsBoolean()) {
                 ready.add(waiter);
             }
         }

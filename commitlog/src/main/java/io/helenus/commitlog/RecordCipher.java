@@ -51,7 +51,7 @@ final class RecordCipher {
     }
 
     /// Writes a record to a segment, its header last.
-    void write(RecordParts parts, SegmentMemory memory, int at) {
+    void write(LogRecord parts, SegmentMemory memory, int at) {
         recordAt = at;
         written = 0;
         gathered = 0;

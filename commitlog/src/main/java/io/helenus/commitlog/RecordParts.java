@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /// The parts of one record that is about to be appended. Reusable: [#clear], then [#add] each part,
-/// then [CommitLog#append(RecordParts)]. Borrows the arrays until then. Belongs to one thread.
-public final class RecordParts {
+/// then [CommitLog#append(LogRecord)]. Borrows the arrays until then. Belongs to one thread.
+public final class RecordParts extends LogRecord {
     private static final VarHandle INT =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle LONG =
@@ -59,24 +59,27 @@ public final class RecordParts {
         return this;
     }
 
+    @Override
     public int count() {
         return count;
     }
 
-    /// Size in the log, all headers included.
+    @Override
     public long recordBytes() {
         return SegmentFormat.RECORD_HEADER_BYTES + bytes;
     }
 
+    @Override
     long tableIdHigh(int part) {
         return (long) LONG.get(headers, headerBytes(part) + SegmentFormat.PART_TABLE_HIGH_AT);
     }
 
+    @Override
     long tableIdLow(int part) {
         return (long) LONG.get(headers, headerBytes(part) + SegmentFormat.PART_TABLE_LOW_AT);
     }
 
-    /// CRC32C of all parts as they will stand in the segment. Not salted yet.
+    @Override
     int checksum() {
         crc.reset();
         for (int part = 0; part < count; part++) {
@@ -86,7 +89,7 @@ public final class RecordParts {
         return (int) crc.getValue();
     }
 
-    /// Puts the record into a segment, its own header last.
+    @Override
     void writeTo(SegmentMemory memory, int at, int saltedChecksum) {
         INT.set(headers, SegmentFormat.RECORD_LENGTH_AT, (int) bytes);
         INT.set(headers, SegmentFormat.RECORD_CRC_AT, saltedChecksum);
@@ -103,7 +106,7 @@ public final class RecordParts {
         memory.put(at, headers, 0, firstEnds);
     }
 
-    /// Passes all parts to a cipher, as they would stand in a plain segment.
+    @Override
     void feed(RecordCipher cipher, SegmentMemory memory) throws GeneralSecurityException {
         for (int part = 0; part < count; part++) {
             cipher.add(memory, headers, headerBytes(part), SegmentFormat.PART_HEADER_BYTES);

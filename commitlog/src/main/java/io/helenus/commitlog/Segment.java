@@ -137,7 +137,7 @@ final class Segment {
         readyTo = to;
     }
 
-    /// Makes pages writable, unless the memory is closed. Either agent.
+    /// Prepares pages for appends, unless the memory is closed. Either agent.
     synchronized void touch(int from, int to) {
         if (!unmapped) {
             memory().touch(from, Math.min(to, readyTo));

@@ -8,7 +8,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Fsyncs appended bytes in log order and notifies the waiters. [#doWork] runs on the sync agent's thread; closing
+/// Appends the queued records that need an fsync, fsyncs appended bytes in log order, and notifies the waiters.
+/// [#doWork] runs on the sync agent's thread; closing
 /// takes the same monitor, so it waits for an fsync in progress. The other methods are thread-safe and never block.
 final class Syncer implements LogAgent {
     /// One callback that waits, a link of the stack through which it comes in.
@@ -40,6 +41,7 @@ final class Syncer implements LogAgent {
 
     // Constant after construction.
     private final CommitLog log;
+    private final AppendQueue appends;
     private final LongSupplier nanoClock;
     private final boolean periodic;
     private final long periodNanos;
@@ -69,10 +71,12 @@ final class Syncer implements LogAgent {
 
     Syncer(
             CommitLog log,
+            AppendQueue appends,
             CommitLogOptions options,
             CommitLogEnvironment environment,
             long durablePosition) {
         this.log = log;
+        this.appends = appends;
         this.durablePosition = durablePosition;
         nanoClock = environment.nanoClock();
         periodic = options.syncMode() == SyncMode.PERIODIC;
@@ -87,6 +91,7 @@ final class Syncer implements LogAgent {
     @Override
     public void wakeWith(Runnable newWaker) {
         waker = newWaker;
+        appends.wakeWith(newWaker);
     }
 
     void wake() {
@@ -110,7 +115,7 @@ final class Syncer implements LogAgent {
         do {
             head = arrivals.get();
             if (head == CLOSED) {
-                callback.onFailure(position, closedFailure());
+                callback.onFailure(position, CommitLogException.closed());
                 return;
             }
             waiter.next = head;
@@ -125,11 +130,12 @@ final class Syncer implements LogAgent {
         if (closed) {
             return UNTIL_WOKEN;
         }
+        long _ = appends.doWork(nowNanos);
         takeArrivals(null);
         CommitLogException failure = log.failure();
         if (failure != null) {
             failWaiters(failure);
-            return UNTIL_WOKEN;
+            return unlessArrived(UNTIL_WOKEN);
         }
         tellWaiters();
         long waitNanos = untilDue(nowNanos);
@@ -141,7 +147,7 @@ final class Syncer implements LogAgent {
         failure = log.failure();
         if (failure != null) {
             failWaiters(failure);
-            return UNTIL_WOKEN;
+            return unlessArrived(UNTIL_WOKEN);
         }
         tellWaiters();
         touchTail();
@@ -151,7 +157,7 @@ final class Syncer implements LogAgent {
     /// Who came while others were told has woken the agent, but a lock that one of them waited for may have used that
     /// up.
     private long unlessArrived(long waitNanos) {
-        return arrivals.get() == null ? waitNanos : 0;
+        return arrivals.get() == null && !appends.hasWork() ? waitNanos : 0;
     }
 
     /// What was forced, and who was told, is unknown: the log stops, and those who wait hear of it.
@@ -312,14 +318,10 @@ final class Syncer implements LogAgent {
         }
         takeArrivals(CLOSED);
         CommitLogException failure = log.failure();
-        failWaiters(failure == null ? closedFailure() : failure);
+        failWaiters(failure == null ? CommitLogException.closed() : failure);
         if (failure != null && !failedBefore) {
             throw failure;
         }
-    }
-
-    private static CommitLogException closedFailure() {
-        return new CommitLogException("The commit log is closed", null);
     }
 
     CommitLogStats stats(long totalBytes, int segments, int segmentBytes) {

@@ -3,21 +3,26 @@
 /// thread, replayed at startup, and recycled once all their writes are flushed to SSTables. It handles only opaque
 /// records and the 16-byte ids of their tables.
 ///
-/// **Callers and threads.** Event loops and background threads call [CommitLog#append], which neither blocks nor
-/// does I/O on a mapped segment. Two agents do the slow work, each on a thread of its own that the wiring provides
-/// ([LogAgentRunner]) or, in a simulation, from the simulator's loop:
+/// **Callers and threads.** [CommitLog#append] can wait for the disk, because a store to a mapped page can. Background
+/// threads call it. Event loops, and other threads that must go on while the disk hangs, queue a [QueuedAppend] instead.
+/// Three agents do the slow work, each on a thread of its own that the wiring provides ([LogAgentRunner]):
 ///
 /// | agent                    | does                                                              |
 /// |--------------------------|-------------------------------------------------------------------|
-/// | [CommitLog#syncAgent]    | fsyncs segments, writes marks, runs [DurabilityCallback]s         |
+/// | [CommitLog#writeAgent]   | appends queued records                                            |
+/// | [CommitLog#syncAgent]    | appends the queued records that need an fsync, fsyncs segments,   |
+/// |                          | writes marks, runs [DurabilityCallback]s                          |
 /// | [CommitLog#prepareAgent] | writes zeros ahead, prepares the spare segment, unmaps, archives, |
 /// |                          | recycles and deletes full ones, notifies waiters of free space    |
+///
+/// A queued record has no position, and does not survive `kill -9`, until its agent has appended it. Each agent appends
+/// in order of arrival. While either has over 4 MiB queued, [CommitLog#mayAppend] is false.
 ///
 /// **Positions.** A position is a `long`, segment id above, offset below ([LogPosition]), so that
 /// positions compare in log order. The position of a record is where the record *ends*: the log up
 /// to that position holds the record. Segment ids only ever grow, also over restarts.
 ///
-/// **Resident memory.** On Linux the prepare agent loads 1 MiB of pages ahead of the tail and unloads those behind it.
+/// **Resident memory.** On Linux the prepare agent prefetches 1 MiB of pages ahead of the tail and unloads those behind it.
 /// If it falls 4 MiB behind, an appender unloads them. With one full segment that awaits unmapping, at most 10 MiB are
 /// resident, besides the record that is being copied.
 ///

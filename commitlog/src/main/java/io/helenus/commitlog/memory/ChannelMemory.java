@@ -14,6 +14,11 @@ public final class ChannelMemory extends SegmentMemory {
     }
 
     @Override
+    public void probe(int end) {
+        // A write reports its own failure.
+    }
+
+    @Override
     public void put(int at, byte[] source, int offset, int length) {
         try {
             file.write(ByteBuffer.wrap(source, offset, length), at);

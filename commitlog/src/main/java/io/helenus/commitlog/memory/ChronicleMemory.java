@@ -7,15 +7,16 @@ import net.openhft.chronicle.bytes.MappedBytesStore;
 import net.openhft.chronicle.bytes.MappedFile;
 import net.openhft.chronicle.core.io.BackgroundResourceReleaser;
 import net.openhft.chronicle.core.io.ReferenceOwner;
+import org.jspecify.annotations.Nullable;
 
 /// Segment memory that is one Chronicle Bytes mapping of the whole segment. Its writes bypass the JVM's bounds and
 /// liveness checks, so violating the rule of [SegmentMemory] about closing crashes the process.
 public final class ChronicleMemory extends SegmentMemory {
 
     private final ReferenceOwner owner = ReferenceOwner.temporary("commitlog");
-    private final MemoryAdvice advice = MemoryAdvice.INSTANCE; // linked here, not in an append
     private final MappedFile file;
     private final MappedBytesStore store;
+    private final @Nullable NativeStores stores;
     private boolean closed; // of the closing thread alone
 
     public ChronicleMemory(Path path, int bytes) throws IOException {
@@ -28,15 +29,36 @@ public final class ChronicleMemory extends SegmentMemory {
             file.releaseLast(); // no memory to map it to, for instance: the file must not stay open
             throw e;
         }
+        try {
+            stores = NativeStores.open(path, store.addressForWrite(0));
+        } catch (IOException | RuntimeException | Error e) {
+            close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void probe(int end) {
+        if (stores != null) {
+            stores.probe(end);
+        }
     }
 
     @Override
     public void put(int at, byte[] source, int offset, int length) {
-        store.write((long) at, source, offset, length);
+        if (stores != null) {
+            stores.put(at, source, offset, length);
+        } else {
+            store.write((long) at, source, offset, length);
+        }
     }
 
     @Override
     public void touch(int from, int to) {
+        if (stores != null) {
+            stores.readAhead(from, to);
+            return;
+        }
         for (long at = from; at < to; at += SegmentFormat.PAGE_BYTES) {
             // Writes only a zero over a zero, atomically: an append in the same place is not lost.
             store.compareAndSwapInt(at & -Integer.BYTES, 0, 0);
@@ -45,7 +67,7 @@ public final class ChronicleMemory extends SegmentMemory {
 
     @Override
     public void unload(int from, int to) {
-        advice.dontNeed(store.addressForWrite(from), to - from);
+        MemoryCalls.dontNeed(store.addressForWrite(from), to - from);
     }
 
     @Override
@@ -57,6 +79,9 @@ public final class ChronicleMemory extends SegmentMemory {
     public void close() {
         if (!closed) {
             closed = true;
+            if (stores != null) {
+                stores.close();
+            }
             store.release(owner);
             store.releaseLast(); // the reference that it was made with; without this it stays
             // mapped

@@ -10,13 +10,15 @@ import java.lang.invoke.VarHandle;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
 
-/// Segment memory mapped with `java.lang.foreign`. Use after [#close] throws an exception instead of crashing.
+/// Segment memory mapped with `java.lang.foreign`.
 public final class ForeignMemory extends SegmentMemory {
     private static final VarHandle INT = ValueLayout.JAVA_INT.varHandle();
 
     private final Arena arena;
     private final MemorySegment segment;
+    private final @Nullable NativeStores stores;
     private boolean closed; // of the closing thread alone
 
     public ForeignMemory(Path path, int bytes) throws IOException {
@@ -24,6 +26,7 @@ public final class ForeignMemory extends SegmentMemory {
         try (FileChannel channel =
                 FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             segment = channel.map(FileChannel.MapMode.READ_WRITE, 0, bytes, arena);
+            stores = NativeStores.open(path, segment.address());
         } catch (IOException | RuntimeException e) {
             arena.close();
             throw e;
@@ -31,12 +34,27 @@ public final class ForeignMemory extends SegmentMemory {
     }
 
     @Override
+    public void probe(int end) {
+        if (stores != null) {
+            stores.probe(end);
+        }
+    }
+
+    @Override
     public void put(int at, byte[] source, int offset, int length) {
-        MemorySegment.copy(source, offset, segment, ValueLayout.JAVA_BYTE, at, length);
+        if (stores != null) {
+            stores.put(at, source, offset, length);
+        } else {
+            MemorySegment.copy(source, offset, segment, ValueLayout.JAVA_BYTE, at, length);
+        }
     }
 
     @Override
     public void touch(int from, int to) {
+        if (stores != null) {
+            stores.readAhead(from, to);
+            return;
+        }
         for (long at = from; at < to; at += SegmentFormat.PAGE_BYTES) {
             // Writes only a zero over a zero, atomically: an append in the same place is not lost.
             INT.compareAndSet(segment, at & -Integer.BYTES, 0, 0);
@@ -66,6 +84,9 @@ public final class ForeignMemory extends SegmentMemory {
     public void close() {
         if (!closed) {
             closed = true;
+            if (stores != null) {
+                stores.close();
+            }
             arena.close();
         }
     }

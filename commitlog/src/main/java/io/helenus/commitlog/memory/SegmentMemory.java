@@ -8,9 +8,13 @@ public abstract sealed class SegmentMemory permits ChannelMemory, ChronicleMemor
     public static final boolean FORCE_COVERS_MAPPINGS =
             System.getProperty("os.name").equals("Linux");
 
+    /// Called before the puts of a record that ends at this offset. Throws if they could not succeed.
+    public abstract void probe(int end);
+
+    /// May wait for the disk.
     public abstract void put(int at, byte[] source, int offset, int length);
 
-    /// Makes the pages from `from` to `to` writable without a fault, and leaves what is in them. The
+    /// Makes the first put to the pages from `from` to `to` cheaper, and leaves what is in them. The
     /// range may be one that appenders write to at this moment.
     public abstract void touch(int from, int to);
 

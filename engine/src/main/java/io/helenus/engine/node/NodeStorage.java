@@ -188,6 +188,7 @@ final class NodeStorage {
         if (archive != null) {
             archive.attach(log);
         }
+        run("commit log writing", log.writeAgent(), "helenus-commitlog-write");
         run("commit log sync", log.syncAgent(), "helenus-commitlog-sync");
         run("commit log preparation", log.prepareAgent(), "helenus-commitlog-prepare");
         ReplayLog progress = new ReplayLog(nanoTime, LOG::info);
@@ -214,7 +215,8 @@ final class NodeStorage {
         parts.add(
                 COMMIT_LOG,
                 part,
-                LogAgentRunner.start(agent, environment.nanoTime(), NodeThreads.factory(thread)));
+                LogAgentRunner.start(
+                        agent, environment.nanoTime(), NodeThreads.latencySensitive(thread)));
     }
 
     /// Also what an operator did not want logged shall survive an orderly end.

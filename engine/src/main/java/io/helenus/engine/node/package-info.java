@@ -35,7 +35,7 @@
 /// | `helenus-writer-…` | 0 to 4 | read-before-write operations that had to wait for a partition lock |
 /// | `helenus-storage-…` | up to 2 | flushes and file deletions |
 /// | `helenus-compaction-…` | setting | compactions |
-/// | `helenus-commitlog-…` | 2 | fsyncs the commit log; prepares its segments |
+/// | `helenus-commitlog-…` | 3 | appends to the commit log; fsyncs it; prepares its segments |
 /// | `helenus-hints` | 0 or 1 | stores hints and replays them |
 /// | `helenus-stream-…` | on demand | receives streamed SSTables |
 /// | `helenus-tick` | 1 | timers and periodic tasks: flushes, the free space check, snapshot expiry |

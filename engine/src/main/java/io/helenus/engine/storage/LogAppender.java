@@ -1,170 +1,137 @@
 package io.helenus.engine.storage;
 
 import io.helenus.commitlog.CommitLog;
-import io.helenus.commitlog.CommitLogBusyException;
-import io.helenus.commitlog.RecordParts;
+import io.helenus.commitlog.RecordBuffer;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.util.threads.CurrentLoop;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Appends the single mutations of one thread to a commit log. Confined to that thread.
+/// Collects the writes of one event loop into [LoopRecord]s, and queues each for the commit log's write agent. Confined
+/// to that loop.
 ///
-/// All threads share the log's lock. An event loop that finds it contended does not queue for it: it collects this
-/// mutation and the following ones, and appends them as one record at the end of its turn. They stay in their write groups
-/// meanwhile, and are neither visible nor acknowledged before they are in the log. Their requests remain in flight, so the
-/// budgets of clients and replicas bound them.
+/// A record is queued at the end of the loop's turn. While the agent has one, the next goes on growing until that one is
+/// back, so a busy loop pays for few thread switches.
 final class LogAppender {
-    /// Bounds the time for which a batch holds the lock.
-    private static final int BATCH_BYTES_MAX = 32 << 10;
+    /// Bounds the time for which applying one record occupies the loop.
+    private static final int RECORD_BYTES_MAX = 128 << 10;
 
-    private static final ThreadLocal<LogAppender> CURRENT =
-            ThreadLocal.withInitial(LogAppender::new);
+    private static final int IDLE_RECORDS_MAX = 2;
 
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Deferred(
-            TableStore table, Memtable memtable, byte[] mutation, WriteCallback callback) {}
+    private static final ThreadLocal<LogAppender> CURRENT = new ThreadLocal<>();
 
-    private final RecordParts single = new RecordParts();
-    private @Nullable Batch open;
+    private final LoggedWrites writes;
+    private final CommitLog log;
+    private final Executor loop;
+    private final int bytesMax;
+    private final Deque<LoopRecord> idle = new ArrayDeque<>();
+    private final Runnable endOfTurn = this::endTurn;
+    private @Nullable LoopRecord open;
+    private int queued;
+    private boolean isEndOfTurnPlanned;
 
-    private LogAppender() {}
-
-    static LogAppender current() {
-        return CURRENT.get();
+    private LogAppender(LoggedWrites writes, CommitLog log, Executor loop) {
+        this.writes = writes;
+        this.log = log;
+        this.loop = loop;
+        bytesMax = Math.min(RECORD_BYTES_MAX, log.options().recordBytesMax());
     }
 
-    /// Appends a mutation now, or defers it. Throws as [CommitLog#append(RecordParts)] does.
+    /// Null unless the calling thread is an event loop.
+    @SuppressWarnings("ReferenceEquality")
+    static @Nullable LogAppender current(LoggedWrites writes, CommitLog log) {
+        Executor loop = CurrentLoop.executor();
+        if (loop == null) {
+            return null;
+        }
+        LogAppender known = CURRENT.get();
+        if (known == null || known.log != log || known.loop != loop) {
+            known = new LogAppender(writes, log, loop);
+            CURRENT.set(known);
+        }
+        return known;
+    }
+
+    /// Makes sure that the next calls of [#add] go to one record.
+    ///
+    /// @param bytes of the mutations together
+    /// @return false if they are too large for that, or the loop is shutting down
+    boolean reserve(int mutations, long bytes) {
+        long recordBytes = RecordBuffer.recordBytes(mutations, bytes);
+        if (recordBytes > bytesMax) {
+            return false;
+        }
+        if (open != null && open.record().recordBytes() + recordBytes > bytesMax) {
+            queueOpen();
+        }
+        if (queued == 0 && !isEndOfTurnPlanned) {
+            try {
+                loop.execute(endOfTurn);
+            } catch (RejectedExecutionException _) {
+                return false;
+            }
+            isEndOfTurnPlanned = true;
+        }
+        return true;
+    }
+
+    /// Copies a mutation. It is applied, and the callback is called, in a later task of the loop.
     ///
     /// @param memtable whose write group the caller has entered
-    /// @return true if the caller has to apply the mutation; false if a batch will do that and call `later`
-    boolean append(
-            LoggedWrites writes,
-            CommitLog log,
+    void add(
             TableStore table,
             Memtable memtable,
             byte[] mutation,
             int offset,
             int length,
-            WriteCallback later) {
-        single.add(table.idHigh(), table.idLow(), mutation, offset, length);
-        try {
-            long position = open == null ? log.tryAppend(single) : CommitLog.CONTENDED;
-            if (position == CommitLog.CONTENDED) {
-                Batch batch = batchFor(writes, log, single.recordBytes());
-                if (batch != null) {
-                    byte[] copy = Arrays.copyOfRange(mutation, offset, offset + length);
-                    batch.add(new Deferred(table, memtable, copy, later));
-                    return false;
-                }
-                position = log.append(single);
-            }
-            memtable.group().logged(position);
-            return true;
-        } finally {
-            single.clear();
+            WriteCallback callback) {
+        if (open == null) {
+            open = idle.isEmpty() ? new LoopRecord(this) : idle.pop();
         }
+        open.add(table, memtable, mutation, offset, length, callback);
     }
 
-    /// Null if the record is too large for a batch, or the thread is not a running event loop.
-    private @Nullable Batch batchFor(LoggedWrites writes, CommitLog log, long recordBytes) {
-        int bytesMax = Math.min(BATCH_BYTES_MAX, log.options().recordBytesMax());
-        if (open != null && open.log == log && open.parts.recordBytes() + recordBytes <= bytesMax) {
-            return open;
-        }
-        Executor loop = CurrentLoop.executor();
-        if (loop == null || recordBytes > bytesMax) {
-            return null;
-        }
-        Batch batch = new Batch(writes, log);
-        try {
-            loop.execute(batch);
-        } catch (RejectedExecutionException _) {
-            return null;
-        }
-        open = batch;
-        return batch;
+    private void endTurn() {
+        isEndOfTurnPlanned = false;
+        queueOpen();
     }
 
-    /// The deferred mutations that become one record.
-    private final class Batch implements Runnable {
-        private final LoggedWrites writes;
-        private final CommitLog log;
-        private final RecordParts parts = new RecordParts();
-        private final List<Deferred> deferred = new ArrayList<>();
-
-        Batch(LoggedWrites writes, CommitLog log) {
-            this.writes = writes;
-            this.log = log;
-        }
-
-        void add(Deferred write) {
-            parts.add(
-                    write.table.idHigh(),
-                    write.table.idLow(),
-                    write.mutation,
-                    0,
-                    write.mutation.length);
-            deferred.add(write);
-        }
-
-        @Override
-        public void run() {
+    private void queueOpen() {
+        LoopRecord record = open;
+        if (record != null) {
             open = null;
-            long position;
-            try {
-                writes.markArrival(log);
-                position = log.append(parts);
-            } catch (RuntimeException e) {
-                forEach(write -> notAppended(write, e));
-                return;
-            }
-            forEach(write -> apply(write, position));
+            queued++;
+            log.enqueue(record);
         }
+    }
 
-        /// A callback that throws must not keep the other writes in their write groups.
-        private void forEach(Consumer<Deferred> action) {
-            for (Deferred write : deferred) {
-                try {
-                    action.accept(write);
-                } catch (RuntimeException | Error e) {
-                    Thread thread = Thread.currentThread();
-                    thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
-                }
-            }
+    /// The agent's thread.
+    void markArrival() {
+        writes.markArrival(log);
+    }
+
+    /// The agent's thread: passes a record back to the loop. If that has ended, its writes must still leave their write
+    /// groups.
+    void passBack(LoopRecord record) {
+        try {
+            loop.execute(record);
+        } catch (RejectedExecutionException _) {
+            record.complete();
         }
+    }
 
-        private void notAppended(Deferred write, RuntimeException failure) {
-            write.memtable.group().leave();
-            if (failure instanceof CommitLogBusyException) {
-                WriteBatch again =
-                        new WriteBatch().add(write.table, write.mutation, 0, write.mutation.length);
-                writes.retry(log, again, false, write.callback);
-            } else {
-                write.callback.failed(failure);
-            }
+    /// A record is back on the loop.
+    void onReturn(LoopRecord record) {
+        if (--queued == 0) {
+            queueOpen();
         }
-
-        private static void apply(Deferred write, long position) {
-            write.memtable.group().logged(position);
-            boolean isApplied;
-            try {
-                isApplied =
-                        write.memtable.apply(
-                                write.mutation, 0, write.mutation.length, write.callback);
-            } catch (RuntimeException e) {
-                write.callback.failed(e);
-                return;
-            }
-            if (isApplied) {
-                write.callback.applied();
-            }
+        record.complete();
+        if (idle.size() < IDLE_RECORDS_MAX) {
+            idle.push(record);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.helenus.commitlog.CommitLog;
 import io.helenus.commitlog.CommitLogBusyException;
 import io.helenus.commitlog.CommitLogException;
 import io.helenus.commitlog.DurabilityCallback;
+import io.helenus.commitlog.RecordBuffer;
 import io.helenus.commitlog.RecordParts;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.mutation.MutationReader;
@@ -11,11 +12,20 @@ import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.write.ArrivalMarks;
 import io.helenus.engine.storage.write.MissingViewUpdatesException;
 import io.helenus.engine.storage.write.WriteRefusals;
+import io.helenus.engine.util.threads.CurrentLoop;
+import io.helenus.engine.util.threads.LatencySensitiveThreads;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// The write path: each write enters the write groups of its tables, is appended to the commit log, and is then applied
 /// to the memtables. Thread-safe.
+///
+/// | write | appended by | applied by |
+/// |---|---|---|
+/// | needs an fsync | the sync agent | the sync agent, after the fsync |
+/// | on an event loop | the write agent, in a [LoopRecord] | that loop |
+/// | too large for that, or on another of the [LatencySensitiveThreads] | the write agent | the write agent |
+/// | on any other thread | that thread | that thread |
 ///
 /// Every mutation passes through here, so this is the one place that discards those of an ended incarnation.
 final class LoggedWrites {
@@ -108,15 +118,27 @@ final class LoggedWrites {
         if (isDurable) {
             CommitLog appendTo = requireLog(memtable);
             try {
-                markArrival(appendTo);
-                if (!LogAppender.current()
-                        .append(this, appendTo, table, memtable, mutation, offset, length, later)) {
+                appendTo.requireAppendable(RecordBuffer.recordBytes(1, length));
+                LogAppender appender = LogAppender.current(this, appendTo);
+                if (appender != null && appender.reserve(1, length)) {
+                    appender.add(table, memtable, mutation, offset, length, later);
                     return WriteOutcome.LATER;
                 }
+                if (mustQueue()) {
+                    WriteBatch single = new WriteBatch().add(table, mutation, offset, length);
+                    new QueuedWrite(this, appendTo, single.copyIn(memtable), false, later)
+                            .enqueue();
+                    return WriteOutcome.LATER;
+                }
+                markArrival(appendTo);
+                memtable.group()
+                        .logged(
+                                appendTo.append(
+                                        table.idHigh(), table.idLow(), mutation, offset, length));
             } catch (CommitLogBusyException e) {
                 memtable.group().leave();
                 WriteBatch copy = new WriteBatch().add(table, mutation, offset, length).copy();
-                retry(appendTo, copy, false, later);
+                retry(appendTo, copy, later);
                 return WriteOutcome.LATER;
             } catch (RuntimeException e) {
                 memtable.group().leave();
@@ -126,6 +148,10 @@ final class LoggedWrites {
         return memtable.apply(mutation, offset, length, later)
                 ? WriteOutcome.APPLIED
                 : WriteOutcome.LATER;
+    }
+
+    private static boolean mustQueue() {
+        return LatencySensitiveThreads.includesCurrent() || CurrentLoop.executor() != null;
     }
 
     private CommitLog requireLog(Memtable entered) {
@@ -184,20 +210,10 @@ final class LoggedWrites {
             batch.leave(0, batch.count());
             return writeRecord(batch.withoutEnded(), forced, later);
         }
-        RecordParts parts = new RecordParts();
+        RecordParts parts;
         try {
             batch.requireFollowed();
-            for (int i = 0; i < batch.count(); i++) {
-                TableStore table = batch.table(i);
-                if (table.settings().durableWrites()) {
-                    parts.add(
-                            table.idHigh(),
-                            table.idLow(),
-                            batch.array(i),
-                            batch.offset(i),
-                            batch.length(i));
-                }
-            }
+            parts = batch.loggedParts();
         } catch (RuntimeException e) {
             batch.leave(0, batch.count());
             throw e;
@@ -208,38 +224,58 @@ final class LoggedWrites {
                 batch.leave(0, batch.count());
                 throw new IllegalStateException("Storage has not been started");
             }
-            long position;
             try {
+                appendTo.requireAppendable(parts.recordBytes());
+                if (forced || mustQueue()) {
+                    enqueue(appendTo, batch, parts, forced, later);
+                    return WriteOutcome.LATER;
+                }
                 markArrival(appendTo);
-                position = appendTo.append(parts);
-                batch.logged(position);
+                batch.logged(appendTo.append(parts));
             } catch (CommitLogBusyException e) {
                 batch.leave(0, batch.count());
-                retry(appendTo, batch.copy(), forced, later);
+                retry(appendTo, batch.copy(), later);
                 return WriteOutcome.LATER;
             } catch (RuntimeException e) {
                 batch.leave(0, batch.count());
                 throw e;
             }
-            if (forced) {
-                appendTo.whenDurable(position, new SyncedWrite(batch.copy(), later));
-                return WriteOutcome.LATER;
-            }
         }
         return new PendingWrite(batch, later).apply() ? WriteOutcome.APPLIED : WriteOutcome.LATER;
     }
 
-    /// Writes again when the log has prepared room.
-    void retry(CommitLog to, WriteBatch copy, boolean forced, WriteCallback later) {
-        int bytes = 0;
-        for (int i = 0; i < copy.count(); i++) {
-            bytes += copy.length(i);
+    private void enqueue(
+            CommitLog to,
+            WriteBatch batch,
+            RecordParts parts,
+            boolean forced,
+            WriteCallback later) {
+        boolean mayShareRecord = !forced && parts.count() == batch.count();
+        LogAppender appender = mayShareRecord ? LogAppender.current(this, to) : null;
+        if (appender == null || !appender.reserve(batch.count(), batch.bytes())) {
+            new QueuedWrite(this, to, batch.copy(), forced, later).enqueue();
+            return;
         }
+        PendingWrite all = new PendingWrite(batch, later);
+        for (int i = 0; i < batch.count(); i++) {
+            appender.add(
+                    batch.table(i),
+                    batch.memtable(i),
+                    batch.array(i),
+                    batch.offset(i),
+                    batch.length(i),
+                    all);
+        }
+        all.leaveToOthers();
+    }
+
+    /// Writes again when the log has prepared room.
+    private void retry(CommitLog to, WriteBatch copy, WriteCallback later) {
         to.whenMayAppend(
-                bytes,
+                (int) copy.bytes(),
                 () -> {
                     try {
-                        if (writeRecord(copy, forced, later) == WriteOutcome.APPLIED) {
+                        if (writeRecord(copy, false, later) == WriteOutcome.APPLIED) {
                             later.applied();
                         }
                     } catch (RuntimeException e) {

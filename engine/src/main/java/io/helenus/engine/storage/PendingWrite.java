@@ -44,6 +44,11 @@ final class PendingWrite implements WriteCallback {
         return true;
     }
 
+    /// In place of [#apply], if each part has been handed on with this as its callback.
+    void leaveToOthers() {
+        applied();
+    }
+
     @Override
     public void applied() {
         if (left.decrementAndGet() == 0) {

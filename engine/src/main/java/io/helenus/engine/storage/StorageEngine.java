@@ -47,8 +47,8 @@ import org.jspecify.annotations.Nullable;
 /// write and read, and tables may be added and removed.
 ///
 /// **A write** enters the table's write group, is appended to the commit log, is applied to the memtable and leaves the
-/// group. In sync mode `periodic` all of this happens within the call and produces no garbage, unless another thread is
-/// writing to the same stripe. In modes `group` and `batch` the log's sync agent applies the write after the fsync.
+/// group. In sync mode `periodic` all of this happens within the call, unless another thread is writing to the same
+/// stripe, or the caller is an event loop or the like. [LoggedWrites] lists the threads that do it in the other cases.
 ///
 /// **Flushes** run on the environment's executor. The largest memtable is flushed when memtables use half of their
 /// budget. When the commit log exceeds its limit, the memtables that hold its oldest segments are flushed. [#tick]

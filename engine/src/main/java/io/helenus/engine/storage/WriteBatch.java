@@ -1,5 +1,6 @@
 package io.helenus.engine.storage;
 
+import io.helenus.commitlog.RecordParts;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.write.MissingViewUpdatesException;
@@ -216,6 +217,17 @@ public final class WriteBatch {
         }
     }
 
+    /// The record of the parts whose tables use the commit log. It borrows this batch's bytes.
+    RecordParts loggedParts() {
+        RecordParts parts = new RecordParts();
+        for (int i = 0; i < count; i++) {
+            if (tables[i].settings().durableWrites()) {
+                parts.add(tables[i].idHigh(), tables[i].idLow(), arrays[i], offsets[i], lengths[i]);
+            }
+        }
+        return parts;
+    }
+
     /// Says where in the log all of it is.
     void logged(long position) {
         for (int i = 0; i < count; i++) {
@@ -227,6 +239,21 @@ public final class WriteBatch {
         for (int i = from; i < to; i++) {
             memtables[i].group().leave();
         }
+    }
+
+    /// Of all parts.
+    long bytes() {
+        long bytes = 0;
+        for (int i = 0; i < count; i++) {
+            bytes += lengths[i];
+        }
+        return bytes;
+    }
+
+    /// A [#copy] of a single mutation whose write group has been entered.
+    WriteBatch copyIn(Memtable entered) {
+        memtables[0] = entered;
+        return copy();
     }
 
     /// The same with bytes of its own, which may be written later.

@@ -1,7 +1,9 @@
 package io.helenus.engine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.commitlog.RecordTooLargeException;
 import io.helenus.engine.util.threads.CurrentLoop;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
@@ -11,40 +13,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// An event loop that finds the commit log's lock contended appends its writes together.
+/// An event loop leaves its appends to the commit log's write agent.
 class LogAppenderTest {
     private final OneTable t = new OneTable(new Random(5), TestNode.smallBlocks());
     private final Queue<Runnable> loop = new ArrayDeque<>();
     private final List<TestNode.Outcome> outcomes = new ArrayList<>();
 
-    /// Defers row 0: another thread holds the log's lock while it waits for the disk's monitor.
     @BeforeEach
-    void contend() throws IOException, InterruptedException {
+    void writeRowZero() throws IOException {
         t.node.start();
         CurrentLoop.bind(loop::add);
-        t.put(2, 0, 1, "uncontended");
-        ByteWriter other = Cql.insertMutation(2, Cql.row(1), 1, "holder");
-        Thread holder =
-                new Thread(() -> {
-                    var _ = t.node.engine().write(t.store(), other, new TestNode.Outcome());
-                });
-        synchronized (t.disk) {
-            holder.start();
-            while (holder.isAlive() && !waitsForDisk(holder)) {
-                Thread.onSpinWait();
-            }
-            write("a");
-        }
-        holder.join();
-    }
-
-    private static boolean waitsForDisk(Thread thread) {
-        return Arrays.stream(thread.getStackTrace())
-                .anyMatch(frame -> frame.getClassName().startsWith(SimulatedDisk.class.getName()));
+        write("a");
     }
 
     @AfterEach
@@ -66,20 +50,31 @@ class LogAppenderTest {
         }
     }
 
+    /// Runs the loop and the write agent until both are idle.
+    private void settle() {
+        do {
+            endTurn();
+            long _ = t.node.log().writeAgent().doWork(0);
+        } while (!loop.isEmpty());
+    }
+
     @Test
     void writesAreVisibleOnlyAfterTheirSharedRecord() throws IOException {
         long before = t.node.log().position();
         write("b");
+        endTurn();
+        assertThat(t.node.log().position()).isEqualTo(before);
         assertThat(t.get(1, 0) + t.get(1, 1)).isEmpty();
         assertThat(outcomes).noneMatch(outcome -> outcome.applied);
 
-        endTurn();
+        settle();
 
         assertThat(outcomes).allMatch(outcome -> outcome.applied);
         List<Integer> parts = new ArrayList<>();
         t.node.log().read(before, t.node.log().position(), record -> parts.add(record.parts()));
         assertThat(parts).containsExactly(2);
-        t.put(1, 2, 1, "c");
+        write("c");
+        settle();
         t.node.restart();
         assertThat(t.get(1, 0) + t.get(1, 1) + t.get(1, 2)).isEqualTo("abc");
     }
@@ -91,7 +86,7 @@ class LogAppenderTest {
         assertThat(flushed).isNotDone();
         write("b");
 
-        endTurn();
+        settle();
         t.node.runAgents();
         t.node.runExecutor();
         t.node.runAgents();
@@ -108,10 +103,13 @@ class LogAppenderTest {
         for (int i = 0; i < 90; i++) {
             write(value);
         }
-        endTurn();
+        settle();
         assertThat(outcomes.getLast().applied).isFalse();
 
-        t.node.runAgents();
+        for (int segment = 0; segment < 3; segment++) {
+            t.node.runAgents();
+            settle();
+        }
 
         assertThat(outcomes).allMatch(outcome -> outcome.applied);
         t.node.restart();
@@ -121,12 +119,60 @@ class LogAppenderTest {
     }
 
     @Test
+    void aStalledAgentCausesBackpressure() {
+        while (t.node.engine().mayWrite() && outcomes.size() < 100_000) {
+            write("x".repeat(900));
+            endTurn();
+            t.node.runAgents();
+        }
+        assertThat(outcomes).hasSizeBetween(1_000, 5_000);
+        AtomicBoolean isResumed = new AtomicBoolean();
+        t.node.engine().whenMayWrite(() -> isResumed.set(true));
+        t.node.runAgents();
+        assertThat(isResumed).isFalse();
+
+        for (int segment = 0; segment < 200; segment++) {
+            settle();
+            t.node.runAgents();
+        }
+
+        assertThat(isResumed).isTrue();
+        assertThat(outcomes).allMatch(outcome -> outcome.applied);
+    }
+
+    @Test
+    void aBatchIsAcknowledgedOnceAllItsPartsAreVisible() {
+        WriteBatch batch =
+                new WriteBatch()
+                        .add(t.store(), Cql.insertMutation(2, Cql.row(0), 1, "b"))
+                        .add(t.store(), Cql.insertMutation(3, Cql.row(0), 1, "c"));
+        TestNode.Outcome outcome = new TestNode.Outcome();
+        assertThat(t.node.engine().write(batch, outcome)).isEqualTo(WriteOutcome.LATER);
+        endTurn();
+        assertThat(outcome.applied).isFalse();
+
+        settle();
+
+        assertThat(outcome.applied).isTrue();
+        assertThat(t.get(2, 0) + t.get(3, 0)).isEqualTo("bc");
+    }
+
+    @Test
+    void aMutationThatCanNeverFitIsRefusedAtOnce() {
+        assertThatThrownBy(() -> write("x".repeat(40_000)))
+                .isInstanceOf(RecordTooLargeException.class);
+        settle();
+        assertThat(outcomes.getFirst().applied).isTrue();
+        t.flush();
+    }
+
+    @Test
     void aFailedAppendFailsEveryWriteAndBlocksNoFlush() {
         write("b");
         t.node.mayThrow = true;
         t.disk.failAfter(0);
 
-        endTurn();
+        settle();
 
         t.disk.failAfter(Long.MAX_VALUE);
         assertThat(outcomes).allMatch(outcome -> outcome.failure != null && !outcome.applied);

@@ -20,6 +20,12 @@ public final class PartitionBatch {
         RowKeys.writePartition(prefixes, token, partitionKey.array(), 0, partitionKey.length());
     }
 
+    /// Adds a partition of which only the token matters, from the start of a row key.
+    public void addToken(byte[] rowKey, int offset) {
+        offsets[count++] = prefixes.length();
+        prefixes.writeLong(ByteWriter.getLong(rowKey, offset)).writeShort(0);
+    }
+
     public int count() {
         return count;
     }

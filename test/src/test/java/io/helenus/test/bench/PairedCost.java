@@ -119,7 +119,7 @@ final class PairedCost {
         }
     }
 
-    /// Of the event loops, where these requests run. Clock ticks would be too coarse for a slice.
+    /// Of the event loops and the commit log's agents. Clock ticks would be too coarse for a slice.
     private static long cpuNanos(long pid) throws IOException {
         long nanos = 0;
         try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
@@ -132,12 +132,13 @@ final class PairedCost {
 
     private static long loopNanos(Path thread) {
         try {
-            return Files.readString(thread.resolve("comm")).startsWith("helenus-loop")
+            String name = Files.readString(thread.resolve("comm"));
+            return name.startsWith("helenus-loop") || name.startsWith("helenus-commitl")
                     ? Long.parseLong(
                             Files.readString(thread.resolve("schedstat")).split(" ", -1)[0])
                     : 0;
         } catch (IOException ended) {
-            return 0; // event loops do not end
+            return 0; // these threads do not end
         }
     }
 }

@@ -42,7 +42,7 @@ public final class NodeLoops implements AutoCloseable {
                     EventLoops.start(
                             options.transport(),
                             options.loops(),
-                            NodeThreads.factory("helenus-loop"),
+                            NodeThreads.latencySensitive("helenus-loop"),
                             handlers -> watchdog.watch(handlers));
             loops = present;
         }

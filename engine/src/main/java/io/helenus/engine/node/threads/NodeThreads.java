@@ -3,6 +3,7 @@ package io.helenus.engine.node.threads;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.util.budget.RequestBudget;
+import io.helenus.engine.util.threads.LatencySensitiveThreads;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
@@ -47,7 +48,7 @@ public final class NodeThreads implements AutoCloseable {
         queuedWrites =
                 new Pool(QUEUED_WRITE_THREADS, new LinkedBlockingQueue<>(), "helenus-writer", true);
         requests = new RequestThreads(readers, budget);
-        ticks = new ReportingScheduler(factory("helenus-tick"));
+        ticks = new ReportingScheduler(latencySensitive("helenus-tick"));
     }
 
     /// A pool for background work, whose threads exist only while it has some.
@@ -88,12 +89,19 @@ public final class NodeThreads implements AutoCloseable {
                 .factory();
     }
 
+    /// Makes [LatencySensitiveThreads].
+    public static ThreadFactory latencySensitive(String name) {
+        return LatencySensitiveThreads.marking(factory(name));
+    }
+
     /// Makes virtual threads whose failures are logged.
     static ThreadFactory virtualFactory(String name) {
-        return Thread.ofVirtual()
-                .name(name)
-                .uncaughtExceptionHandler(NodeThreads::logUncaught)
-                .factory();
+        // One that waits in a page fault would hold its carrier thread.
+        return LatencySensitiveThreads.marking(
+                Thread.ofVirtual()
+                        .name(name)
+                        .uncaughtExceptionHandler(NodeThreads::logUncaught)
+                        .factory());
     }
 
     /// Runs each task on a new virtual thread whose failure is logged.
@@ -169,7 +177,7 @@ public final class NodeThreads implements AutoCloseable {
         Pool(int threads, BlockingQueue<Runnable> queue, String name, boolean servesRequests) {
             super(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, queue);
             this.servesRequests = servesRequests;
-            ThreadFactory named = factory(name);
+            ThreadFactory named = servesRequests ? latencySensitive(name) : factory(name);
             setThreadFactory(work ->
                     named.newThread(() -> {
                         OWN_POOL.set(this);

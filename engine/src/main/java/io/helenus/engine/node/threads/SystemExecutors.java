@@ -55,7 +55,8 @@ public final class SystemExecutors implements ExecutorFactory {
 
     @Override
     public ScheduledExecutorService scheduler(String name) {
-        ScheduledThreadPoolExecutor scheduler = new ReportingScheduler(NodeThreads.factory(name));
+        ScheduledThreadPoolExecutor scheduler =
+                new ReportingScheduler(NodeThreads.latencySensitive(name));
         scheduler.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         return scheduler;
     }

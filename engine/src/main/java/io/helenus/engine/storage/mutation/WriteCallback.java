@@ -1,7 +1,7 @@
 package io.helenus.engine.storage.mutation;
 
-/// Receives the result of a write that could not complete immediately. It runs once, on another thread (another event
-/// loop, or the commit log's sync agent), and never within the call that started the write. It must be short, must not
+/// Receives the result of a write that could not complete immediately. It runs once, on an event loop or an agent
+/// of the commit log, and never within the call that started the write. It must be short, must not
 /// throw, and must post any further work to its own event loop.
 public interface WriteCallback {
     /// The write is in the commit log, as its sync mode demands, and readers see it.

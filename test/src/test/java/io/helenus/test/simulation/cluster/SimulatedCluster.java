@@ -32,7 +32,6 @@ public final class SimulatedCluster {
 
     public long memtableBytes;
     public double stallProbability;
-    public double logContention;
     public UnaryOperator<ClusterOptions> options = UnaryOperator.identity();
     private final Scenario scenario;
     private final List<SimulatedNode> all = new ArrayList<>();

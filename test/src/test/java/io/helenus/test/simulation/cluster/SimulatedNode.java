@@ -81,7 +81,6 @@ public final class SimulatedNode {
         }
         process = host.newProcess();
         process.setStallProbability(scenario.cluster.stallProbability);
-        process.setLogContention(scenario.cluster.logContention);
         process.start("main", this::boot);
     }
 

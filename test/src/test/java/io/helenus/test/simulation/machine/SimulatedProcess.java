@@ -32,7 +32,6 @@ public final class SimulatedProcess {
     private long pausedUntil;
     private long suspension;
     private double stallProbability;
-    private double logContention;
 
     SimulatedProcess(World world, Host host) {
         this.world = world;
@@ -136,15 +135,6 @@ public final class SimulatedProcess {
     /// Of a thread losing its processor at a preemption point, or waking up late.
     public void setStallProbability(double probability) {
         stallProbability = probability;
-    }
-
-    /// The probability that an append finds the commit log's lock taken.
-    public void setLogContention(double probability) {
-        logContention = probability;
-    }
-
-    boolean isLogContended() {
-        return logContention > 0 && scheduling.happens(logContention);
     }
 
     /// Like `SIGSTOP`: the host still accepts connections and data.

@@ -2,8 +2,6 @@ package io.helenus.test.simulation.machine;
 
 import static io.helenus.test.simulation.machine.World.MILLI;
 
-import io.helenus.commitlog.CommitLog;
-import io.helenus.commitlog.RecordParts;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.Release;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
@@ -206,14 +204,6 @@ public final class SystemCalls extends JdkCalls {
             level--;
         }
         return new Release(release.version(), level).text();
-    }
-
-    /// Simulated threads seldom contend for the commit log's lock, without which an event loop never batches its appends.
-    @Replaces("io/helenus/commitlog/CommitLog.tryAppend")
-    public static long tryAppend(Object log, Object parts) {
-        return World.current().process().isLogContended()
-                ? CommitLog.CONTENDED
-                : ((CommitLog) log).tryAppend((RecordParts) parts);
     }
 
     /// A simulated SSTable is too small to train a dictionary, unless its blocks are repeated.

@@ -43,11 +43,6 @@ public final class Configuration implements Part {
                         each -> each.options.put("compaction", compaction(strategy)));
             }
         }
-        if (plan.trait(
-                "contended-log",
-                !plan.has("synced-commit-log") && plan.chance("contention").happens(0.4))) {
-            scenario.cluster.logContention = 0.5;
-        }
         if (plan.trait("dictionary", plan.chance("compression").happens(0.25))) {
             scenario.workloads.forEach(each -> each.options.putIfAbsent("compression", DICTIONARY));
         }

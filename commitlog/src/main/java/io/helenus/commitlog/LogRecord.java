@@ -1,0 +1,26 @@
+package io.helenus.commitlog;
+
+import io.helenus.commitlog.memory.SegmentMemory;
+import java.security.GeneralSecurityException;
+
+/// A record that is about to be appended. Its parts are replayed together or not at all. One thread at a time.
+public abstract sealed class LogRecord permits RecordBuffer, RecordParts {
+    /// The number of parts.
+    public abstract int count();
+
+    /// Size in the log, all headers included.
+    public abstract long recordBytes();
+
+    abstract long tableIdHigh(int part);
+
+    abstract long tableIdLow(int part);
+
+    /// CRC32C of all parts as they will stand in the segment. Not salted yet.
+    abstract int checksum();
+
+    /// Puts the record into a segment.
+    abstract void writeTo(SegmentMemory memory, int at, int saltedChecksum);
+
+    /// Passes all parts to a cipher, as they would stand in a plain segment.
+    abstract void feed(RecordCipher cipher, SegmentMemory memory) throws GeneralSecurityException;
+}

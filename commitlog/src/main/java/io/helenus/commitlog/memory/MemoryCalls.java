@@ -1,0 +1,77 @@
+package io.helenus.commitlog.memory;
+
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Calls Linux's `madvise`, which the JDK offers only for its own mappings, and `memcpy`. Advice does nothing without
+/// `--enable-native-access`. The prepare agent's first advice links the functions, while the node starts. Thread-safe.
+final class MemoryCalls {
+    private static final int MADV_WILLNEED = 3;
+    private static final int MADV_DONTNEED = 4;
+
+    private static final @Nullable MethodHandle MADVISE =
+            link(
+                    "madvise",
+                    FunctionDescriptor.of(
+                            ValueLayout.JAVA_INT,
+                            ValueLayout.JAVA_LONG,
+                            ValueLayout.JAVA_LONG,
+                            ValueLayout.JAVA_INT));
+    private static final @Nullable MethodHandle MEMCPY =
+            link(
+                    "memcpy",
+                    FunctionDescriptor.ofVoid(
+                            ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG));
+
+    private MemoryCalls() {}
+
+    @SuppressWarnings("restricted") // only where native access is enabled
+    private static @Nullable MethodHandle link(String name, FunctionDescriptor signature) {
+        if (!MemoryCalls.class.getModule().isNativeAccessEnabled()) {
+            return null;
+        }
+        Linker linker = Linker.nativeLinker();
+        return linker.defaultLookup()
+                .find(name)
+                .map(address -> linker.downcallHandle(address, signature))
+                .orElse(null);
+    }
+
+    /// Unloads pages of a shared file mapping. If the call fails, they stay resident.
+    static void dontNeed(long address, long bytes) {
+        advise(address, bytes, MADV_DONTNEED);
+    }
+
+    /// Starts reading pages of a file mapping into the page cache.
+    static void willNeed(long address, long bytes) {
+        advise(address, bytes, MADV_WILLNEED);
+    }
+
+    private static void advise(long address, long bytes, int advice) {
+        if (MADVISE == null) {
+            return;
+        }
+        try {
+            int _ = (int) MADVISE.invokeExact(address, bytes, advice);
+        } catch (Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("Cannot call madvise", e);
+        }
+    }
+
+    /// Needs native access.
+    static void copy(long to, long from, long bytes) {
+        try {
+            Objects.requireNonNull(MEMCPY).invokeExact(to, from, bytes);
+        } catch (Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("Cannot call memcpy", e);
+        }
+    }
+}

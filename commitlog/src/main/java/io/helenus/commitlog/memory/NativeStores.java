@@ -1,0 +1,78 @@
+package io.helenus.commitlog.memory;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/// Stores to a mapped segment from native code.
+///
+/// A store to a mapping can wait for the disk in a page fault. A thread that does so in Java code cannot reach a
+/// safepoint, so the next garbage collection would stop the whole process until the disk responds. The JVM does not wait
+/// for a thread in native code. There, however, a failed fault is fatal, which is why [#probe] precedes each record.
+final class NativeStores {
+    private static final int STAGING_BYTES = 16 << 10;
+
+    /// Linux reads at most its read-ahead size for one `madvise`.
+    private static final int ADVICE_BYTES = 128 << 10;
+
+    private final long address;
+    private final RandomAccessFile file; // unlike a channel, it survives an interrupt
+    private final MemorySegment staging = Arena.ofAuto().allocate(STAGING_BYTES, Long.BYTES);
+
+    private NativeStores(Path path, long address) throws IOException {
+        this.address = address;
+        file = new RandomAccessFile(path.toFile(), "r");
+    }
+
+    /// @param address of the file's mapping
+    /// @return null except on Linux with `--enable-native-access`
+    static @Nullable NativeStores open(Path path, long address) throws IOException {
+        return SegmentMemory.FORCE_COVERS_MAPPINGS
+                        && NativeStores.class.getModule().isNativeAccessEnabled()
+                ? new NativeStores(path, address)
+                : null;
+    }
+
+    /// Reads the byte before `end` through the file. That turns a truncated file, an unreadable page and a file system
+    /// that has shut down into an exception.
+    void probe(int end) {
+        try {
+            file.seek(end - 1L);
+            if (file.read() < 0) {
+                throw new EOFException("the segment has been truncated");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    /// One thread at a time.
+    void put(int at, byte[] source, int offset, int length) {
+        for (int done = 0; done < length; done += STAGING_BYTES) {
+            int bytes = Math.min(STAGING_BYTES, length - done);
+            MemorySegment.copy(source, offset + done, staging, ValueLayout.JAVA_BYTE, 0, bytes);
+            MemoryCalls.copy(address + at + done, staging.address(), bytes);
+        }
+    }
+
+    /// Starts reading the pages that a recycled segment no longer has in the page cache.
+    void readAhead(int from, int to) {
+        for (int at = from & -ADVICE_BYTES; at < to; at += ADVICE_BYTES) {
+            MemoryCalls.willNeed(address + at, Math.min(ADVICE_BYTES, to - at));
+        }
+    }
+
+    void close() {
+        try {
+            file.close();
+        } catch (IOException _) {
+            // Nothing was written through it.
+        }
+    }
+}
