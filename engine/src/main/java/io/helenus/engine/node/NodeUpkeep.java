@@ -9,11 +9,13 @@ import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
 import io.helenus.engine.util.metrics.NodeMetrics;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a node's short periodic tasks on its tick thread. A task that fails runs again after its usual interval.
+/// Runs a node's short periodic tasks on its tick thread, and those that touch the disk on its upkeep thread. A task
+/// that fails runs again after its usual interval.
 final class NodeUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(NodeUpkeep.class);
     private static final long TICK_MILLIS = 1_000;
@@ -37,7 +39,12 @@ final class NodeUpkeep {
             NodeCompaction compaction,
             FailureGuard guard,
             Runnable saveTimestamp) {
-        repeat(TICK_MILLIS, "timestamp_save", "Saving the latest write timestamp", saveTimestamp);
+        repeat(
+                threads.upkeep(),
+                TICK_MILLIS,
+                "timestamp_save",
+                "Saving the latest write timestamp",
+                saveTimestamp);
         repeat(
                 TICK_MILLIS,
                 "memtable_check",
@@ -48,7 +55,12 @@ final class NodeUpkeep {
                 "compaction_check",
                 "Starting the compactions that are due",
                 compaction::tick);
-        repeat(FREE_SPACE_MILLIS, "disk_space_check", "Checking free disk space", guard::look);
+        repeat(
+                threads.upkeep(),
+                FREE_SPACE_MILLIS,
+                "disk_space_check",
+                "Checking free disk space",
+                guard::look);
     }
 
     void finishBatches(Coordinator coordinator) {
@@ -75,8 +87,14 @@ final class NodeUpkeep {
     }
 
     private void repeat(long millis, String name, String description, Runnable work) {
+        repeat(Runnable::run, millis, name, description, work);
+    }
+
+    private void repeat(
+            Executor executor, long millis, String name, String description, Runnable work) {
         long nanos = TimeUnit.MILLISECONDS.toNanos(millis);
         tasks.define(name, description)
+                .runOn(executor)
                 .retryWith(Backoff.fixed(nanos))
                 .build(() -> {
                     try {

@@ -102,7 +102,8 @@ record OpenedNode(
                 SavedStatements.open(
                         metadataFiles,
                         random,
-                        options.settings().get(Setting.PREPARED_STATEMENTS_MAX));
+                        options.settings().get(Setting.PREPARED_STATEMENTS_MAX),
+                        threads.upkeep());
         parts.add(STATE_FILES, "prepared statements", prepared);
         Settings settings = options.settings();
         stored.openArchive(agreed.service(), tasks);

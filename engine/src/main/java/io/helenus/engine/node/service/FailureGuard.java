@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Applies the disk and commit log failure policies, and rejects writes while free disk space is too low. Any thread
-/// reports failures, and the executor acts on them; the tick thread checks the free space.
+/// reports failures, and the executor acts on them; the upkeep thread checks the free space.
 public final class FailureGuard {
     /// Bytes that can still be written where a directory lies.
     @FunctionalInterface
@@ -48,7 +48,7 @@ public final class FailureGuard {
 
     private volatile @Nullable String startFailure;
     private volatile boolean started;
-    // Of the tick.
+    // Of the upkeep thread.
     private boolean tooFull;
     private CompletableFuture<Void> earlyFlush = CompletableFuture.completedFuture(null);
 
@@ -182,7 +182,7 @@ public final class FailureGuard {
 
     /// Refuses writes while there is too little room, and takes them again when there is a tenth more
     /// than that. Before it comes to that, memtables are flushed while there is room for them: later they
-    /// could not be, and what the commit log has of them would fill the disk for good. By the tick.
+    /// could not be, and what the commit log has of them would fill the disk for good. One thread.
     public void look() {
         try {
             lookAtRoom();

@@ -31,6 +31,7 @@ public final class NodeThreads implements AutoCloseable {
 
     private final ThreadPoolExecutor readers;
     private final ThreadPoolExecutor storage;
+    private final ThreadPoolExecutor upkeep;
     private final ThreadPoolExecutor queuedWrites;
     private final ScheduledExecutorService ticks;
     private final RequestThreads requests;
@@ -45,6 +46,7 @@ public final class NodeThreads implements AutoCloseable {
                         "helenus-reader",
                         true);
         storage = unbounded(STORAGE_THREADS, "helenus-storage");
+        upkeep = unbounded(1, "helenus-upkeep");
         queuedWrites =
                 new Pool(QUEUED_WRITE_THREADS, new LinkedBlockingQueue<>(), "helenus-writer", true);
         requests = new RequestThreads(readers, budget);
@@ -155,6 +157,11 @@ public final class NodeThreads implements AutoCloseable {
         return storage;
     }
 
+    /// For short tasks that touch the disk, which would hold up the timers of [#ticks] or an event loop.
+    public Executor upkeep() {
+        return upkeep;
+    }
+
     public ScheduledExecutorService ticks() {
         return ticks;
     }
@@ -165,9 +172,11 @@ public final class NodeThreads implements AutoCloseable {
         readers.shutdown();
         queuedWrites.shutdown();
         storage.shutdown();
+        upkeep.shutdown();
         awaitEnd(readers, END_SECONDS);
         awaitEnd(queuedWrites, END_SECONDS);
         awaitEnd(storage, END_SECONDS);
+        awaitEnd(upkeep, END_SECONDS);
     }
 
     /// A pool of a fixed size, not counting the threads that are in [#replacedDuring].
