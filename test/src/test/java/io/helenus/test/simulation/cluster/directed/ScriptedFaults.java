@@ -83,6 +83,12 @@ public final class ScriptedFaults {
         return () -> storage.allowWrites("test");
     }
 
+    /// Blocks each read, write and fsync.
+    public Fault hangDisk(SimulatedNode node) {
+        node.disk.setHung(true);
+        return () -> node.disk.setHung(false);
+    }
+
     /// Blocks each fsync and each change of a directory.
     public Fault stallDisk(SimulatedNode node) {
         AtomicBoolean hasEnded = new AtomicBoolean();

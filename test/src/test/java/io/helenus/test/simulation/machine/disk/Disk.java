@@ -57,6 +57,7 @@ public final class Disk {
     private Predicate<Host> isUnmounted = _ -> false;
     private double failureProbability;
     private long latencyMax;
+    private boolean isHung;
     private @Nullable Consumer<Path> observer;
 
     public Disk(World world, String name) {
@@ -95,6 +96,11 @@ public final class Disk {
     /// Delays each operation by up to this time.
     public void setLatency(long nanosMax) {
         latencyMax = nanosMax;
+    }
+
+    /// A hung disk completes no read, write or fsync until it resumes.
+    public void setHung(boolean hung) {
+        isHung = hung;
     }
 
     /// The observer runs before each fsync and each change of a directory, and may kill the calling process.
@@ -230,8 +236,19 @@ public final class Disk {
         return entries;
     }
 
+    /// Waits while the disk hangs. Any operation may, so one on an event loop fails the run.
+    void awaitResponsive(Path name) {
+        if (Thread.currentThread().getName().startsWith("helenus-loop")) {
+            world.fail(new AssertionError("An event loop accesses " + name));
+        }
+        while (isHung) {
+            world.sleep(10 * MILLI);
+        }
+    }
+
     /// The latency and the failure of any operation.
     void access(Path name) throws IOException {
+        awaitResponsive(name);
         if (latencyMax > 0) {
             world.sleep(chance.spread(latencyMax / 100, latencyMax));
         } else {

@@ -61,6 +61,7 @@ final class DiskChannel extends FileChannel {
     @Override
     public int write(ByteBuffer source, long at) throws IOException {
         int count = source.remaining();
+        disk.awaitResponsive(path);
         // An overwrite only copies to the page cache, like an append to a mapped commit log
         // segment.
         if (at + count > inode.size) {
