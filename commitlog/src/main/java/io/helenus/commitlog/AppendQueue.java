@@ -61,7 +61,6 @@ final class AppendQueue implements LogAgent {
         waker = newWaker;
     }
 
-    /// Looks again at the end, because waiting for the log's lock may have used up a wakeup.
     @Override
     public long doWork(long nowNanos) {
         if (hasWork()) {

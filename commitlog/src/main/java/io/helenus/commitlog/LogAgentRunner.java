@@ -11,6 +11,9 @@ public final class LogAgentRunner implements AutoCloseable {
     private final Thread thread;
     private volatile boolean stopped;
 
+    /// The thread's permit is not enough: an agent that waits for a lock parks too, and uses the permit up.
+    private volatile boolean isWoken;
+
     private LogAgentRunner(LogAgent agent, LongSupplier nanoClock, ThreadFactory threads) {
         this.agent = agent;
         this.nanoClock = nanoClock;
@@ -26,14 +29,15 @@ public final class LogAgentRunner implements AutoCloseable {
     }
 
     private void wake() {
+        isWoken = true;
         LockSupport.unpark(thread);
     }
 
     private void run() {
         while (!stopped) {
+            isWoken = false;
             long waitNanos = work();
-            if (waitNanos > 0) {
-                // An unpark since the last park makes this return at once: no wake-up is lost.
+            if (waitNanos > 0 && !isWoken && !stopped) {
                 LockSupport.parkNanos(this, waitNanos);
             }
         }

@@ -154,8 +154,7 @@ final class Syncer implements LogAgent {
         return unlessArrived(Math.max(0, untilDue(nanoClock.getAsLong())));
     }
 
-    /// Who came while others were told has woken the agent, but a lock that one of them waited for may have used that
-    /// up.
+    /// 0 if waiters have arrived during this call, or appends are still queued.
     private long unlessArrived(long waitNanos) {
         return arrivals.get() == null && !appends.hasWork() ? waitNanos : 0;
     }
