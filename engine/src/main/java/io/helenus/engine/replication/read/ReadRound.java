@@ -157,7 +157,11 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     private void mirrorToSlowReplicas() {
         for (int i = 0; i < replicas.size(); i++) {
             ReplicaNode node = replicas.get(i);
-            if (!asked[i] && node.isUp() && slow.isSlow(node, begunNanos) && !isScan()) {
+            if (!asked[i]
+                    && node.isUp()
+                    && node.countsFor(level)
+                    && slow.isSlow(node, begunNanos)
+                    && !isScan()) {
                 MirroredRead.send(calls, node, question, begunNanos);
             }
         }

@@ -1,6 +1,7 @@
 package io.helenus.test.simulation.cluster.directed.replica;
 
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
+import static io.helenus.engine.coordinator.ConsistencyLevel.LOCAL_QUORUM;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.engine.coordinator.ConsistencyLevel.SERIAL;
@@ -337,6 +338,29 @@ final class SlowReplicaTest {
                 .filteredOn(each -> each.millis > PROMPT_MILLIS || each.response.rows().size() != 1)
                 .isEmpty();
         assertThat(notices(slow)).singleElement().asString().contains(slow.address(), "its reads");
+    }
+
+    @Test
+    void localReadsAreNotMirroredToAnotherDataCentre(Script given) {
+        script = given;
+        script.start(Map.of("dc1", 2, "dc2", 2));
+        SimulatedNode coordinator = firstIn("dc1");
+        SimulatedNode slow = firstIn("dc2");
+        try (var _ = inject(Fault.SLOW_LINK, slow)) {
+            join(send(SECOND, k -> script.attempt(coordinator, ALL, Script.SELECT, k)));
+            assertThat(notices(coordinator)).anyMatch(line -> line.contains("its reads"));
+
+            List<Host> read = observe(Verb.READ, coordinator);
+            join(send(SECOND, k -> script.attempt(coordinator, LOCAL_QUORUM, Script.SELECT, k)));
+            assertThat(read).isNotEmpty().allMatch(host -> nodeOf(host).datacenter.equals("dc1"));
+        }
+    }
+
+    private SimulatedNode firstIn(String datacenter) {
+        return script.nodes().stream()
+                .filter(node -> node.datacenter.equals(datacenter))
+                .findFirst()
+                .get();
     }
 
     @Test
