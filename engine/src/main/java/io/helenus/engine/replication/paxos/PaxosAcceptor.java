@@ -222,10 +222,15 @@ public final class PaxosAcceptor {
             if (proposal != null) {
                 requireCurrentIncarnation();
             }
+            // A preempted request keeps its claim, or younger ones could preempt its next try too.
+            long served =
+                    proposal != null && state.latest().isAfter(ballot)
+                            ? RegisterRequest.NO_PRIORITY
+                            : question.priority();
             if (proposal != null && RegisterChange.needsRecovery(proposal)) {
-                watchList.proposed(key(), question.priority());
+                watchList.proposed(key(), served);
             } else if (proposal != null && question.isOfRegister()) {
-                watchList.endClaim(key(), question.priority());
+                watchList.endClaim(key(), served);
             }
             boolean isAdmitted =
                     proposal != null

@@ -197,7 +197,9 @@ final class Attempt {
             hasNextPromise = chain.decided(pending.outcome().writes().getLast().mutation());
             decisions.add(home.address, home.request);
         } else if (end == null) {
-            conflicts.await(home, id, pending != null);
+            // A read has no outcome to resolve, and would lose its claim by going ahead of others.
+            boolean isLoneRead = others.isEmpty() && !plan.isGroup() && !plan.needsLocks();
+            conflicts.await(home, id, pending != null && !isLoneRead);
         } else if (end instanceof Committed && isQuiet()) {
             home.request.withdraw();
         }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// LWTs and serial reads that need much: more rows than they name, several rounds, or a long wait.
 @ExtendWith(Directed.class)
@@ -165,8 +166,9 @@ final class LwtReadsTest {
         assertThat(bytes.get()).isLessThan(500_000);
     }
 
-    @Test
-    void writersDoNotStarveALongSerialRead(Script script) {
+    @ParameterizedTest
+    @ValueSource(ints = {26, 28, 30, 32, 34, 36, 38, 40})
+    void writersDoNotStarveALongSerialRead(int pauseMillis, Script script) {
         script.start(3, TABLE);
         for (int c = 0; c < 40; c++) {
             script.execute(ALL, "UPDATE t SET v = ? WHERE p = 0 AND c = ?", "x".repeat(5_000), c);
@@ -181,7 +183,7 @@ final class LwtReadsTest {
                         script.node((reader + 1) % 3),
                         ALL,
                         "UPDATE t SET s = 1 WHERE p = 0 IF s != 2");
-                script.sleep(30 * MILLI);
+                script.sleep(pauseMillis * MILLI);
             }
             assertSucceed(List.of(read));
         }
