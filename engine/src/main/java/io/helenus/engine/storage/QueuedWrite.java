@@ -28,7 +28,7 @@ final class QueuedWrite implements QueuedAppend {
         this.batch = batch;
         this.isSynced = isSynced;
         this.callback = callback;
-        record = batch.loggedParts();
+        record = batch.queuedParts();
     }
 
     void enqueue() {

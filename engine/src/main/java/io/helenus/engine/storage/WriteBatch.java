@@ -219,9 +219,19 @@ public final class WriteBatch {
 
     /// The record of the parts whose tables use the commit log. It borrows this batch's bytes.
     RecordParts loggedParts() {
+        return parts(false);
+    }
+
+    /// As [#loggedParts] for a batch that had some, even if `durable_writes` has been switched off since.
+    RecordParts queuedParts() {
+        RecordParts logged = parts(false);
+        return logged.count() > 0 ? logged : parts(true);
+    }
+
+    private RecordParts parts(boolean withUnlogged) {
         RecordParts parts = new RecordParts();
         for (int i = 0; i < count; i++) {
-            if (tables[i].settings().durableWrites()) {
+            if (withUnlogged || tables[i].settings().durableWrites()) {
                 parts.add(tables[i].idHigh(), tables[i].idLow(), arrays[i], offsets[i], lengths[i]);
             }
         }
