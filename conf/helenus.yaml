@@ -63,7 +63,7 @@
 
 # How segments are written. mapped: Chronicle Bytes. memory_segment: java.lang.foreign, which needs no
 # JVM flags and replaces mapped on systems other than Linux. channel: plain file writes. A write error of a
-# mapping, as on a full copy-on-write file system, can crash the node; channel always applies commit_failure_policy.
+# mapping can crash the node; channel always applies commit_failure_policy.
 # commitlog_access: mapped
 
 # Start even if the commit log is missing, corrupt before its last synced byte, or partly of a newer

@@ -7,7 +7,9 @@ import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Stores to a mapped segment from native code.
@@ -21,6 +23,9 @@ final class NativeStores {
     /// Linux reads at most its read-ahead size for one `madvise`.
     private static final int ADVICE_BYTES = 128 << 10;
 
+    /// On these a store needs free space even in a preallocated file, and no read shows that there is none.
+    private static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs", "f2fs");
+
     private final long address;
     private final RandomAccessFile file; // unlike a channel, it survives an interrupt
     private final MemorySegment staging = Arena.ofAuto().allocate(STAGING_BYTES, Long.BYTES);
@@ -31,12 +36,21 @@ final class NativeStores {
     }
 
     /// @param address of the file's mapping
-    /// @return null except on Linux with `--enable-native-access`
+    /// @return null except on Linux with `--enable-native-access`, and on a copy-on-write file system
     static @Nullable NativeStores open(Path path, long address) throws IOException {
         return SegmentMemory.FORCE_COVERS_MAPPINGS
                         && NativeStores.class.getModule().isNativeAccessEnabled()
+                        && !isCopyOnWrite(path)
                 ? new NativeStores(path, address)
                 : null;
+    }
+
+    private static boolean isCopyOnWrite(Path path) {
+        try {
+            return COPY_ON_WRITE.contains(Files.getFileStore(path).type());
+        } catch (IOException _) {
+            return true; // its mount is not listed, as in a chroot
+        }
     }
 
     /// Reads the byte before `end` through the file. That turns a truncated file, an unreadable page and a file system
