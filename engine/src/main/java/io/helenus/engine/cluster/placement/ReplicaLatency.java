@@ -46,12 +46,16 @@ final class ReplicaLatency {
     volatile long reviewedNanos;
     private volatile Verdict verdict = Verdict.HEALTHY;
 
+    /// Whether its pings are late, or were within the hold time and the ramp.
+    volatile boolean hadLatePings;
+
     // The moving average of its reads. An update may get lost among threads.
     private volatile long readNanos;
     private volatile long readAtNanos;
 
     // Guarded by this.
     private long lateAtNanos;
+    private long latePingAtNanos;
     private long rampNanos; // 0 if it has never been slow
 
     ReplicaLatency() {
@@ -79,6 +83,12 @@ final class ReplicaLatency {
         }
         if (!late.isEmpty()) {
             lateAtNanos = now;
+        }
+        if (late.contains(RequestKind.PING)) {
+            latePingAtNanos = now;
+            hadLatePings = true;
+        } else if (hadLatePings && now - latePingAtNanos > HOLD_NANOS + rampNanos) {
+            hadLatePings = false;
         }
         long recovering = now - lateAtNanos - HOLD_NANOS;
         if (!late.isEmpty() || before.isSlow() && recovering < 0) {

@@ -141,9 +141,17 @@ public final class SlowReplicas {
         return self != null && isSlow(self, nanoTime.getAsLong());
     }
 
-    /// Whether a node is neither slow nor being taken back. For roles that two nodes cannot share.
-    public boolean isHealthy(ReplicaNode node, long nowNanos) {
-        return verdict(node, nowNanos).share() == 1;
+    /// Whether this node is slow or being taken back.
+    public boolean isLocalReplicaAvoided() {
+        ReplicaNode self = self();
+        return self != null && verdict(self, nanoTime.getAsLong()).share() < 1;
+    }
+
+    /// Whether a node is slow, or being taken back, because of its pings. All its peers see those alike, whatever requests
+    /// they send.
+    public boolean hadLatePings(ReplicaNode node, long nowNanos) {
+        var _ = verdict(node, nowNanos);
+        return node.latency.hadLatePings;
     }
 
     /// Whether a new request should use another replica if it can. While a node is being taken back, a hash of the

@@ -46,7 +46,7 @@
 /// samples stay fresh without a client waiting for them. Samples expire after 5 s. Half a second after it was last late,
 /// its share of requests begins to grow from 0 to 1. That takes 2 s, doubling with each relapse up to 16 s.
 ///
-/// A verdict only changes the order of the replicas, and is never shared with other nodes. A request that needs a slow
+/// A verdict only changes the order of the replicas, and only a preferred proposer shares its own. A request that needs a slow
 /// replica still uses it. Between healthy remote replicas of a data centre, reads follow a moving average of their
 /// latency if one is over twice as fast.
 @NullMarked

@@ -2,6 +2,7 @@ package io.helenus.engine.replication.forward;
 
 import io.helenus.engine.cluster.fairness.ScheduledLevel;
 import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.placement.SlowReplicas;
 import io.helenus.engine.replication.forward.ForwardResponse.Status;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.util.binary.Binary;
@@ -29,12 +30,14 @@ public final class ForwardServer {
     }
 
     private final CoordinatorEnvironment environment;
+    private final SlowReplicas slow;
     private final long run;
     private final Handler handler;
     private final Semaphore bytes = new Semaphore(BYTES_MAX);
 
     /// @param run random for each run of the node, whose monotonic clock starts anywhere
-    public ForwardServer(CoordinatorEnvironment environment, long run, Handler handler) {
+    public ForwardServer(CoordinatorEnvironment environment, SlowReplicas slow, long run, Handler handler) {
+        this.slow = slow;
         this.environment = environment;
         this.run = run;
         this.handler = handler;
@@ -73,7 +76,7 @@ public final class ForwardServer {
     private void respond(Endpoint to, Message request, ForwardResponse response) {
         ByteWriter out =
                 new ByteWriter().writeLong(run).writeLong(environment.nanoTime().getAsLong());
-        response.write(out);
+        response.write(out.writeByte(slow.isLocalReplicaAvoided() ? 1 : 0));
         environment.messenger().respond(to, request, Binary.wrap(out));
     }
 }

@@ -48,8 +48,7 @@ public final class Forwarder {
     }
 
     /// The responsive replica with the highest rank. Ranks depend on the table and not on the partition, so that transactions
-    /// with common partitions mostly choose the same node. A slow one ranks last until it has fully recovered, because
-    /// two proposers that shared its statements would contend.
+    /// with common partitions mostly choose the same node. A slow one ranks last; see [#isSlow].
     ///
     /// @return null if there is none
     public @Nullable ReplicaNode preferred(
@@ -70,11 +69,23 @@ public final class Forwarder {
     }
 
     private boolean outranks(UUID table, ReplicaNode node, ReplicaNode other) {
-        long now = now();
-        boolean isHealthy = slow.isHealthy(node, now);
-        return isHealthy == slow.isHealthy(other, now)
-                ? rank(table, node) > rank(table, other)
-                : isHealthy;
+        boolean isOtherSlow = isSlow(other);
+        return isSlow(node) == isOtherSlow ? rank(table, node) > rank(table, other) : isOtherSlow;
+    }
+
+    /// Coordinators that disagree about the proposer contend, which costs far more than a slow one. So only the evidence
+    /// that all of them have counts: a node's verdict on itself, and its pings. It counts until the node has fully
+    /// recovered.
+    private boolean isSlow(ReplicaNode node) {
+        if (node.isSelf()) {
+            return slow.isLocalReplicaAvoided();
+        }
+        Peer peer = peers.get(node);
+        if (peer != null && peer.reportsSlow) {
+            peer.pingIfDue();
+            return true;
+        }
+        return slow.hadLatePings(node, now());
     }
 
     private static long rank(UUID table, ReplicaNode node) {
@@ -130,6 +141,7 @@ public final class Forwarder {
         private volatile @Nullable Reading reading;
         private volatile long pingedNanos = now() - PING_NANOS;
         private volatile boolean isSuspected;
+        private volatile boolean reportsSlow;
 
         Peer(ReplicaNode node) {
             this.node = node;
@@ -142,7 +154,7 @@ public final class Forwarder {
 
         ForwardResponse call(ByteWriter payload, RegisterSession session) {
             long sentNanos = now();
-            boolean wasSlow = slow.isSlow(node, sentNanos); // then there was no better choice
+            boolean wasSlow = isSlow(node); // then there was no better choice
             CompletableFuture<ForwardResponse> response = new CompletableFuture<>();
             request(
                     payload,
@@ -157,7 +169,7 @@ public final class Forwarder {
                         && (last == null || now() - last.localNanos() >= SILENCE_NANOS)) {
                     isSuspected = true;
                 }
-                if (isSuspected || !wasSlow && slow.isSlow(node, now())) {
+                if (isSuspected || !wasSlow && isSlow(node)) {
                     break;
                 }
                 slow.probe(node);
@@ -182,6 +194,7 @@ public final class Forwarder {
                         public void onResponse(Endpoint from, Message response) {
                             ByteBuffer in = response.payload();
                             reading = new Reading(in.getLong(), in.getLong(), now());
+                            reportsSlow = in.get() != 0;
                             isSuspected = false;
                             receiver.accept(ForwardResponse.read(in));
                         }

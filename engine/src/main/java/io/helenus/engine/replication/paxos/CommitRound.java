@@ -31,13 +31,18 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
     private final List<ResponseWaiter> waiters = new CopyOnWriteArrayList<>();
     private final Queue<ReplicaNode> acknowledged = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
+
+    /// Null once the round is over. A standing promise keeps the round, and a waiter leads through its thread to the whole
+    /// attempt and the promise before. Keeping it would retain every statement of a chain of writes.
+    private volatile @Nullable ResponseWaiter owner;
+
     private volatile boolean wakesForEach;
     private volatile boolean isOver;
     private volatile @Nullable CqlException failure;
 
-    CommitRound(RegisterSession session) {
-        calls = session.paxos().calls();
-        waiters.add(session.waiter());
+    CommitRound(ReplicaClient calls, ResponseWaiter owner) {
+        this.calls = calls;
+        this.owner = owner;
     }
 
     /// Writes a decided mutation without the register's next value, so that reads which ignore registers find it.
@@ -49,7 +54,7 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
             ConsistencyLevel level) {
         KeyspaceReplicas keyspace = table.replicas();
         ReplicaSet replicas = keyspace.areHereOnly() ? null : keyspace.of(key.token());
-        CommitRound round = new CommitRound(session);
+        CommitRound round = new CommitRound(session.paxos().calls(), session.waiter());
         round.begin(
                 PaxosCommit.mutationOnly(table, mutation, replicas),
                 keyspace,
@@ -114,9 +119,17 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
     /// @param isLocalEnough whether to return as soon as a quorum of this data centre has it
     /// @return the cause if too few replicas have it, otherwise null
     public @Nullable CqlException await(RegisterSession session, boolean isLocalEnough) {
-        waiters.add(session.waiter());
-        session.waiter().await(isLocalEnough ? this::isOverLocally : this::isOver);
+        await(session.waiter(), isLocalEnough ? this::isOverLocally : this::isOver);
         return failure;
+    }
+
+    void await(ResponseWaiter waiter, BooleanSupplier condition) {
+        waiters.add(waiter);
+        try {
+            waiter.await(condition);
+        } finally {
+            waiters.remove(waiter);
+        }
     }
 
     /// Whether its consistency level has been met.
@@ -129,8 +142,7 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
         BooleanSupplier isMet =
                 () -> count(replica -> replica.datacenter().equals(datacenter)) >= required;
         wakesForEach = true;
-        waiters.add(session.waiter());
-        session.waiter().await(() -> settled.isDone() || isMet.getAsBoolean());
+        await(session.waiter(), () -> settled.isDone() || isMet.getAsBoolean());
         return isMet.getAsBoolean();
     }
 
@@ -147,6 +159,10 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
     }
 
     private void wake() {
+        ResponseWaiter first = owner;
+        if (first != null) {
+            first.wake();
+        }
         waiters.forEach(ResponseWaiter::wake);
     }
 
@@ -171,6 +187,7 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
     public void written() {
         isOver = true;
         wake();
+        owner = null;
     }
 
     @Override

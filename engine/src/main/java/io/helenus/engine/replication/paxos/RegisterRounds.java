@@ -80,7 +80,7 @@ record RegisterRounds(
             @Nullable ReplicaSet replicas,
             ConsistencyLevel consistency,
             long lateNanos) {
-        CommitRound round = new CommitRound(session);
+        CommitRound round = new CommitRound(session.paxos().calls(), session.waiter());
         round.begin(
                 early == null ? PaxosCommit.payload(key, table, decided, replicas) : early.commit(),
                 keyspace,
