@@ -34,6 +34,9 @@ final class Preparer implements LogAgent {
     /// Linux may keep what one call writes as one page, and a force writes all of each page that a mapping has changed.
     private static final int ZEROS_BYTES = 16 << 10;
 
+    /// A flush can release dozens of segments, and appends must not run out of space while these are deleted.
+    private static final long RELEASED_BYTES_PER_STEP = 16 << 20;
+
     private static final long RETRY_NANOS = 1_000_000_000L;
 
     /// Ids of a log that begins in an empty directory start at the seconds since this moment, so that
@@ -69,12 +72,18 @@ final class Preparer implements LogAgent {
     private long retryAtNanos;
     private long capacityToldForId = -1;
     private boolean archiveFailed;
+
+    /// The first segment of another kind loads classes for some tenths of a second. It is created early, and after all of the
+    /// active segment has been prepared, so that appends go on meanwhile.
+    private boolean isKindNew;
+
     private boolean closed;
 
     Preparer(CommitLogOptions options, CommitLogEnvironment environment) {
         this.options = options;
         this.environment = environment;
         files = environment.files();
+        isKindNew = options.segmentKind() != options.firstSegmentKind();
     }
 
     void attach(CommitLog log) {
@@ -209,8 +218,9 @@ final class Preparer implements LogAgent {
         if (active != null) {
             touchAhead(active);
             active.unloadBefore(tailOf(active));
+            active.startWriteback();
         }
-        retire(null);
+        more |= retire(null, RELEASED_BYTES_PER_STEP);
         tellOverCapacity();
         tellWaiters();
         if (log().failure() != null) {
@@ -270,8 +280,12 @@ final class Preparer implements LogAgent {
             return true;
         }
         Segment spare = log().spare();
-        if (spare == null && (tail > active.capacity / 2 || !fits)) {
+        if (spare == null && (tail > spareAt(active) || !fits)) {
+            if (isKindNew && step(active, active.capacity)) {
+                return true;
+            }
             Segment created = create(options.segmentKind());
+            isKindNew = false;
             created.touchedTo = Math.min(created.tail + FIRST_TOUCH_BYTES, created.readyTo);
             created.touch(created.tail, created.touchedTo);
             if (!log().offerSpare(created)) {
@@ -284,6 +298,11 @@ final class Preparer implements LogAgent {
             return true;
         }
         return !wantedBytes.compareAndSet(wanted, 0);
+    }
+
+    /// The offset at which the spare segment is created.
+    private int spareAt(Segment active) {
+        return active.capacity / (isKindNew ? 8 : 2);
     }
 
     private int ahead() {
@@ -328,7 +347,7 @@ final class Preparer implements LogAgent {
             at = Math.min(at, active.touchedTo - TOUCH_AHEAD_BYTES / 2);
         }
         if (log().spare() == null) {
-            at = Math.min(at, active.capacity / 2);
+            at = Math.min(at, spareAt(active));
         }
         return at;
     }
@@ -396,8 +415,10 @@ final class Preparer implements LogAgent {
     /// Unmaps, archives and releases full segments.
     ///
     /// @param kept the last segment of a log that closes: it stays, so that ids go on from it
-    private void retire(@Nullable Segment kept) {
+    /// @return whether more may be ready for release
+    private boolean retire(@Nullable Segment kept, long bytesMax) {
         archiveFailed = false;
+        long released = 0;
         for (Segment segment : log().segments()) {
             if (segment.sealed && SegmentMemory.FORCE_COVERS_MAPPINGS) {
                 segment.unmap(); // need not wait for the force
@@ -405,11 +426,15 @@ final class Preparer implements LogAgent {
             if (!segment.complete || segment == kept) {
                 continue;
             }
+            if (released >= bytesMax) {
+                return true;
+            }
             try {
                 segment.unmap();
                 segment.closeFile();
                 archive(segment);
                 if (segment.archive == Segment.Archive.DONE && log().release(segment)) {
+                    released += segment.capacity;
                     putAway(segment);
                 }
             } catch (IOException e) {
@@ -423,6 +448,7 @@ final class Preparer implements LogAgent {
                 archiveFailed = true;
             }
         }
+        return false;
     }
 
     private void archive(Segment segment) {
@@ -517,7 +543,7 @@ final class Preparer implements LogAgent {
     /// Unmaps and closes all. Any thread, once, after the sync agent is closed.
     synchronized void close(@Nullable Segment last, @Nullable Segment unused) {
         if (log().failure() == null) {
-            retire(last);
+            boolean _ = retire(last, Long.MAX_VALUE);
         }
         closed = true;
         IOException failed = null;

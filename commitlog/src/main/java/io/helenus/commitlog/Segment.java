@@ -68,6 +68,7 @@ final class Segment {
     // The prepare agent's; the archiver's thread sets the last one, too.
     boolean recyclable = true; // false if it holds plain text, or records of a previous key
     int touchedTo = SegmentFormat.RECORDS_AT;
+    private int writtenBackTo;
     private boolean fileClosed;
     volatile Archive archive = Archive.WAITING;
 
@@ -160,6 +161,16 @@ final class Segment {
         if (from < to) {
             unloadedTo = to;
             memory().unload(from, to);
+        }
+    }
+
+    /// Sends the unloaded pages to the disk. Otherwise the next fsync would queue megabytes at once, ahead of reads. Prepare
+    /// agent only.
+    void startWriteback() {
+        int to = unloadedTo;
+        if (writtenBackTo < to) {
+            memory().startWriteback(writtenBackTo, to);
+            writtenBackTo = to;
         }
     }
 

@@ -22,7 +22,8 @@
 /// positions compare in log order. The position of a record is where the record *ends*: the log up
 /// to that position holds the record. Segment ids only ever grow, also over restarts.
 ///
-/// **Resident memory.** On Linux the prepare agent prefetches 1 MiB of pages ahead of the tail and unloads those behind it.
+/// **Resident memory.** On Linux the prepare agent prefetches 1 MiB of pages ahead of the tail and unloads those behind it,
+/// which it also sends to the disk, so that an fsync has little left to write.
 /// If it falls 4 MiB behind, an appender unloads them. With one full segment that awaits unmapping, at most 10 MiB are
 /// resident, besides the record that is being copied.
 ///

@@ -71,6 +71,13 @@ public final class ChronicleMemory extends SegmentMemory {
     }
 
     @Override
+    public void startWriteback(int from, int to) {
+        if (stores != null) {
+            stores.startWriteback(from, to);
+        }
+    }
+
+    @Override
     public void flush(int to) {
         // Used only where the fsync of the file covers its mappings: see Segment.usable.
     }

@@ -7,7 +7,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Calls Linux's `madvise`, which the JDK offers only for its own mappings, and `memcpy`. Advice does nothing without
+/// Calls Linux's `madvise`, which the JDK offers only for its own mappings, `sync_file_range` and `memcpy`. Advice does nothing without
 /// `--enable-native-access`. The prepare agent's first advice links the functions, while the node starts. Thread-safe.
 final class MemoryCalls {
     private static final int MADV_WILLNEED = 3;
@@ -26,6 +26,20 @@ final class MemoryCalls {
                     "memcpy",
                     FunctionDescriptor.ofVoid(
                             ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG));
+
+    /// Linked by the first segment that needs it.
+    private static final class Writeback {
+        static final int START = 2;
+        static final @Nullable MethodHandle SYNC_FILE_RANGE =
+                link(
+                        "sync_file_range",
+                        FunctionDescriptor.of(
+                                ValueLayout.JAVA_INT,
+                                ValueLayout.JAVA_INT,
+                                ValueLayout.JAVA_LONG,
+                                ValueLayout.JAVA_LONG,
+                                ValueLayout.JAVA_INT));
+    }
 
     private MemoryCalls() {}
 
@@ -61,6 +75,23 @@ final class MemoryCalls {
             throw e;
         } catch (Throwable e) {
             throw new IllegalStateException("Cannot call madvise", e);
+        }
+    }
+
+    /// Starts writing a file's dirty pages. It does not wait for them, and so leaves any error to the next fsync.
+    static void startWriteback(int descriptor, long from, long bytes) {
+        if (Writeback.SYNC_FILE_RANGE == null) {
+            return;
+        }
+        try {
+            int _ =
+                    (int)
+                            Writeback.SYNC_FILE_RANGE.invokeExact(
+                                    descriptor, from, bytes, Writeback.START);
+        } catch (Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("Cannot call sync_file_range", e);
         }
     }
 

@@ -1,12 +1,14 @@
 package io.helenus.commitlog.memory;
 
 import java.io.EOFException;
+import java.io.FileDescriptor;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -28,11 +30,23 @@ final class NativeStores {
 
     private final long address;
     private final RandomAccessFile file; // unlike a channel, it survives an interrupt
+    private final int descriptor;
     private final MemorySegment staging = Arena.ofAuto().allocate(STAGING_BYTES, Long.BYTES);
 
     private NativeStores(Path path, long address) throws IOException {
         this.address = address;
         file = new RandomAccessFile(path.toFile(), "r");
+        descriptor = numberOf(file.getFD());
+    }
+
+    /// Chronicle Bytes needs `java.io` to be open too.
+    private static int numberOf(FileDescriptor descriptor) {
+        try {
+            Field number = FileDescriptor.class.getDeclaredField("fd");
+            return number.trySetAccessible() ? number.getInt(descriptor) : -1;
+        } catch (ReflectiveOperationException _) {
+            return -1; // calls with it fail, and the fsync writes all pages
+        }
     }
 
     /// @param address of the file's mapping
@@ -80,6 +94,10 @@ final class NativeStores {
         for (int at = from & -ADVICE_BYTES; at < to; at += ADVICE_BYTES) {
             MemoryCalls.willNeed(address + at, Math.min(ADVICE_BYTES, to - at));
         }
+    }
+
+    void startWriteback(int from, int to) {
+        MemoryCalls.startWriteback(descriptor, from, to - from);
     }
 
     void close() {

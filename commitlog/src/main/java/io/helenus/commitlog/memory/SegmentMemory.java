@@ -22,6 +22,9 @@ public abstract sealed class SegmentMemory permits ChannelMemory, ChronicleMemor
     /// sync still writes them.
     public abstract void unload(int from, int to);
 
+    /// Starts sending full pages to the disk, where the platform allows that. May wait for the disk's queue.
+    public void startWriteback(int from, int to) {}
+
     /// Hands changed bytes up to `to` to the file, so that forcing the file makes them durable.
     public abstract void flush(int to);
 
