@@ -569,7 +569,8 @@
 
 ## Unattended operations
 
-# Slow streaming and repair while they raise the p99 latency of clients by more than half; see manual/operate/streaming.md.
+# Slow streaming, repair, flushes and compaction while they raise the p99 latency of clients by more than half, and slow
+# writers while compaction is far behind; see manual/operate/streaming.md.
 # pacing_enabled: true
 
 # How often the node deletes snapshots whose TTL has passed. "nodetool expiresnapshots" does it at once.

@@ -41,6 +41,9 @@ final class CompactionJob {
 
     private static final int ITEMS_PER_LOOK = 16;
 
+    /// Reading a block into the cache takes as long as merging this many items.
+    private static final int ITEMS_PER_WARMED_KEY = 64;
+
     /// All cursors of a merge together read that much ahead, and each at least a block or two.
     private static final int READ_AHEAD_BYTES_ALL = 8 << 20;
 
@@ -111,6 +114,7 @@ final class CompactionJob {
             OverlapTimestamps outside,
             Purge purge,
             List<SSTable> shadowing,
+            CacheWarmer warmer,
             CompactionOutput output) {}
 
     /// The same for a cleanup.
@@ -205,6 +209,15 @@ final class CompactionJob {
 
     long bytesOut() {
         return outputs.stream().mapToLong(file -> file.file().bytes()).sum();
+    }
+
+    /// After its last step.
+    Compactions.Outcome outcome() {
+        return switch (state) {
+            case DONE -> new Compactions.Outcome(1, 0, bytesTotal, bytesOut());
+            case STOPPED -> new Compactions.Outcome(0, 1, 0, 0);
+            case RUNNING, FAILED -> Compactions.Outcome.NOTHING;
+        };
     }
 
     @Nullable Exception failure() {
@@ -330,7 +343,12 @@ final class CompactionJob {
             return false;
         }
         bytesDone = bytesTotal;
-        return publish(open.output(), open.purge().earliestUnverifiedSeconds(), itemsPerStep);
+        return open.output().finishAndIndex(itemsPerStep)
+                && open.warmer()
+                        .warm(
+                                open.output().finish(),
+                                Math.ceilDiv(itemsPerStep, ITEMS_PER_WARMED_KEY))
+                && publish(open.output(), open.purge().earliestUnverifiedSeconds());
     }
 
     private boolean copyOwned(List<OwnedTokens.Range> owned, int itemsPerStep) throws IOException {
@@ -355,17 +373,15 @@ final class CompactionJob {
         merged = merged || open.source().step(open.output(), bytes);
         bytesWritten = open.output().bytesWritten();
         bytesDone = Math.min(bytesWritten, bytesTotal);
-        return merged && publish(open.output(), Long.MAX_VALUE, itemsPerStep);
+        return merged
+                && open.output().finishAndIndex(itemsPerStep)
+                && publish(open.output(), Long.MAX_VALUE);
     }
 
-    /// @return false while the outputs are being indexed
-    private boolean publish(
-            CompactionOutput output, long earliestUnverifiedSeconds, int itemsPerStep)
+    /// @return true
+    private boolean publish(CompactionOutput output, long earliestUnverifiedSeconds)
             throws IOException {
         outputs = output.finish();
-        if (!output.index(itemsPerStep)) {
-            return false;
-        }
         Arrivals inherited =
                 Arrivals.merge(
                         plan.files().stream().map(SSTable::arrivals).toList(),
@@ -424,6 +440,7 @@ final class CompactionJob {
                 rowsBySources[merge.sourcesMerged()]++;
             }
             output.append(kind, top);
+            open.warmer().add(top);
             bytes += top.keyLength() + top.valueLength();
         }
         return false;
@@ -431,7 +448,8 @@ final class CompactionJob {
 
     private Work open(long nowSeconds) {
         List<RunCursor> sources = new ArrayList<>();
-        MergeCursor merge = merge(plan.files(), sources);
+        CacheWarmer warmer = new CacheWarmer(table.engine().blockCache().statistics().bytesMax());
+        MergeCursor merge = merge(plan.files(), sources, warmer::watch);
         OverlapTimestamps outside = new OverlapTimestamps(table, plan.all());
         boolean repaired = repairedAt() > 0;
         Purge purge =
@@ -448,7 +466,7 @@ final class CompactionJob {
             top =
                     new ShadowedCursor(
                             top,
-                            merge(shadowing, new ArrayList<>()),
+                            merge(shadowing, new ArrayList<>(), _ -> {}),
                             plan.overlapping() == Overlapping.CELL);
         }
         CompactionOutput output =
@@ -460,8 +478,16 @@ final class CompactionJob {
                         plan.cut(),
                         plan.target().level(),
                         purge::keepsDropped);
+        output.inheritPageCache(plan.files());
         return new Work(
-                sources, merge, new PurgingCursor(top, purge), outside, purge, shadowing, output);
+                sources,
+                merge,
+                new PurgingCursor(top, purge),
+                outside,
+                purge,
+                shadowing,
+                warmer,
+                output);
     }
 
     /// When repair vouched for all of it; 0 if it never did for some.
@@ -470,13 +496,16 @@ final class CompactionJob {
     }
 
     /// Files that do not overlap are read one after the other.
-    private static MergeCursor merge(List<SSTable> files, List<RunCursor> opened) {
+    private static MergeCursor merge(
+            List<SSTable> files, List<RunCursor> opened, Consumer<SSTableCursor> watcher) {
         FileRuns runs = FileRuns.of(files);
         RowCursor[] cursors = new RowCursor[runs.count()];
         int readAhead = Math.max(READ_AHEAD_BYTES_MIN, READ_AHEAD_BYTES_ALL / cursors.length);
         readAhead = Math.min(readAhead, SSTableCursor.READ_AHEAD_BYTES_MAX);
         for (int run = 0; run < cursors.length; run++) {
-            RunCursor cursor = RunCursor.all(runs, run, new SSTableCursor().readAhead(readAhead));
+            SSTableCursor blocks = new SSTableCursor().readAhead(readAhead);
+            watcher.accept(blocks);
+            RunCursor cursor = RunCursor.all(runs, run, blocks);
             cursors[run] = cursor;
             opened.add(cursor);
         }

@@ -7,6 +7,7 @@ import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.util.throttle.StoragePacer;
 import io.helenus.engine.util.throttle.Throttle;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ public final class CompactionManager implements Compactions {
     private final CompactionEnvironment environment;
     private final CompactionRecords records;
     private final Throttle throttle;
+    private final StoragePacer pacer;
     private final CompactionRunner runner;
     private final CompactionPlanner planner;
     private final DiskSpaceBudget diskSpace;
@@ -51,6 +53,7 @@ public final class CompactionManager implements Compactions {
     private final Set<UUID> unplanned = new TreeSet<>(); // changed since they were planned
     private final OperatorRequestQueue requests = new OperatorRequestQueue();
     private final Map<UUID, Running> running = new LinkedHashMap<>();
+    private final CompactionBacklog backlog = new CompactionBacklog();
     private int concurrency;
     private int throughput;
     private boolean enabled = true;
@@ -72,6 +75,7 @@ public final class CompactionManager implements Compactions {
         this.environment = environment;
         this.concurrency = concurrency;
         throughput = throughputMiB;
+        pacer = storage.pacer();
         throttle = Throttle.nonBlocking(throughputMiB * MIB, environment.nanoClock());
         Path history =
                 storage.options().dataDirectory().resolveSibling(CompactionHistory.FILE_NAME);
@@ -132,6 +136,7 @@ public final class CompactionManager implements Compactions {
     /// due by getting older.
     public void tick() {
         synchronized (this) {
+            pacer.setBacklogs(backlog.update(running.isEmpty() ? List.of() : tables.values()));
             long now = environment.nanoClock().getAsLong();
             if (rechecked && now - recheckedAtNanos < RECHECK_NANOS) {
                 return;
@@ -372,7 +377,7 @@ public final class CompactionManager implements Compactions {
             OperatorRequest by = each.by();
             if (by != null) {
                 by.running--;
-                by.outcome = by.outcome.plus(outcome(job, state));
+                by.outcome = by.outcome.plus(job.outcome());
                 by.failure = by.failure == null ? job.failure() : by.failure;
             }
             done = requests.takeDone();
@@ -385,14 +390,6 @@ public final class CompactionManager implements Compactions {
             nothingRuns.complete(null);
         }
         plan();
-    }
-
-    private static Outcome outcome(CompactionJob job, CompactionJob.State state) {
-        return switch (state) {
-            case DONE -> new Outcome(1, 0, job.bytesTotal(), job.bytesOut());
-            case STOPPED -> new Outcome(0, 1, 0, 0);
-            case RUNNING, FAILED -> Outcome.NOTHING;
-        };
     }
 
     // ---- From operators

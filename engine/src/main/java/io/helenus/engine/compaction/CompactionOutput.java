@@ -36,6 +36,7 @@ final class CompactionOutput implements AutoCloseable {
     private final long[] sizes;
     private long lastToken;
     private long bytesFinished;
+    private boolean keepsInPageCache;
 
     private final BooleanSupplier hasDropped;
 
@@ -53,6 +54,17 @@ final class CompactionOutput implements AutoCloseable {
         this.options = options;
         cuts = cut.tokens().stream().mapToLong(token -> token ^ Long.MIN_VALUE).toArray();
         sizes = cut.sizes().stream().mapToLong(size -> size).toArray();
+    }
+
+    /// Has the outputs stay in the page cache if most of the inputs are there.
+    void inheritPageCache(List<SSTable> inputs) {
+        long balance = 0;
+        for (SSTable input : inputs) {
+            balance +=
+                    2 * table.engine().files().cachedBytes(input.reader().path())
+                            - input.file().bytes();
+        }
+        keepsInPageCache = balance > 0;
     }
 
     /// Writes the item that a forward cursor is at.
@@ -115,6 +127,9 @@ final class CompactionOutput implements AutoCloseable {
     private SSTableWriter begin() throws IOException {
         SSTableDraft begun = table.newAnnouncedDraft(options);
         draft = begun;
+        if (keepsInPageCache) {
+            begun.keepInPageCache();
+        }
         writer = begun.writer();
         return begun.writer();
     }
@@ -139,10 +154,11 @@ final class CompactionOutput implements AutoCloseable {
         return List.copyOf(finished);
     }
 
-    /// Gives the finished files their parts of the table's indexes, step by step.
+    /// Finishes the files, and gives them their parts of the table's indexes, step by step.
     ///
     /// @return whether all have them
-    boolean index(int itemsPerStep) throws IOException {
+    boolean finishAndIndex(int itemsPerStep) throws IOException {
+        finishDraft();
         while (indexed < finished.size()) {
             IndexBuild open = build;
             if (open == null) {

@@ -4,7 +4,7 @@ import io.helenus.engine.util.throttle.Throttle;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Runs started compactions step by step on the executor, and pauses them to keep the throughput limit. Thread-safe.
+/// Runs started compactions step by step on the executor, and pauses them to keep the throughput limit and the node's pace. Thread-safe.
 ///
 /// @param onEnd called once for each compaction, on the thread of its last step
 record CompactionRunner(
@@ -34,11 +34,12 @@ record CompactionRunner(
                         environment.itemsPerStep());
         long read = job.takeUnpaid();
         records.noteRead(read);
+        long pacedNanos = job.table().engine().pacer().compacted(read);
         if (state != CompactionJob.State.RUNNING) {
             onEnd.accept(each, state);
             return;
         }
-        long pauseNanos = throttle.reserve(read, 0);
+        long pauseNanos = Math.max(throttle.reserve(read, 0), pacedNanos);
         if (pauseNanos < PAUSE_MIN_NANOS) {
             submit(each);
             return;

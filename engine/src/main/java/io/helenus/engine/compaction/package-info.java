@@ -18,10 +18,11 @@
 /// deleted, and one without foreign rows stays as it is.
 ///
 /// **Resource use.** A step reads or writes about 2 MiB, including data that it drops, and then waits for the
-/// throttle. Reads use blocks that are already cached but do not fill the block cache, except with the Bloom
-/// filters of other SSTables that purging checks. SSTables that do not overlap are read sequentially. A compaction
+/// throttle and for [io.helenus.engine.util.throttle.StoragePacer], which `CompactionBacklog` informs. Reads use blocks that
+/// are already cached but do not fill the block cache, except with the Bloom filters of other SSTables that purging checks.
+/// `CacheWarmer` then loads the output's blocks for the data that was hot. SSTables that do not overlap are read sequentially. A compaction
 /// buffers about 200 KiB for each open input (less with more than 64) and 300 KiB for each output, out of the
-/// memory that is not assigned to memtables, the cache or requests. Outputs are fsynced every 32 MiB.
+/// memory that is not assigned to memtables, the cache or requests. Outputs go to the disk as they are written.
 ///
 /// **Failure and cancellation.** Outputs are announced in the manifest before they are created, and are added in
 /// the same edit that removes the inputs, so the replacement is atomic. Files left by a crash are deleted at the

@@ -112,6 +112,7 @@ final class NodeStorage {
                                 environment.random(),
                                 events),
                         cache);
+        engine.useBackground(threads.upkeep());
         engine.setBackingUp(options.settings().get(Setting.INCREMENTAL_BACKUPS));
         guard.guard(parts.add(STORAGE, "storage", engine));
     }

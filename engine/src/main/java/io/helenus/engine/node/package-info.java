@@ -39,7 +39,7 @@
 /// | `helenus-hints` | 0 or 1 | stores hints and replays them |
 /// | `helenus-stream-…` | on demand | receives streamed SSTables |
 /// | `helenus-tick` | 1 | timers and periodic tasks: flushes, snapshot expiry |
-/// | `helenus-upkeep` | 0 or 1 | short tasks that touch the disk, such as the free space check |
+/// | `helenus-upkeep` | 0 or 1 | short tasks that may wait: the free space check, slab allocation, writes that waited for a flush |
 /// | `helenus-gossip` | 0 or 1 | gossip and message timeouts, once there is a peer |
 /// | `helenus-seeds` | 0 or 1 | resolves seed host names |
 /// | `helenus-lineage` | 0 or 1 | checkpoints of the data directory, once there is a peer |

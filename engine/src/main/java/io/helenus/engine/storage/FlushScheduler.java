@@ -1,6 +1,7 @@
 package io.helenus.engine.storage;
 
 import io.helenus.commitlog.TableId;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.storage.memtable.CountedMemtable;
 import io.helenus.engine.storage.memtable.MemtableMemory;
 import io.helenus.engine.storage.write.StorageFullException;
@@ -12,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,9 @@ public final class FlushScheduler implements MemtableMemory.Flusher {
     private final Map<UUID, TableStore> watched = new ConcurrentSkipListMap<>();
 
     private final Map<UUID, TableStore> unlogged = new ConcurrentSkipListMap<>();
+
+    /// The unfinished flushes and truncations that do more than free memory.
+    private final AtomicInteger awaited = new AtomicInteger();
 
     FlushScheduler(StorageEngine engine) {
         this.engine = engine;
@@ -52,6 +57,17 @@ public final class FlushScheduler implements MemtableMemory.Flusher {
         if (table.mayHaveUnlogged()) {
             unlogged.merge(id, table, open);
         }
+    }
+
+    /// Suspends the pacing of all flushes until a step has ended, because it may be queued behind any of them.
+    CompletableFuture<Void> hurry(CompletableFuture<Void> step) {
+        awaited.incrementAndGet();
+        Callbacks.whenComplete(step, (_, _) -> awaited.decrementAndGet());
+        return step;
+    }
+
+    boolean isAwaited() {
+        return awaited.get() > 0 || !isStarted();
     }
 
     CompletableFuture<Void> flushUnlogged() {
@@ -93,7 +109,7 @@ public final class FlushScheduler implements MemtableMemory.Flusher {
             if (largest == null || largest.isClosed()) {
                 break;
             }
-            flushes.add(largest.flush());
+            flushes.add(largest.flusher().flushForMemory());
         }
         return allOf(flushes);
     }

@@ -3,7 +3,10 @@ package io.helenus.engine.storage;
 import io.helenus.engine.storage.memtable.CountedMemtable;
 import io.helenus.engine.storage.memtable.MemtableCursor;
 import io.helenus.engine.storage.read.DroppedContent;
+import io.helenus.sstable.file.SSTableWriter;
+import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.DroppedCells;
+import io.helenus.sstable.model.ForwardingCursor;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
@@ -14,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes memtables of a table to an SSTable, which the caller then publishes. Blocks.
 final class FlushWriter {
+    /// Of keys and values, between two reports of progress: about a millisecond of work.
+    private static final int STEP_BYTES = 256 << 10;
+
     private final TableStore table;
 
     FlushWriter(TableStore table) {
@@ -36,7 +42,8 @@ final class FlushWriter {
             }
             try (SSTableDraft draft = begun) {
                 draft.keepInPageCache();
-                draft.writer().appendAll(sources.content);
+                draft.writer().appendAll(new Paced(sources.content, memtables, draft.writer()));
+                memtables.forEach(memtable -> memtable.markWritten(1));
                 if (sources.dropped != null && sources.dropped.hasRest()) {
                     draft.nameDropped();
                 }
@@ -62,6 +69,53 @@ final class FlushWriter {
     private @Nullable SSTableDraft begin() throws IOException {
         synchronized (table.tracker().fileLock()) {
             return table.isClosed() ? null : table.newAnnouncedDraft(table.settings().flushed());
+        }
+    }
+
+    /// Reports the progress of the flush, which admits writes, and waits for the node's pacer.
+    private final class Paced extends ForwardingCursor {
+        private final List<CountedMemtable> memtables;
+        private final SSTableWriter writer;
+        private final double memtableBytes;
+        private long bytes;
+        private long reportAt = STEP_BYTES;
+        private long paidBytes;
+
+        Paced(RowCursor content, List<CountedMemtable> memtables, SSTableWriter writer) {
+            delegate = content;
+            this.memtables = memtables;
+            this.writer = writer;
+            memtableBytes = memtables.stream().mapToLong(each -> each.memtable().bytes()).sum();
+        }
+
+        @Override
+        public Kind next() {
+            Kind kind = source().next();
+            if (kind != Kind.END) {
+                bytes += keyLength() + valueLength();
+                if (bytes >= reportAt) {
+                    reportAt = bytes + STEP_BYTES;
+                    report();
+                }
+            }
+            return kind;
+        }
+
+        private void report() {
+            // The token is exact for many partitions. The bytes lack the memtable's overhead, but
+            // also advance in a wide one.
+            double ofRing = (ByteWriter.getLong(keyArray(), keyOffset()) >>> 1) * 0x1p-63;
+            double share = Math.min(1, Math.max(ofRing, bytes / memtableBytes));
+            memtables.forEach(memtable -> memtable.markWritten(share));
+            long unpaid = Math.max(0, writer.bytesWritten() - paidBytes);
+            paidBytes += unpaid;
+            StorageEngine engine = table.engine();
+            engine.pacer()
+                    .flushed(
+                            table.name().id(),
+                            unpaid,
+                            table.isClosed() || engine.flushScheduler().isAwaited(),
+                            engine.memory().isShort());
         }
     }
 

@@ -95,6 +95,10 @@ final class LoggedWrites {
         return writeSingle(table, isDurable, mutation, offset, length, later);
     }
 
+    WriteOutcome writeUnlogged(TableStore table, byte[] mutation, int length, WriteCallback later) {
+        return writeSingle(table, false, mutation, 0, length, later);
+    }
+
     /// One mutation that needs no fsync, no change feed row and no view update. Allocates nothing.
     private WriteOutcome writeSingle(
             TableStore table,

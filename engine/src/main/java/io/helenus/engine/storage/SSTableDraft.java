@@ -42,8 +42,8 @@ public final class SSTableDraft implements AutoCloseable {
         writer = new SSTableWriter(file, options, table.settings().schemaHeader().get());
     }
 
-    /// For a flush, because recent writes are likely to be read.
-    void keepInPageCache() {
+    /// For data that is likely to be read, such as a flush's. Otherwise a large file leaves a full page cache.
+    public void keepInPageCache() {
         file.sparePageCache(false);
     }
 

@@ -21,6 +21,7 @@ import io.helenus.engine.storage.read.ScanMemory;
 import io.helenus.engine.storage.write.ArrivalMarks;
 import io.helenus.engine.storage.write.LogOrigin;
 import io.helenus.engine.storage.write.WriteRefusals;
+import io.helenus.engine.util.throttle.StoragePacer;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
@@ -52,8 +53,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// **Flushes** run on the environment's executor. The largest memtable is flushed when memtables use half of their
 /// budget. When the commit log exceeds its limit, the memtables that hold its oldest segments are flushed. [#tick]
-/// flushes those whose flush period has elapsed. When the budget is exhausted, [#mayWrite] returns false until a flush
-/// completes.
+/// flushes those whose flush period has elapsed. While writers are ahead of the flushes, [#mayWrite] returns false; see
+/// [MemtableMemory].
 public final class StorageEngine implements AutoCloseable {
 
     private volatile Healer healer = new Healer() {};
@@ -62,6 +63,7 @@ public final class StorageEngine implements AutoCloseable {
     private final ScanMemory scanMemory;
     private final MemtableMemory memory;
     private final FlushScheduler flushes;
+    private final StoragePacer pacer;
     private final WriteRefusals refusals = new WriteRefusals();
     private final LoggedWrites writes;
     private final List<Consumer<WriteBatch>> syncedWriteObservers = new CopyOnWriteArrayList<>();
@@ -97,6 +99,7 @@ public final class StorageEngine implements AutoCloseable {
                         new ViewPins(environment.executor()),
                         environment.wallMicros());
         flushes = new FlushScheduler(this);
+        pacer = new StoragePacer(environment.nanoClock());
         memory =
                 new MemtableMemory(
                         options.memtableBytesMax(),
@@ -372,6 +375,12 @@ public final class StorageEngine implements AutoCloseable {
         return writes.write(table, mutation, offset, length, later);
     }
 
+    /// Applies one mutation without the commit log, for state that may be lost when the node stops.
+    public WriteOutcome writeUnlogged(
+            TableStore table, byte[] mutation, int length, WriteCallback later) {
+        return writes.writeUnlogged(table, mutation, length, later);
+    }
+
     /// Writes one mutation and applies it after it has been fsynced, whatever the log's sync mode is.
     /// Always `LATER` if the table's writes are durable.
     public WriteOutcome writeForced(
@@ -423,13 +432,13 @@ public final class StorageEngine implements AutoCloseable {
     /// yes when memory is full and flushing fails, so that the write that follows can say why.
     public boolean mayWrite() {
         CommitLog opened = log;
-        return (memory.hasRoom() || flushes.isStuck()) && (opened == null || opened.mayAppend());
+        return (memory.admits() || flushes.isStuck()) && (opened == null || opened.mayAppend());
     }
 
     /// Runs the callback, on some thread of storage, when [#mayWrite] is worth asking again.
     public void whenMayWrite(Runnable callback) {
         CommitLog opened = log;
-        if (memory.hasRoom() && opened != null && !opened.mayAppend()) {
+        if (memory.admits() && opened != null && !opened.mayAppend()) {
             opened.whenMayAppend(0, callback);
         } else {
             memory.whenRoom(callback);
@@ -521,6 +530,17 @@ public final class StorageEngine implements AutoCloseable {
 
     public BlockCache blockCache() {
         return resources.blockCache();
+    }
+
+    /// Paces this node's flushes and compactions.
+    public StoragePacer pacer() {
+        return pacer;
+    }
+
+    /// Moves short work that requests would otherwise do, or wait for, to an executor that runs no flushes.
+    public void useBackground(Executor executor) {
+        memory.useBackground(executor);
+        blockCache().allocateOn(executor);
     }
 
     MemtableMemory memory() {

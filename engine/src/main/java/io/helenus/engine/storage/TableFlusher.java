@@ -112,6 +112,11 @@ public final class TableFlusher {
     }
 
     public CompletableFuture<Void> flush() {
+        return engine.flushScheduler().hurry(flushForMemory());
+    }
+
+    /// As [#flush], but it may be paced.
+    CompletableFuture<Void> flushForMemory() {
         Flush step;
         synchronized (tracker.viewLock()) {
             if (table.isClosed()) {
@@ -154,7 +159,7 @@ public final class TableFlusher {
             steps.add(step);
         }
         closeGroup(step.before);
-        return step.done;
+        return engine.flushScheduler().hurry(step.done);
     }
 
     /// Whether a memtable that has data was created at least so long ago.

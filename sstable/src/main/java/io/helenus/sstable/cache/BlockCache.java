@@ -1,5 +1,6 @@
 package io.helenus.sstable.cache;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
@@ -36,6 +37,7 @@ public final class BlockCache {
 
     private final long initialBytesMax;
     private final int slabBytes;
+    private final SlabSupply supply;
     private final LongAdder hits = new LongAdder();
     private final LongAdder misses = new LongAdder();
     private final AtomicLong lastReaderId = new AtomicLong();
@@ -61,6 +63,12 @@ public final class BlockCache {
         initialBytesMax = bytesMax;
         this.bytesMax = bytesMax;
         slabBytes = SlabSize.forBudget(bytesMax, SLAB_BYTES_MIN);
+        supply = new SlabSupply(slabBytes - SlabSize.HEADER_BYTES);
+    }
+
+    /// From now on the cache grows on a background thread, and drops the offers that would have to wait for it.
+    public void allocateOn(Executor background) {
+        supply.allocateOn(background);
     }
 
     /// A number that no other reader of this cache has or had.
@@ -168,7 +176,7 @@ public final class BlockCache {
                             [Integer.highestOneBit(
                                     Math.clamp(
                                             initialBytesMax / CACHE_BYTES_PER_MISS, 128, 1 << 20))];
-            slabs = new SlabRing(created, slabBytes - SlabSize.HEADER_BYTES);
+            slabs = new SlabRing(created, supply);
             ring = slabs;
             index = created;
             divideBudget();

@@ -10,6 +10,7 @@ public final class BlockHandle {
     long readerId;
     long offset;
     long hash;
+    boolean isHot;
 
     private @Nullable Slab slab;
     private int stripe;
@@ -39,6 +40,11 @@ public final class BlockHandle {
 
     public int length() {
         return length;
+    }
+
+    /// After [BlockCache#peek]: whether the block has had a recent hit.
+    public boolean isHot() {
+        return isHot;
     }
 
     /// Idempotent.

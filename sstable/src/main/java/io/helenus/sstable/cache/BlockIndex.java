@@ -58,7 +58,9 @@ final class BlockIndex {
             slab.unpin(stripe);
             return false;
         }
-        if (isUse && (entry & FREQUENCY) != FREQUENCY) {
+        if (!isUse) {
+            handle.isHot = (entry & FREQUENCY) != 0;
+        } else if ((entry & FREQUENCY) != FREQUENCY) {
             boolean _ = ENTRY.compareAndSet(entries, slot, entry, entry + 1);
         }
         handle.hold(slab, stripe, end);
@@ -103,12 +105,12 @@ final class BlockIndex {
         return -1;
     }
 
-    Slab newSlab(int length) {
+    Slab newSlab(byte[] bytes) {
         int number = 0;
         while (slabs.get(number) != null) {
             number++;
         }
-        Slab slab = new Slab(number, length);
+        Slab slab = new Slab(number, bytes);
         slabs.set(number, slab);
         return slab;
     }

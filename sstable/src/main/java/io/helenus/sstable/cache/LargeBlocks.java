@@ -38,6 +38,7 @@ final class LargeBlocks {
             block.isUsed = true;
             var _ = blocks.getIfPresent(key);
         }
+        handle.isHot = block.isUsed;
         handle.hold(block.bytes);
         return true;
     }

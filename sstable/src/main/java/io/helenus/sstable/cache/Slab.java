@@ -36,9 +36,9 @@ final class Slab {
     /// The end of the last block.
     int top;
 
-    Slab(int number, int length) {
+    Slab(int number, byte[] bytes) {
         this.number = number;
-        bytes = new byte[length];
+        this.bytes = bytes;
     }
 
     static int sizeOf(int length) {

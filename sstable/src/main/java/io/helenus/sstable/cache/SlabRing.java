@@ -23,6 +23,7 @@ final class SlabRing {
     }
 
     private final BlockIndex index;
+    private final SlabSupply supply;
     private final int slabLength;
     private final Map<Long, Usage> readers = new HashMap<>();
     private final Deque<Slab> filled = new ArrayDeque<>();
@@ -42,9 +43,10 @@ final class SlabRing {
     /// Of all blocks that were ever drained.
     long drainedBytes;
 
-    SlabRing(BlockIndex index, int slabLength) {
+    SlabRing(BlockIndex index, SlabSupply supply) {
         this.index = index;
-        this.slabLength = slabLength;
+        this.supply = supply;
+        slabLength = supply.length();
     }
 
     /// Whether a new block would mostly take unused space.
@@ -87,6 +89,9 @@ final class SlabRing {
 
     /// Begins the next head, in the drained victim if there is one.
     private boolean advance() {
+        if (victim == null && supply.isBusy()) {
+            return false;
+        }
         if (victim != null && victim.isPinned()) {
             if (++refusals < PINNED_REFUSALS_MAX) {
                 return false;
@@ -99,7 +104,7 @@ final class SlabRing {
             filled.add(head);
         }
         if (victim == null) {
-            head = index.newSlab(slabLength);
+            head = index.newSlab(supply.take());
             slabs++;
         } else {
             assert victim.poison();

@@ -8,6 +8,7 @@
 /// | `BlockIndex` | the hash table from a key to a position in a slab |
 /// | `SlabRing`, `Slab` | insertion and eviction |
 /// | `LargeBlocks` | blocks above a quarter of a slab, as ordinary arrays in Caffeine |
+/// | `SlabSupply` | allocates slabs in the background, also for memtables |
 /// | `SlabSize` | the array length that the garbage collector does not copy |
 ///
 /// # Memory

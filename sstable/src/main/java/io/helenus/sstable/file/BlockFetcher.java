@@ -60,6 +60,11 @@ final class BlockFetcher {
 
     private boolean isUsed;
 
+    /// Whether the block of the last scan is hot in the cache, and whether one has been since [#takeHasReadHotBlock].
+    private boolean isHot;
+
+    private boolean wasHot;
+
     BlockFetcher() {
         this(new ReadBuffer());
     }
@@ -98,6 +103,7 @@ final class BlockFetcher {
         bytes = NOTHING;
         length = 0;
         readsNow = 0;
+        isHot = false;
         raw = NOTHING;
         windowReader = null;
         lastReader = null;
@@ -166,6 +172,12 @@ final class BlockFetcher {
         return length <= READ_AHEAD_BYTES || length < bytes.length;
     }
 
+    boolean takeHasReadHotBlock() {
+        boolean result = wasHot;
+        wasHot = isHot;
+        return result;
+    }
+
     private void takeCached() {
         bytes = cached.array();
         start = cached.start();
@@ -173,7 +185,10 @@ final class BlockFetcher {
     }
 
     private void scan(SSTableReader reader, long offset, int fileLength) {
-        if (!reader.cache().peek(cached)) {
+        boolean isCached = reader.cache().peek(cached);
+        isHot = isCached && cached.isHot();
+        wasHot |= isHot;
+        if (!isCached) {
             read(reader, offset, fileLength, false, true);
             return;
         }

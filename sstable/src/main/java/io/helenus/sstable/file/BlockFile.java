@@ -61,6 +61,9 @@ public interface BlockFile extends Closeable {
     /// Whether [#force] evicts a large file from a full page cache, where it would replace hot data.
     default void sparePageCache(boolean spares) {}
 
+    /// Has later writes sent to the disk steadily, with few dirty pages. For a new file that may grow large.
+    default void writeBehind() {}
+
     /// Appends all that remains in the buffer.
     void write(ByteBuffer source) throws IOException;
 

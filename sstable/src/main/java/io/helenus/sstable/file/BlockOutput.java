@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class BlockOutput implements AutoCloseable {
     private static final int BUFFER_BYTES = 128 << 10;
 
-    /// What is written is forced that often, so that the force at the end is a short one: a long one
-    /// would keep the forces of the commit log waiting.
+    /// Between fsyncs. They empty the disk's own cache, so that no fsync of the commit log has much to wait for.
     private static final int FORCED_EACH_BYTES = 32 << 20;
 
     /// Uncompressed bytes between two yields: up to a millisecond of a flush or compaction.
@@ -44,6 +43,7 @@ final class BlockOutput implements AutoCloseable {
         this.file = file;
         this.compression = compression;
         compressor = new BlockCompressor(compression);
+        file.writeBehind();
     }
 
     /// What a file of this version begins with.

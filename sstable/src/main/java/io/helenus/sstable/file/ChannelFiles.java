@@ -1,5 +1,6 @@
 package io.helenus.sstable.file;
 
+import io.helenus.sstable.os.WriteBehind;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
@@ -8,6 +9,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
 
 /// SSTables on a file system, through `FileChannel`. Stateless.
 public final class ChannelFiles implements SSTableFiles {
@@ -37,6 +39,11 @@ public final class ChannelFiles implements SSTableFiles {
         return new ChannelFile(path, channel, false);
     }
 
+    /// The bytes of a file that are in the operating system's page cache; 0 if it does not tell.
+    public long cachedBytes(Path path) {
+        return PageCache.cachedBytes(path);
+    }
+
     /// An interrupted thread closes a `FileChannel` for everyone. A file that is read therefore opens
     /// its channel again: only the interrupted thread gets an exception.
     private static final class ChannelFile implements BlockFile {
@@ -57,6 +64,7 @@ public final class ChannelFiles implements SSTableFiles {
         private volatile FileChannel channel;
         private volatile boolean closed;
         private boolean sparesPageCache;
+        private @Nullable WriteBehind behind;
         private volatile boolean readsUncached = true;
 
         /// Of a file that is read. Nobody reads it when it is closed: whoever reads has it pinned.
@@ -130,8 +138,19 @@ public final class ChannelFiles implements SSTableFiles {
 
         @Override
         public void write(ByteBuffer source) throws IOException {
+            int bytes = source.remaining();
             while (source.hasRemaining()) {
                 channel.write(source);
+            }
+            if (behind != null) {
+                behind.appended(bytes);
+            }
+        }
+
+        @Override
+        public void writeBehind() {
+            if (behind == null) {
+                behind = new WriteBehind(path, channel);
             }
         }
 
@@ -157,6 +176,9 @@ public final class ChannelFiles implements SSTableFiles {
         public synchronized void close() throws IOException {
             if (!closed) {
                 closed = true;
+                if (behind != null) {
+                    behind.close();
+                }
                 if (descriptor != PageCache.NO_FILE) {
                     PageCache.close(descriptor);
                 }

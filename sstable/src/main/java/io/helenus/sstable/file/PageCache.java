@@ -1,17 +1,16 @@
 package io.helenus.sstable.file;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.helenus.sstable.os.LibC;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +27,8 @@ final class PageCache {
     /// What one read needs beside its target: a `struct iovec`, address and length.
     static final int VECTOR_BYTES = 2 * Long.BYTES;
 
-    static final int NO_FILE = -1;
+    static final int NO_FILE = LibC.NO_FILE;
 
-    private static final int READ_ONLY_CLOSE_ON_EXEC = 0x80000;
     private static final int NO_ACCESS_TIME = 0x40000;
     private static final long SYS_CACHESTAT = 451;
     private static final int UNCACHED_BYTES_MAX = 1 << 20;
@@ -39,16 +37,8 @@ final class PageCache {
     private static final ValueLayout.OfLong LONG =
             ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.nativeOrder());
 
-    private static final @Nullable MethodHandle OPEN =
-            function(
-                    "open",
-                    FunctionDescriptor.of(
-                            ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT),
-                    Linker.Option.firstVariadicArg(2));
-    private static final @Nullable MethodHandle CLOSE =
-            function("close", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
     private static final @Nullable MethodHandle PREADV2 =
-            function(
+            LibC.function(
                     "preadv2",
                     FunctionDescriptor.of(
                             ValueLayout.JAVA_LONG,
@@ -59,7 +49,7 @@ final class PageCache {
                             ValueLayout.JAVA_INT));
 
     private static final @Nullable MethodHandle SYSCALL =
-            function(
+            LibC.function(
                     "syscall",
                     FunctionDescriptor.of(
                             ValueLayout.JAVA_LONG,
@@ -76,7 +66,7 @@ final class PageCache {
         static final int DONT_NEED = 4;
         static final long FREE_BYTES_MIN = 128 << 20;
         static final @Nullable MethodHandle ADVISE =
-                function(
+                LibC.function(
                         "posix_fadvise",
                         FunctionDescriptor.of(
                                 ValueLayout.JAVA_INT,
@@ -106,35 +96,19 @@ final class PageCache {
         try {
             int _ = (int) advise.invokeExact(descriptor, 0L, 0L, Eviction.DONT_NEED);
         } catch (Throwable e) {
-            throw unexpected(e);
+            throw LibC.unexpected(e);
         } finally {
             close(descriptor);
         }
     }
 
-    @SuppressWarnings("restricted") // asked for only where the JVM was started with leave for it
-    private static @Nullable MethodHandle function(
-            String name, FunctionDescriptor descriptor, Linker.Option... options) {
-        boolean usable =
-                PageCache.class.getModule().isNativeAccessEnabled()
-                        && System.getProperty("os.name", "").equals("Linux")
-                        && ValueLayout.ADDRESS.byteSize() == Long.BYTES;
-        if (!usable) {
-            return null;
-        }
-        Linker linker = Linker.nativeLinker();
-        SymbolLookup library = linker.defaultLookup();
-        return library.find(name)
-                .map(address -> linker.downcallHandle(address, descriptor, options))
-                .orElse(null);
-    }
-
     private static int pageShift() {
-        MethodHandle size = function("getpagesize", FunctionDescriptor.of(ValueLayout.JAVA_INT));
+        MethodHandle size =
+                LibC.function("getpagesize", FunctionDescriptor.of(ValueLayout.JAVA_INT));
         try {
             return size == null ? 0 : Integer.numberOfTrailingZeros((int) size.invokeExact());
         } catch (Throwable e) {
-            throw unexpected(e);
+            throw LibC.unexpected(e);
         }
     }
 
@@ -142,33 +116,28 @@ final class PageCache {
     ///
     /// @return its descriptor, or [#NO_FILE]
     static int open(Path path) {
-        MethodHandle open = OPEN;
-        if (open == null
-                || PREADV2 == null
-                || !path.getFileSystem().equals(FileSystems.getDefault())) {
+        if (PREADV2 == null) {
             return NO_FILE;
         }
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment name = arena.allocateFrom(path.toString());
-            // Updating the access time can wait for the file system's journal.
-            int descriptor = (int) open.invokeExact(name, READ_ONLY_CLOSE_ON_EXEC | NO_ACCESS_TIME);
-            if (descriptor < 0) { // only the file's owner may use that flag
-                descriptor = (int) open.invokeExact(name, READ_ONLY_CLOSE_ON_EXEC);
-            }
-            return Math.max(NO_FILE, descriptor);
-        } catch (Throwable e) {
-            throw unexpected(e);
-        }
+        // Updating the access time can wait for the file system's journal. Only the file's owner
+        // may use that flag.
+        int descriptor = LibC.open(path, LibC.READ_ONLY | NO_ACCESS_TIME);
+        return descriptor == NO_FILE ? LibC.open(path, LibC.READ_ONLY) : descriptor;
     }
 
     static void close(int descriptor) {
-        MethodHandle close = CLOSE;
-        if (descriptor != NO_FILE && close != null) {
-            try {
-                int _ = (int) close.invokeExact(descriptor);
-            } catch (Throwable e) {
-                throw unexpected(e);
-            }
+        LibC.close(descriptor);
+    }
+
+    /// The bytes of a file that are cached; 0 if the system does not tell.
+    static long cachedBytes(Path path) {
+        int descriptor = open(path);
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment memory = arena.allocate(VECTOR_BYTES + 5 * Long.BYTES, Long.BYTES);
+            return Math.max(0, cachedPages(descriptor, memory, 0, 0))
+                    << PAGE_SHIFT; // a length of 0 means all
+        } finally {
+            close(descriptor);
         }
     }
 
@@ -198,7 +167,7 @@ final class PageCache {
                     (long) syscall.invokeExact(SYS_CACHESTAT, (long) descriptor, range, counts, 0L);
             return result < 0 ? -1 : memory.get(LONG, VECTOR_BYTES);
         } catch (Throwable e) {
-            throw unexpected(e);
+            throw LibC.unexpected(e);
         }
     }
 
@@ -226,15 +195,7 @@ final class PageCache {
         try {
             return (long) read.invokeExact(descriptor, memory, 1, position, flags);
         } catch (Throwable e) {
-            throw unexpected(e);
+            throw LibC.unexpected(e);
         }
-    }
-
-    /// A call of a C function throws nothing.
-    private static IllegalStateException unexpected(Throwable thrown) {
-        if (thrown instanceof Error error) {
-            throw error;
-        }
-        return new IllegalStateException(thrown);
     }
 }

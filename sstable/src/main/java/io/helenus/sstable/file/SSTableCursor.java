@@ -470,6 +470,11 @@ public final class SSTableCursor extends AbstractCursor {
         return page.childOffset + page.childLength;
     }
 
+    /// Whether a scan has, since the last call, been in a data block that other reads have lately found in the block cache.
+    public boolean takeHasReadHotBlock() {
+        return dataFetcher.takeHasReadHotBlock();
+    }
+
     // ---- the current item
 
     @Override

@@ -17,6 +17,7 @@ import io.helenus.engine.util.json.Json;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import io.helenus.engine.util.throttle.LatencyCounts;
 import io.helenus.engine.util.throttle.LatencyPacer;
+import io.helenus.engine.util.throttle.StoragePacer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Passes the latencies of the node's clients to its [LatencyPacer] every second, and shows the result to operators.
+/// Passes the latencies of the node's clients to its [LatencyPacer] and [StoragePacer] every second, and shows the result to operators.
 public final class NodePacing implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(NodePacing.class);
     private static final String PATH = "/v1/pacing";
@@ -47,18 +48,22 @@ public final class NodePacing implements NodeService {
             commands.post(
                     "enablepacing",
                     PATH + "/enable",
-                    "Slow streaming and repair while they delay clients.");
+                    "Slow background work while it delays clients.");
             commands.post(
                     "disablepacing",
                     PATH + "/disable",
-                    "Run streaming and repair regardless of client latency.");
-            commands.get("statuspacing", PATH, "Print the current pace of streaming and repair.")
+                    "Run background work regardless of client latency.");
+            commands.get(
+                            "statuspacing",
+                            PATH,
+                            "Print the current pace of streaming, repair and compaction.")
                     .printsLine("%s", "description");
         }
     }
 
     private final NodeContext node;
     private final LatencyPacer pacer;
+    private final StoragePacer storage;
     private final Supplier<@Nullable ClientService> clients;
     private final LogLimiter logged;
     private long[] counted = new long[LatencyCounts.BUCKETS]; // of the tick thread
@@ -70,14 +75,14 @@ public final class NodePacing implements NodeService {
         this.clients = clients;
         logged = new LogLimiter(node.nanoTime());
         this.pacer = pacer;
-        pacer.setEnabled(node.settings().get(Declarations.ENABLED));
-        node.messenger().onStart(this::schedule);
+        storage = node.storage().pacer();
+        setEnabled(node.settings().get(Declarations.ENABLED));
     }
 
-    /// A node that is alone neither streams nor repairs.
-    private void schedule() {
+    @Override
+    public void prepare() {
         node.tasks()
-                .define("pacing", "Adapting streaming and repair to client latency")
+                .define("pacing", "Adapting background work to client latency")
                 .retryWith(Backoff.fixed(SECOND_NANOS))
                 .build(this::tick)
                 .schedule(SECOND_NANOS);
@@ -87,12 +92,19 @@ public final class NodePacing implements NodeService {
         long micros = node.wallMicros().getAsLong();
         long second = Math.floorDiv(micros + SECOND_MICROS / 2, SECOND_MICROS);
         long before = pacer.status().limitBytesPerSecond();
-        pacer.tick(second, newLatencies());
+        long[] latencies = newLatencies();
+        pacer.tick(second, latencies);
+        storage.tick(second, latencies);
         LatencyPacer.Status status = pacer.status();
         if (status.limitBytesPerSecond() > 0
                 && status.limitBytesPerSecond() < before
                 && logged.permits(PATH)) {
             LOG.info("{}. Logged at most once a minute", status.describe());
+        }
+        if (storage.slowsWrites() && logged.permits("backlog")) {
+            LOG.warn(
+                    "Compaction is {} sorted runs behind, so writes are slowed; raise compaction_throughput or concurrent_compactors. Logged at most once a minute",
+                    storage.backlog());
         }
         return Next.after(TimeUnit.MICROSECONDS.toNanos((second + 1) * SECOND_MICROS - micros));
     }
@@ -112,16 +124,41 @@ public final class NodePacing implements NodeService {
     public List<AdminRoute> routes(NodeControl control) {
         return List.of(
                 AdminRoute.get(
-                        PATH, "The state of the pacing of streaming and repair.", _ -> json()),
+                        PATH,
+                        "The state of the pacing of streaming, repair and compaction.",
+                        _ -> json()),
+                AdminRoute.change("POST", PATH + "/enable", "Turn pacing on.", _ -> change(true)),
                 AdminRoute.change(
-                        "POST", PATH + "/enable", "Turn pacing on.", _ -> setEnabled(true)),
-                AdminRoute.change(
-                        "POST", PATH + "/disable", "Turn pacing off.", _ -> setEnabled(false)));
+                        "POST", PATH + "/disable", "Turn pacing off.", _ -> change(false)));
     }
 
-    private Json setEnabled(boolean wanted) {
-        pacer.setEnabled(wanted);
+    @Override
+    public void stop() {
+        storage.disable();
+    }
+
+    private Json change(boolean wanted) {
+        setEnabled(wanted);
         return json();
+    }
+
+    private void setEnabled(boolean wanted) {
+        pacer.setEnabled(wanted);
+        if (wanted) {
+            storage.enable(node.timer()::sleep);
+        } else {
+            storage.disable();
+        }
+    }
+
+    private String describe(LatencyPacer.Status status) {
+        long limit = storage.compactionLimit();
+        return status.describe()
+                + (limit == 0 ? "" : ". Compaction is limited to %s MiB/s".formatted(limit >> 20))
+                + (storage.slowsWrites()
+                        ? ". Writes are slowed, because compaction is %s sorted runs behind"
+                                .formatted(storage.backlog())
+                        : "");
     }
 
     private Json json() {
@@ -131,7 +168,9 @@ public final class NodePacing implements NodeService {
                 .put("limit_bytes_per_second", status.limitBytesPerSecond())
                 .put("bytes_per_second", status.bytesPerSecond())
                 .put("target_micros", status.targetMicros())
-                .put("description", status.describe());
+                .put("compaction_limit_bytes_per_second", storage.compactionLimit())
+                .put("compaction_backlog", storage.backlog())
+                .put("description", describe(status));
     }
 
     @Override
@@ -141,6 +180,14 @@ public final class NodePacing implements NodeService {
                         "helenus_pacing_limit_bytes_per_second",
                         "The rate of streaming and repair that client latency allows; 0 for no limit.")
                 .add(status.limitBytesPerSecond());
+        out.gauge(
+                        "helenus_pacing_compaction_limit_bytes_per_second",
+                        "The rate of compaction that client latency and the backlog allow; 0 for no limit.")
+                .add(storage.compactionLimit());
+        out.gauge(
+                        "helenus_pacing_compaction_backlog",
+                        "The most sorted runs that a table has gained since compaction last kept up with it. Above 16, its writes are slowed.")
+                .add(storage.backlog());
         out.gauge("helenus_pacing_target_seconds", "The client p99 latency that pacing aims at.")
                 .add(status.targetMicros() / 1e6);
         out.counter(

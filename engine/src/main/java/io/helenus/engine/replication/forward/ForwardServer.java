@@ -36,7 +36,8 @@ public final class ForwardServer {
     private final Semaphore bytes = new Semaphore(BYTES_MAX);
 
     /// @param run random for each run of the node, whose monotonic clock starts anywhere
-    public ForwardServer(CoordinatorEnvironment environment, SlowReplicas slow, long run, Handler handler) {
+    public ForwardServer(
+            CoordinatorEnvironment environment, SlowReplicas slow, long run, Handler handler) {
         this.slow = slow;
         this.environment = environment;
         this.run = run;

@@ -367,7 +367,9 @@ public final class PaxosAcceptor {
             PromiseLimit.Stored next =
                     isPromise && !isCovered ? limit.raisedFor(question.ballot()) : null;
             if (isCovered) {
-                outcome = storage.write(table, mutation, 0, length, this);
+                // After any restart the limit stands in for a promise, and a lost withdrawal only
+                // costs a round.
+                outcome = storage.writeUnlogged(table, mutation, length, this);
             } else if (next == null) {
                 outcome = storage.writeForced(table, mutation, 0, length, this);
             } else {

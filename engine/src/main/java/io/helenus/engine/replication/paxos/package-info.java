@@ -51,7 +51,7 @@
 /// accepted the ballot too, so both responses arrive one round trip after the proposal. The other replicas get the commit as usual.
 ///
 /// A promise that no commit has followed is *open*: a minority may have accepted a proposal in it. An owner that has found no open
-/// promise before its own, and proposes nothing, *withdraws* its ballot. That needs no fsync. To a read, the acceptor
+/// promise before its own, and proposes nothing, *withdraws* its ballot. That is not logged. To a read, the acceptor
 /// on the owner's node reports an unused standing promise as withdrawn.
 ///
 /// # Example
@@ -76,7 +76,7 @@
 /// - † An acceptor accepts one value in a ballot.
 /// - † A withdrawn ballot has no open promise before it.
 /// - No promise is covered by `PromiseLimit` unless that bound is durable. After a promise of 10.0 s, the bound is 11.0 s, and the
-///   promises up to it need no fsync. After a crash, all ballots up to 11.0 s count as promised.
+///   promises up to it bypass the commit log. After a restart, all ballots up to 11.0 s count as promised.
 ///
 /// A node that is alone runs the phases against its own acceptor, and a register outlives its table. An undecodable copy is
 /// ignored if another promise has one that is as late; otherwise the request fails.

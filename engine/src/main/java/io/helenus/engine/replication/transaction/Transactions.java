@@ -82,7 +82,12 @@ public final class Transactions implements AutoCloseable {
                 .messenger()
                 .register(
                         Verb.FORWARD,
-                        new ForwardServer(environment, services.calls().slowReplicas(), run, forwarding::serve)::receive);
+                        new ForwardServer(
+                                        environment,
+                                        services.calls().slowReplicas(),
+                                        run,
+                                        forwarding::serve)
+                                ::receive);
         paxos.changeOrder()
                 .resolveWith(
                         ChangeHold.Kind.LWT, LwtHolds.resolver(this::settle, environment.tables()));

@@ -31,6 +31,7 @@ public final class ComponentDraft implements AutoCloseable {
         path = sstable.resolveSibling(name);
         temporary = sstable.resolveSibling(name + StorageFiles.TEMPORARY_ENDING);
         file = files.create(temporary);
+        file.writeBehind();
     }
 
     public void append(ByteBuffer more) throws IOException {

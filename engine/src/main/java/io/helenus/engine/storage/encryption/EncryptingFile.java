@@ -88,6 +88,11 @@ final class EncryptingFile implements BlockFile {
     }
 
     @Override
+    public void writeBehind() {
+        stored.writeBehind();
+    }
+
+    @Override
     public void force() throws IOException {
         if (writer == null) {
             stored.force();

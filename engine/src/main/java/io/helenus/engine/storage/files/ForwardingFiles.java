@@ -60,6 +60,11 @@ public abstract class ForwardingFiles implements StorageFiles {
     }
 
     @Override
+    public long cachedBytes(Path path) {
+        return files.cachedBytes(path);
+    }
+
+    @Override
     public Object identity(Path path) throws IOException {
         return files.identity(path);
     }

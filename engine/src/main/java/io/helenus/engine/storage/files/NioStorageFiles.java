@@ -3,6 +3,7 @@ package io.helenus.engine.storage.files;
 import io.helenus.commitlog.files.DirectorySync;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.ChannelFiles;
+import io.helenus.sstable.os.GradualDeletion;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -79,6 +80,11 @@ public final class NioStorageFiles implements StorageFiles {
     }
 
     @Override
+    public long cachedBytes(Path path) {
+        return channels.cachedBytes(path);
+    }
+
+    @Override
     public Object identity(Path path) throws IOException {
         Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
         return key == null ? path : key;
@@ -131,7 +137,7 @@ public final class NioStorageFiles implements StorageFiles {
 
     @Override
     public void delete(Path path) throws IOException {
-        Files.deleteIfExists(path);
+        boolean _ = GradualDeletion.delete(path);
     }
 
     @Override

@@ -35,6 +35,11 @@ public interface StorageFiles extends SSTableFiles {
         return lastModifiedMillis(path);
     }
 
+    /// The bytes of a file that are in the operating system's page cache; 0 if that is unknown.
+    default long cachedBytes(Path path) {
+        return 0;
+    }
+
     /// The size of a file on the disk, which encryption makes larger than that of its content.
     default long storedBytes(Path path) throws IOException {
         try (BlockFile file = open(path)) {

@@ -1,6 +1,7 @@
 package io.helenus.engine.storage.memtable;
 
 import io.helenus.sstable.cache.SlabSize;
+import io.helenus.sstable.cache.SlabSupply;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -20,6 +21,7 @@ public final class ChunkPool {
     /// A memtable takes no chunk for its first bytes, as there may be thousands with a few rows.
     final long unpooledBytesMax;
 
+    final SlabSupply supply;
     private final int slabChunks;
     private final List<byte @Nullable []> slabs = new ArrayList<>();
     private final BitSet free = new BitSet();
@@ -31,6 +33,7 @@ public final class ChunkPool {
     public ChunkPool(long budgetBytes) {
         unpooledBytesMax = Math.clamp(budgetBytes / 512, 8 << 10, 256 << 10);
         slabChunks = SlabSize.forBudget(budgetBytes, 1 << CHUNK_BITS) >> CHUNK_BITS;
+        supply = new SlabSupply(slabBytes());
     }
 
     /// Takes the lowest free chunk, so that the highest slabs become empty.
@@ -54,7 +57,7 @@ public final class ChunkPool {
             slabs.add(null);
         }
         int slab = slabs.indexOf(null);
-        slabs.set(slab, new byte[slabBytes()]);
+        slabs.set(slab, supply.take());
         free.set(slab * slabChunks, (slab + 1) * slabChunks);
         countEmptySlabs();
     }

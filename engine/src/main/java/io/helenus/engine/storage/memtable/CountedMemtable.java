@@ -12,6 +12,7 @@ public final class CountedMemtable {
     private final long madeAtNanos;
     private final AtomicInteger views = new AtomicInteger();
     private long flushingBytes; // guarded by this
+    private long writtenBytes; // likewise
     private volatile boolean atRest;
     private volatile boolean freed; // a dropped table's memtable may still be written to
 
@@ -59,6 +60,15 @@ public final class CountedMemtable {
         flushingBytes = bytes;
     }
 
+    /// Records the progress of its flush, from 0 to 1.
+    public synchronized void markWritten(double share) {
+        if (!freed) {
+            long bytes = (long) (flushingBytes * share);
+            memory.flushed(bytes - writtenBytes);
+            writtenBytes = bytes;
+        }
+    }
+
     /// The last write has left: nothing changes any more.
     public void markAtRest() {
         memtable.reportAll();
@@ -92,7 +102,7 @@ public final class CountedMemtable {
         if (views.decrementAndGet() == 0) {
             freed = true;
             synchronized (this) {
-                memory.freed(memtable.bytes(), flushingBytes);
+                memory.freed(memtable.bytes(), flushingBytes, writtenBytes);
             }
             memtable.group().retire(memtable::free);
         }

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
-/// Holds a node's streaming and repair together to the [PacingRate]. Any thread.
+/// Holds background work, such as a node's streaming and repair together, to the [PacingRate]. Any thread.
 public final class LatencyPacer {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -30,7 +30,7 @@ public final class LatencyPacer {
                 return "Pacing is disabled";
             }
             if (limitBytesPerSecond == 0) {
-                return "Streaming and repair are not paced: the node is idle or alone";
+                return "Streaming and repair are not paced: the node is idle";
             }
             return "Streaming and repair are limited to "
                     + (limitBytesPerSecond >> 20)
@@ -69,18 +69,25 @@ public final class LatencyPacer {
     /// Counts bytes of background work, and blocks until the rate has caught up with the bytes before them. So the caller's
     /// working time, and its waits for other limits, count.
     public void pace(long bytes) {
-        long delay = reserve(bytes);
+        long delay = reserve(bytes, 0);
         if (delay > 0) {
             sleep.accept(delay);
         }
     }
 
-    private synchronized long reserve(long bytes) {
+    /// Counts bytes of work that cannot wait.
+    synchronized void count(long bytes) {
         bytesSinceTick += bytes;
-        long limit = limit();
-        if (limit == 0) {
+    }
+
+    /// @param floor the bytes per second that this work gets at least, apart from the pauses for the baseline
+    /// @return the nanoseconds to wait
+    synchronized long reserve(long bytes, long floor) {
+        bytesSinceTick += bytes;
+        if (limit() == 0) {
             return 0;
         }
+        long limit = Math.max(limit(), floor);
         long now = nanoTime.getAsLong();
         long pause = isPaused ? tickNanos + SECOND - now : Long.MIN_VALUE;
         long delay = Math.clamp(Math.max(pause, freeAtNanos - now), -SLACK_NANOS, DELAY_NANOS_MAX);

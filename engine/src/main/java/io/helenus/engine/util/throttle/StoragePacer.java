@@ -1,0 +1,133 @@
+package io.helenus.engine.util.throttle;
+
+import io.helenus.engine.util.clock.MonotonicClock;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.LongConsumer;
+
+/// Divides a node's disk and CPU between clients, flushes and compactions. Disabled until [#enable]. Any thread.
+///
+/// Flushes and compactions share one [LatencyPacer], but each has a floor. A table's *backlog* is the number of sorted runs
+/// that it has gained since compaction last kept up with it.
+///
+/// | backlog | compaction's floor | flushes of that table |
+/// |---|---|---|
+/// | up to 1 | 8 MiB/s | at least 32 MiB/s; not paced if memory is short |
+/// | 2 to 11 | doubles with each run | the same |
+/// | 12 to 16 | not paced | the same |
+/// | above 16 | not paced | at most twice the rate of compaction, falling to half of it at 64 |
+///
+/// Writes are admitted in step with flushes, so the last row slows writers.
+public final class StoragePacer {
+    private static final long COMPACTION_FLOOR = 8 << 20;
+    private static final long FLUSH_FLOOR = 32 << 20;
+    private static final int UNPACED_BACKLOG = 12;
+    private static final int SLOWING_BACKLOG = 16;
+    private static final int SLOWEST_BACKLOG = 64;
+
+    /// The weight of one second in the average rate of compaction.
+    private static final double SMOOTHING = 0.2;
+
+    private final LatencyPacer pacer;
+    private final Throttle slowdown;
+
+    // Guarded by this.
+    private LongConsumer sleep = _ -> {};
+    private boolean isEnabled;
+    private Map<UUID, Integer> backlogs = Map.of();
+    private int backlogMax;
+    private long compactedBytes; // since the last tick
+    private double compactionRate;
+
+    public StoragePacer(MonotonicClock nanoTime) {
+        pacer = new LatencyPacer(nanoTime, _ -> {});
+        pacer.setEnabled(false);
+        slowdown = Throttle.nonBlocking(0, nanoTime);
+    }
+
+    /// @param sleeper blocks a flush for a number of nanoseconds
+    public synchronized void enable(LongConsumer sleeper) {
+        sleep = sleeper;
+        isEnabled = true;
+        pacer.setEnabled(true);
+    }
+
+    public synchronized void disable() {
+        isEnabled = false;
+        pacer.setEnabled(false);
+    }
+
+    /// See [LatencyPacer#tick].
+    public synchronized void tick(long wallSecond, long[] latencies) {
+        pacer.tick(wallSecond, latencies);
+        compactionRate += SMOOTHING * (compactedBytes - compactionRate);
+        compactedBytes = 0;
+    }
+
+    /// @param byTable omits tables without a backlog
+    public synchronized void setBacklogs(Map<UUID, Integer> byTable) {
+        backlogs = byTable;
+        backlogMax = byTable.values().stream().mapToInt(runs -> runs).max().orElse(0);
+    }
+
+    /// The largest backlog of a table.
+    public synchronized int backlog() {
+        return backlogMax;
+    }
+
+    /// Whether a table's flushes, and so its writers, are held to the rate of compaction.
+    public synchronized boolean slowsWrites() {
+        return isEnabled && backlogMax > SLOWING_BACKLOG;
+    }
+
+    /// The rate of compaction that client latency and the backlog allow; 0 for no limit.
+    public synchronized long compactionLimit() {
+        long paced = pacer.status().limitBytesPerSecond();
+        return paced == 0 || backlogMax >= UNPACED_BACKLOG ? 0 : Math.max(paced, compactionFloor());
+    }
+
+    private long compactionFloor() {
+        return COMPACTION_FLOOR << Math.clamp(backlogMax - 1L, 0, UNPACED_BACKLOG);
+    }
+
+    /// Counts the bytes that a compaction has read.
+    ///
+    /// @return the nanoseconds to wait before its next step
+    public synchronized long compacted(long bytes) {
+        compactedBytes += bytes;
+        if (backlogMax >= UNPACED_BACKLOG) {
+            pacer.count(bytes);
+            return 0;
+        }
+        return pacer.reserve(bytes, compactionFloor());
+    }
+
+    /// Counts the bytes that a flush has written, and blocks it as long as it is ahead.
+    ///
+    /// @param isAwaited whether anything but memory waits for a flush, which then must not be slowed
+    /// @param isMemoryShort whether pacing would soon hold up writes
+    public void flushed(UUID table, long bytes, boolean isAwaited, boolean isMemoryShort) {
+        long delay = 0;
+        LongConsumer sleeper;
+        synchronized (this) {
+            sleeper = sleep;
+            if (isAwaited || isMemoryShort) {
+                pacer.count(bytes);
+            } else {
+                delay = pacer.reserve(bytes, FLUSH_FLOOR);
+            }
+            int backlog = backlogs.getOrDefault(table, 0);
+            if (isEnabled && !isAwaited && backlog > SLOWING_BACKLOG) {
+                double share = 2.0 * SLOWING_BACKLOG / Math.min(backlog, SLOWEST_BACKLOG);
+                long rate = (long) (share * Math.max(compactionRate, COMPACTION_FLOOR));
+                if (rate != slowdown.bytesPerSecond()) {
+                    slowdown.setBytesPerSecond(rate);
+                }
+                delay = Math.max(delay, slowdown.reserve(bytes, 0));
+            }
+        }
+        if (delay > 0) {
+            sleeper.accept(delay);
+        }
+    }
+}
