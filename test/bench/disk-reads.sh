@@ -1,18 +1,20 @@
 #!/usr/bin/env bash
 # Point reads of a table that is four times the memory of the node and its page cache together, beside fio.
 #
-#   test/bench/disk-reads.sh [--limit MIB] [--depth N] [--seconds N] [--address IP] [--port N]
+#   test/bench/disk-reads.sh [--limit MIB] [--depth N] [--seconds N] [--address IP] [--port N] [--baseline RELEASE|DIR]
 #
 # Needs root for the memory control group, fio, and a disk under $TMPDIR that does nothing else. The table has
 # rows of 1,000 bytes, and is read as the load and its compactions leave it. The script prints:
-#   1. the rate of point reads and their disk reads, and fio's rate for direct reads of 8 KiB, at the same --depth (32);
+#   1. the rate of point reads and their disk reads, and fio's rate for direct reads of 8 KiB, at the same --depth (32).
+#      A --baseline loads the table, and serves these reads first;
 #   2. the disk reads for a hot table, which needs the page cache, before and after the large one is scanned and compacted;
 #   3. the point reads again, with a block cache far smaller than the table's filters and index pages.
 set -euo pipefail
+start=$PWD
 cd "${BASH_SOURCE[0]%/*}/../.."
-limit=640 depth=32 seconds=15 address=127.0.0.21 port=9042 settings=(--set compaction_throughput=0MiB/s)
+baseline='' limit=640 depth=32 seconds=15 address=127.0.0.21 port=9042 settings=(--set compaction_throughput=0MiB/s)
 . test/bench/options.sh
-take_options 'limit depth seconds address port' '' "$@"
+take_options 'limit depth seconds address port baseline' '' "$@"
 tools/bin/helenus version >&2
 work=$(mktemp -d)
 . test/bench/limited-node.sh
@@ -66,6 +68,7 @@ hot_reads() { # label, requests
   echo "$2 hot reads $1: $((after - before)) disk reads"
 }
 
+[ -z "$baseline" ] || checkout=$(checkout_of "$baseline")
 start_node env
 "${bench[@]}" load --rows "$rows" >&2
 "${bench[@]}" load --keyspace hot --rows "$hot_rows" >&2
@@ -74,6 +77,13 @@ settle
 say_limit
 find "$work/data" -path '*/bench/*.sst' -printf '%s %p\n' | sort -n >"$work/files"
 awk '{bytes += $1} END {printf "table: %d MiB in %d SSTables\n", bytes / 1048576, NR}' "$work/files"
+if [ -n "$baseline" ]; then
+  point_reads 'point reads of the baseline'
+  stop_node
+  checkout=.
+  start_node env
+  settle
+fi
 point_reads 'point reads'
 fio --name reads --filename "$(tail -n 1 "$work/files" | cut -d ' ' -f 2-)" --readonly --rw randread --bs 8k --direct 1 \
   --ioengine libaio --iodepth "$depth" --runtime 10 --time_based --minimal | awk -F ';' '{print "fio: " $8 "/s"}'

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Sourced by the scripts beside it: a node whose memory has a limit, for heap, all else of the process, and
 # the page cache of its files. They set limit (MiB), address, port, settings (an array) and work, and have
-# cleanup_node in their trap. Sets server, the node's process.
+# cleanup_node in their trap. Sets server, the node's process. The node is that of checkout, by default this one.
 #
 # The limit is that of a memory control group, version 1 or 2, which takes root; the kernel counts what
 # the node uses and what it caches for it, and kills it above the limit. Where there is no such group the
@@ -62,7 +62,7 @@ exec_limited() {
 start_node() { # what runs the command, as taskset does
   : >"$work/out"
   (
-    exec_limited "$@" tools/bin/helenus server --data "$work/data" --address "$address" \
+    exec_limited "$@" "${checkout:-.}/tools/bin/helenus" server --data "$work/data" --address "$address" \
       --native-port "$port" "${settings[@]}"
   ) >"$work/out" 2>&1 &
   server=$!
