@@ -18,20 +18,19 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 
 # Name, minutes and command. PEER and RESULTS stand for directories.
 tables='
-single              30  compare.sh --rounds 1 --rows 1000000 --only write,read,scan,tail,timeseries,latest20,counter,lwt,uncached --warmup 10 --max-warmup 50 --seconds 12 --flushes 1 --tail-seconds 90 --peer PEER --results RESULTS
+single              15  compare.sh --rounds 1 --rows 1000000 --only write,read,lone,lwt,uncached --warmup 15 --max-warmup 90 --seconds 10 --flushes 1 --peer PEER --results RESULTS
+tail                30  tail.py --servers helenus baseline cassandra
+limited-disk        23  tail.py --iops 3000 --rate 3000 --runs 1 --seconds 1200
 large               15  compare.sh --rounds 1 --only read,scan,timeseries,latest20 --rows 6000000 --heap 1G --profiles default --warmup 10 --seconds 20 --peer PEER --results RESULTS
 large-table         35  large-table.sh --peer PEER --results RESULTS
 disk-reads           5  disk-reads.sh
-cores                4  cores.sh
 tls                  8  tls.sh --warmup 10 --seconds 15 --peer PEER --results RESULTS
 replicated          15  replicated.sh --warmup 10 --max-warmup 60 --seconds 10 --peer PEER --results RESULTS
-transactions         8  transactions.sh --sizes 2 --max-warmup 40 --peer PEER --results RESULTS
 contention          10  contention.py --servers helenus,baseline,cassandra
 round-trips          5  round_trips.py --cassandra --repetitions 5
 first-minute         3  first-minute.sh --results RESULTS
 projection           2  projection.py --rounds 15
 growth-rows         20  growth/rows.sh --results RESULTS
-growth-nodes        13  growth/nodes.sh --max-warmup 40 --seconds 10 --results RESULTS
 neighbours           4  neighbours.sh
 authentication       8  authentication.sh --rounds 6
 indexes             19  indexes.sh --peer PEER
@@ -73,7 +72,7 @@ names() { awk 'NF {print $1}' <<<"$tables"; }
 while [ $# -gt 0 ] && [ "$1" != -- ]; do
   case $1 in
     list) sed '/^$/d' <<<"$tables"; exit ;;
-    targets) chosen+=(single replicated first-minute projection) ;;
+    targets) chosen+=(single replicated tail contention) ;;
     all) mapfile -t -O ${#chosen[@]} chosen < <(names) ;;
     *)
       grep -qxF -- "$1" <(names) || { echo "Unknown table $1; try '$0 list'" >&2; exit 2; }

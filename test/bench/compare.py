@@ -33,8 +33,6 @@ OPERATIONS = {
     "latest20": "newest 20 rows of a partition",
     "counter": "counter increment",
     "lwt": "lightweight transaction",
-    "transaction": "transaction",
-    "contended": "transfer among five accounts",
 }
 PERCENTILES = ("p50", "p99", "p99.9", "p99.99", "max")
 UNCACHED = "-uncached"
@@ -203,10 +201,10 @@ def cpu_rows(runs: list[Result]) -> dict[str, Row]:
         name, label = OPERATIONS.get(run["workload"]), run["label"]
         if name is None or cpu(run) <= 0:
             continue
-        if "transaction-size" in run["settings"]:
-            name += f" over {run['settings']['transaction-size']} partitions"
         if run["rate"]:
             name += f", {run['rate']:,}/s"
+        elif run["concurrency"] == 1:
+            name += ", one at a time"
         rows.setdefault(name, {}).setdefault(label, []).append(run)
     for name, row in list(rows.items()):
         small = {label.removesuffix(UNCACHED): row.pop(label) for label in list(row) if UNCACHED in label}

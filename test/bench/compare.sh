@@ -4,7 +4,6 @@
 #
 #   test/bench/compare.sh [--only WORKLOAD,...] [--profiles default,latest] [--rounds N] [--rows N] [--heap SIZE]
 #                         [--warmup SECONDS] [--max-warmup SECONDS] [--seconds N] [--flushes N] [--partitions N]
-#                         [--tail-seconds N] [--percent N] [--rate N] [--flush-period MS]
 #                         [--set SETTING=VALUE]... [--results DIR] [--peer DIR] [--first-address IP]
 #   test/bench/compare.sh --report DIR
 #
@@ -13,8 +12,7 @@
 #
 #   uncached  Helenus's point reads after a restart with a block cache of a third of the table. It is compared with
 #             Cassandra's "read", which goes through the page cache anyway, and always runs last.
-#   tail      half reads and half writes for --tail-seconds (300), with a flush every --flush-period (15000 ms), at
-#             --rate, or else at --percent (40) of the first profile's peak rate. Other profiles skip it.
+#   lone      a write and then a read with one request in flight. It should follow those two, which warm the server up.
 #
 # A warm-up lasts from --warmup (20) to --max-warmup (90), until the JIT compiler is idle; --seconds (30) are measured.
 # Helenus must finish --flushes (2) while its writes are measured, so memtable_space is 256 MiB unless --set changes it.
@@ -27,14 +25,13 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 . test/bench/servers.sh
 
 only=write,read profiles=default,latest rounds=3 rows=2000000 partitions=1000 flushes=2 report=''
-tail_seconds=300 percent=40 rate='' flush_period=15000
 declare -A overrides=([memtable_space]=256MiB)
 options=()
 while [ $# -gt 0 ]; do
   if [ "$1" = --set ] && [ $# -ge 2 ]; then overrides[${2%%=*}]=${2#*=}; else options+=("${@:1:2}"); fi
   shift 2 || shift
 done
-take_options 'only profiles rounds rows heap warmup max-warmup seconds flushes partitions tail-seconds percent rate flush-period first-address' \
+take_options 'only profiles rounds rows heap warmup max-warmup seconds flushes partitions first-address' \
   'results peer report' "${options[@]}"
 if [ -n "$report" ]; then
   results=$report
@@ -43,14 +40,10 @@ if [ -n "$report" ]; then
 fi
 for workload in ${only//,/ }; do
   case $workload in
-    write | read | mixed | scan | timeseries | latest20 | lwt | counter | uncached | tail) ;;
+    write | read | mixed | scan | timeseries | latest20 | lwt | counter | uncached | lone) ;;
     *) echo "Unknown workload $workload" >&2; exit 2 ;;
   esac
 done
-if [[ ,$only, == *,tail,* && -z $profiles$rate ]]; then
-  echo "Without a Cassandra profile, tail needs --rate" >&2
-  exit 2
-fi
 for name in "${!overrides[@]}"; do settings+=(--set "$name=${overrides[$name]}"); done
 connection=(--consistency LOCAL_ONE)
 
@@ -68,15 +61,11 @@ measure_writes() {
   python3 test/bench/compare.py flushes "$work/flushes" "$results/helenus.jsonl" "$flushes" || failed=1
 }
 
-measure_tail() {
-  local table=(--rows "$rows" --table-options "memtable_flush_period_in_ms = $flush_period")
-  if [ -z "$rate" ]; then
-    measure "$server" mixed "${table[@]}"
-    rate=$(($(python3 test/bench/compare.py last "$results/$server.jsonl" ops_per_s) * percent / 100))
-  fi
-  # The longest warm-up, because the JIT compiler of the client would delay requests too.
-  warmup=$max_warmup seconds=$tail_seconds measure "$server" mixed --rate "$rate" "${table[@]}"
-  tools/bin/cqlsh "$first_address" --request-timeout 60 -e 'ALTER TABLE bench.kv WITH memtable_flush_period_in_ms = 0'
+measure_lone() {
+  local workload
+  for workload in write read; do
+    warmup=5 max_warmup=$((max_warmup / 4)) measure "$server" "$workload" --rows "$rows" --concurrency 1
+  done
 }
 
 run() { # server
@@ -88,7 +77,7 @@ run() { # server
     case $workload in
       write) measure_writes ;;
       read | mixed | counter) measure "$server" "$workload" --rows "$rows" ;;
-      tail) [[ $server != helenus && $server != "cassandra-${profiles%%,*}" ]] || measure_tail ;;
+      lone) measure_lone ;;
       timeseries | latest20) measure "$server" "$workload" --partitions "$partitions" ;;
       uncached) ;;
       *) measure "$server" "$workload" ;;
