@@ -19,6 +19,8 @@ public final class GradualDeletion {
     private static final long STEP_BYTES = 16 << 20;
     private static final long FILE_BYTES_MIN = 4 * STEP_BYTES;
 
+    private static final int SET_SIGNAL = 10;
+    private static final int SIGURG = 23;
     private static final int SET_LEASE = 1024;
     private static final int WRITE_LEASE = 1;
     private static final int NO_LEASE = 2;
@@ -81,10 +83,12 @@ public final class GradualDeletion {
         }
     }
 
-    /// Linux grants a write lease only while no other descriptor or mapping of the file exists.
+    /// Linux grants a write lease only while no other descriptor or mapping of the file exists. An open during the lease
+    /// sends a signal to this process: by default `SIGIO`, which would end it, so an ignored one is chosen.
     private static boolean isOnlyDescriptor(int descriptor) {
         try {
             return Calls.FCNTL != null
+                    && (int) Calls.FCNTL.invokeExact(descriptor, SET_SIGNAL, SIGURG) == 0
                     && (int) Calls.FCNTL.invokeExact(descriptor, SET_LEASE, WRITE_LEASE) == 0
                     && (int) Calls.FCNTL.invokeExact(descriptor, SET_LEASE, NO_LEASE) == 0;
         } catch (Throwable e) {

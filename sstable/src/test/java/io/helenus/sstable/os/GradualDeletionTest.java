@@ -2,10 +2,13 @@ package io.helenus.sstable.os;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -48,6 +51,44 @@ class GradualDeletionTest {
             GradualDeletion.delete(file);
             assertThat(file).doesNotExist();
             assertThat(reader.length()).isEqualTo(BYTES);
+        }
+    }
+
+    /// Through `/proc`, a file can be opened after its unlink, as by an `open` that was overtaken.
+    @Test
+    void aLateReaderDoesNotEndTheProcess() throws IOException, InterruptedException {
+        Path real = file.toRealPath();
+        AtomicBoolean isOver = new AtomicBoolean();
+        Thread reader =
+                Thread.ofPlatform()
+                        .start(() -> {
+                            while (!isOver.get()) {
+                                openThroughProc(real);
+                            }
+                        });
+        try {
+            for (int i = 0; i < 20_000; i++) {
+                createSparseFile();
+                GradualDeletion.delete(file);
+            }
+        } finally {
+            isOver.set(true);
+            reader.join();
+        }
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    private static void openThroughProc(Path target) {
+        for (File descriptor : new File("/proc/self/fd").listFiles()) {
+            try {
+                if (Files.readSymbolicLink(descriptor.toPath())
+                        .toString()
+                        .startsWith(target.toString())) {
+                    new FileInputStream(descriptor).close();
+                }
+            } catch (IOException _) {
+                // closed meanwhile
+            }
         }
     }
 
