@@ -64,6 +64,7 @@ public final class NodePacing implements NodeService {
     private final NodeContext node;
     private final LatencyPacer pacer;
     private final StoragePacer storage;
+    private final StoppableSleeper sleeper;
     private final Supplier<@Nullable ClientService> clients;
     private final LogLimiter logged;
     private long[] counted = new long[LatencyCounts.BUCKETS]; // of the tick thread
@@ -76,6 +77,7 @@ public final class NodePacing implements NodeService {
         logged = new LogLimiter(node.nanoTime());
         this.pacer = pacer;
         storage = node.storage().pacer();
+        sleeper = new StoppableSleeper(node.timer());
         setEnabled(node.settings().get(Declarations.ENABLED));
     }
 
@@ -135,6 +137,7 @@ public final class NodePacing implements NodeService {
     @Override
     public void stop() {
         storage.disable();
+        sleeper.stop();
     }
 
     private Json change(boolean wanted) {
@@ -145,7 +148,7 @@ public final class NodePacing implements NodeService {
     private void setEnabled(boolean wanted) {
         pacer.setEnabled(wanted);
         if (wanted) {
-            storage.enable(node.timer()::sleep);
+            storage.enable(sleeper::sleep);
         } else {
             storage.disable();
         }
