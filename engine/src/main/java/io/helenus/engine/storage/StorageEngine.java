@@ -99,13 +99,13 @@ public final class StorageEngine implements AutoCloseable {
                         new ViewPins(environment.executor()),
                         environment.wallMicros());
         flushes = new FlushScheduler(this);
-        pacer = new StoragePacer(environment.nanoClock());
         memory =
                 new MemtableMemory(
                         options.memtableBytesMax(),
                         flushes,
                         resources.readers(),
                         environment.random());
+        pacer = new StoragePacer(environment.nanoClock(), flushes::isAwaited, memory::isShort);
         writes = new LoggedWrites(refusals, flushes);
         generations = new Generations(environment.wallMicros(), environment.random());
         snapshots = new Snapshots(this);

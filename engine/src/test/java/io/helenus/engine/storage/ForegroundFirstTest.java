@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.helenus.engine.storage.memtable.MemtableMemory;
 import io.helenus.engine.util.throttle.LatencyCounts;
+import io.helenus.engine.util.throttle.StoragePacer;
 import io.helenus.sstable.cache.BlockCache;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What clients notice of flushes and compactions.
 class ForegroundFirstTest {
@@ -89,6 +93,39 @@ class ForegroundFirstTest {
         begin = t.node.nanos.get();
         t.flush();
         assertThat(t.node.nanos.get()).isEqualTo(begin);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPausedFlushResumesForWritersOrAnOperator(boolean isOperator) throws IOException {
+        OneTable t = new OneTable(random, TableSettings.defaults());
+        t.node.memtableBytesMax = 16 * MIB;
+        t.node.start();
+        StoragePacer pacer = t.node.engine().pacer();
+        while (!t.node.engine().memory().needsFlush()) {
+            t.put(partitions++, 0, 1, incompressible());
+        }
+        long[] sleptNanos = {0};
+        pacer.enable(nanos -> {
+            t.node.nanos.addAndGet(nanos);
+            sleptNanos[0] += nanos;
+            if (isOperator) {
+                var _ = t.store().flush();
+            } else {
+                writeWhileAdmitted(t);
+            }
+        });
+        long[] requests = new long[LatencyCounts.BUCKETS];
+        requests[50] = 1_000;
+        for (int second = 1; second <= 10; second++) { // the tenth is a pause for the baseline
+            pacer.compacted(MIB);
+            pacer.tick(second, requests);
+        }
+        t.node.engine().onFilesChanged(_ -> pacer.disable());
+        t.node.runExecutor();
+
+        assertThat(t.store().sstables()).isNotEmpty();
+        assertThat(Duration.ofNanos(sleptNanos[0])).isPositive().isLessThan(Duration.ofMillis(400));
     }
 
     private String incompressible() {

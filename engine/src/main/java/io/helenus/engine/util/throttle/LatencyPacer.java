@@ -4,6 +4,7 @@ import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// Holds background work, such as a node's streaming and repair together, to the [PacingRate]. Any thread.
 public final class LatencyPacer {
@@ -44,6 +45,15 @@ public final class LatencyPacer {
         }
     }
 
+    /// The schedule of one kind of work at its minimum rate. Guarded by the pacer.
+    static final class Floor {
+        private long freeAtNanos;
+
+        Floor(long nowNanos) {
+            freeAtNanos = nowNanos;
+        }
+    }
+
     private final MonotonicClock nanoTime;
     private final LongConsumer sleep;
 
@@ -69,7 +79,7 @@ public final class LatencyPacer {
     /// Counts bytes of background work, and blocks until the rate has caught up with the bytes before them. So the caller's
     /// working time, and its waits for other limits, count.
     public void pace(long bytes) {
-        long delay = reserve(bytes, 0);
+        long delay = reserve(bytes, null, 0);
         if (delay > 0) {
             sleep.accept(delay);
         }
@@ -80,23 +90,40 @@ public final class LatencyPacer {
         bytesSinceTick += bytes;
     }
 
-    /// @param floor the bytes per second that this work gets at least, apart from the pauses for the baseline
+    /// Work waits for the shared schedule or for that of its floor, whichever is earlier. Otherwise the small steps of one
+    /// kind would alternate with the large steps of another, far below their floor.
+    ///
+    /// @param floorRate the bytes per second that this work gets at least, apart from the pauses for the baseline
     /// @return the nanoseconds to wait
-    synchronized long reserve(long bytes, long floor) {
+    synchronized long reserve(long bytes, @Nullable Floor floor, long floorRate) {
         bytesSinceTick += bytes;
         if (limit() == 0) {
             return 0;
         }
-        long limit = Math.max(limit(), floor);
         long now = nanoTime.getAsLong();
         long pause = isPaused ? tickNanos + SECOND - now : Long.MIN_VALUE;
-        long delay = Math.clamp(Math.max(pause, freeAtNanos - now), -SLACK_NANOS, DELAY_NANOS_MAX);
-        freeAtNanos = now + delay + (long) ((double) bytes / limit * SECOND);
+        long shared = delay(pause, freeAtNanos - now);
+        long delay = shared;
+        if (floor != null) {
+            delay = Math.min(shared, delay(pause, floor.freeAtNanos - now));
+            floor.freeAtNanos = now + delay + nanosFor(bytes, floorRate);
+        }
+        if (delay == shared) {
+            freeAtNanos = now + delay + nanosFor(bytes, Math.max(limit(), floorRate));
+        }
         if (delay <= SLACK_NANOS) {
             return 0;
         }
         delayedNanos += delay;
         return delay;
+    }
+
+    private static long delay(long pauseNanos, long aheadNanos) {
+        return Math.clamp(Math.max(pauseNanos, aheadNanos), -SLACK_NANOS, DELAY_NANOS_MAX);
+    }
+
+    private static long nanosFor(long bytes, long bytesPerSecond) {
+        return (long) ((double) bytes / bytesPerSecond * SECOND);
     }
 
     private long limit() {

@@ -3,6 +3,7 @@ package io.helenus.engine.util.throttle;
 import io.helenus.engine.util.clock.MonotonicClock;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /// Divides a node's disk and CPU between clients, flushes and compactions. Disabled until [#enable]. Any thread.
@@ -28,8 +29,15 @@ public final class StoragePacer {
     /// The weight of one second in the average rate of compaction.
     private static final double SMOOTHING = 0.2;
 
+    /// A waiting flush checks this often whether it has become urgent.
+    private static final long RECHECK_NANOS = 10_000_000;
+
     private final LatencyPacer pacer;
+    private final LatencyPacer.Floor flushes;
+    private final LatencyPacer.Floor compactions;
     private final Throttle slowdown;
+    private final BooleanSupplier isFlushAwaited;
+    private final BooleanSupplier isMemoryShortNow;
 
     // Guarded by this.
     private LongConsumer sleep = _ -> {};
@@ -39,7 +47,15 @@ public final class StoragePacer {
     private long compactedBytes; // since the last tick
     private double compactionRate;
 
-    public StoragePacer(MonotonicClock nanoTime) {
+    /// The suppliers give the current values of the arguments of [#flushed], while a flush waits.
+    public StoragePacer(
+            MonotonicClock nanoTime,
+            BooleanSupplier isFlushAwaited,
+            BooleanSupplier isMemoryShortNow) {
+        this.isFlushAwaited = isFlushAwaited;
+        this.isMemoryShortNow = isMemoryShortNow;
+        flushes = new LatencyPacer.Floor(nanoTime.getAsLong());
+        compactions = new LatencyPacer.Floor(nanoTime.getAsLong());
         pacer = new LatencyPacer(nanoTime, _ -> {});
         pacer.setEnabled(false);
         slowdown = Throttle.nonBlocking(0, nanoTime);
@@ -99,7 +115,7 @@ public final class StoragePacer {
             pacer.count(bytes);
             return 0;
         }
-        return pacer.reserve(bytes, compactionFloor());
+        return pacer.reserve(bytes, compactions, compactionFloor());
     }
 
     /// Counts the bytes that a flush has written, and blocks it as long as it is ahead.
@@ -107,14 +123,15 @@ public final class StoragePacer {
     /// @param isAwaited whether anything but memory waits for a flush, which then must not be slowed
     /// @param isMemoryShort whether pacing would soon hold up writes
     public void flushed(UUID table, long bytes, boolean isAwaited, boolean isMemoryShort) {
-        long delay = 0;
+        long paced = 0;
+        long slowed = 0;
         LongConsumer sleeper;
         synchronized (this) {
             sleeper = sleep;
             if (isAwaited || isMemoryShort) {
                 pacer.count(bytes);
             } else {
-                delay = pacer.reserve(bytes, FLUSH_FLOOR);
+                paced = pacer.reserve(bytes, flushes, FLUSH_FLOOR);
             }
             int backlog = backlogs.getOrDefault(table, 0);
             if (isEnabled && !isAwaited && backlog > SLOWING_BACKLOG) {
@@ -123,11 +140,17 @@ public final class StoragePacer {
                 if (rate != slowdown.bytesPerSecond()) {
                     slowdown.setBytesPerSecond(rate);
                 }
-                delay = Math.max(delay, slowdown.reserve(bytes, 0));
+                slowed = slowdown.reserve(bytes, 0);
             }
         }
-        if (delay > 0) {
-            sleeper.accept(delay);
+        long left = Math.max(paced, slowed);
+        long slept = 0;
+        while (left > 0) {
+            long nanos = Math.min(left, RECHECK_NANOS);
+            sleeper.accept(nanos);
+            slept += nanos;
+            long due = isMemoryShortNow.getAsBoolean() ? slowed : Math.max(paced, slowed);
+            left = isFlushAwaited.getAsBoolean() ? 0 : due - slept;
         }
     }
 }

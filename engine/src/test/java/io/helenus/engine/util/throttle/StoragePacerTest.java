@@ -16,7 +16,7 @@ class StoragePacerTest {
     private static final UUID OTHER = new UUID(0, 2);
 
     private long now;
-    private final StoragePacer pacer = new StoragePacer(() -> now);
+    private final StoragePacer pacer = new StoragePacer(() -> now, () -> false, () -> false);
 
     /// Clients that background work delays, so that only the floors remain.
     @BeforeEach
@@ -75,6 +75,28 @@ class StoragePacerTest {
                 .isCloseTo(mebibytes, withinPercentage(3));
         assertThat(rateOf(() -> pacer.flushed(TABLE, MIB, true, true))).isZero();
         assertThat(rateOf(() -> pacer.flushed(OTHER, MIB, false, true))).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 8", "4, 64", "7, 512"})
+    void aFlushAndACompactionKeepTheirFloorsSideBySide(int backlog, double mebibytes) {
+        pacer.setBacklogs(Map.of(OTHER, backlog));
+        long[] stepAt = {now};
+        long[] compacted = {0};
+        pacer.enable(nanos -> {
+            long end = now + nanos;
+            while (stepAt[0] <= end) {
+                now = Math.max(now, stepAt[0]);
+                stepAt[0] = now + pacer.compacted(2 * MIB);
+                compacted[0] += 2;
+            }
+            now = end;
+        });
+        long begin = now;
+
+        assertThat(rateOf(() -> pacer.flushed(TABLE, MIB, false, false)))
+                .isCloseTo(32, withinPercentage(10));
+        assertThat(compacted[0] * 1e9 / (now - begin)).isCloseTo(mebibytes, withinPercentage(15));
     }
 
     @Test
