@@ -202,7 +202,7 @@ class RealFilesTest {
     }
 
     /// Writers do as transport does: they ask before each write, and wait to be told. Nothing is flushed
-    /// before all of the memory is used.
+    /// before they are held back for memory.
     @Test
     void writersNeverOutrunASlowDisk() throws Exception {
         CountDownLatch full = new CountDownLatch(1);
@@ -238,7 +238,7 @@ class RealFilesTest {
 
     private static void awaitRoom(StorageEngine engine, CountDownLatch full) {
         while (!engine.mayWrite()) {
-            if (engine.memtableBytes() >= MEMTABLE_BYTES) {
+            if (!engine.memory().admits()) {
                 full.countDown();
             }
             CountDownLatch told = new CountDownLatch(1);

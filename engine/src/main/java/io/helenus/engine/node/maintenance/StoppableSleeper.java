@@ -1,15 +1,16 @@
 package io.helenus.engine.node.maintenance;
 
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.replication.request.BlockingWaiter;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Blocks threads on the node's timer until [#stop]. The timer discards its tasks at shutdown, so [Timer#sleep] might never
 /// return. Any thread.
 final class StoppableSleeper {
     private final Timer timer;
-    private final Queue<CompletableFuture<Void>> sleeps = new ConcurrentLinkedQueue<>();
+    private final Queue<BlockingWaiter> sleepers = new ConcurrentLinkedQueue<>();
     private volatile boolean isStopped;
 
     StoppableSleeper(Timer timer) {
@@ -17,20 +18,22 @@ final class StoppableSleeper {
     }
 
     void sleep(long nanos) {
-        CompletableFuture<Void> over = new CompletableFuture<>();
-        sleeps.add(over);
-        if (isStopped) {
-            over.complete(null);
-        } else {
-            timer.after(nanos, () -> over.complete(null));
-        }
-        over.join();
-        sleeps.removeIf(CompletableFuture::isDone);
+        BlockingWaiter waiter = new BlockingWaiter();
+        AtomicBoolean isOver = new AtomicBoolean();
+        sleepers.add(waiter);
+        timer.after(
+                nanos,
+                () -> {
+                    isOver.set(true);
+                    waiter.wake();
+                });
+        waiter.await(() -> isStopped || isOver.get());
+        sleepers.remove(waiter);
     }
 
     /// Ends the current sleeps and all later ones.
     void stop() {
         isStopped = true;
-        sleeps.forEach(over -> over.complete(null));
+        sleepers.forEach(BlockingWaiter::wake);
     }
 }
