@@ -64,6 +64,7 @@ nav:
       - operate/repair.md
       - operate/bulk-loading.md
       - operate/kafka.md
+      - operate/time-windows.md
       - operate/cold-storage.md
       - operate/guardrails.md
       - operate/service-levels.md

@@ -7,7 +7,7 @@ import java.util.List;
 ///
 /// @param rowsAdded rows that were added
 /// @param rowsStored rows in the files, after those with the same key were merged
-/// @param files in key order; they do not overlap
+/// @param files in key order, without overlaps; those of a time-window table overlap between windows
 /// @param spilledBytes bytes that went through temporary files
 public record BulkSummary(long rowsAdded, long rowsStored, List<File> files, long spilledBytes) {
     public BulkSummary {

@@ -16,6 +16,9 @@
 ///
 /// Rows that arrive in token and clustering order are written directly to SSTables.
 ///
+/// For a time-window table, [io.helenus.sstable.window] splits each token range into SSTables of one window. If there are
+/// more windows than may be open at a time, the shared files are read back and split again.
+///
 /// [io.helenus.engine.bulk.SSTableRenumbering] uses the same path to rewrite an SSTable whose column ids differ
 /// from those of the target table. [io.helenus.engine.bulk.SortingEntryWriter] offers it to callers that encode entries
 /// themselves, such as the decoder of Cassandra's SSTables, and also sorts their range deletions.

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 /// @param owned the tokens whose data the node keeps
 /// @param purgeLimits which tombstones of a table repair has verified
 /// @param itemsPerStep the maximum number of items that a step writes
+/// @param memoryBytes the budget for the blocks and buffers of all compactions
 public record CompactionEnvironment(
         Executor executor,
         Timer timer,
@@ -28,7 +29,8 @@ public record CompactionEnvironment(
         Function<TableStore, PurgeLimits> purgeLimits,
         CompactionListener listener,
         int itemsPerStep,
-        ColdOffload coldOffload) {
+        ColdOffload coldOffload,
+        long memoryBytes) {
     /// Some milliseconds of work.
     public static final int ITEMS_PER_STEP = 16_384;
 

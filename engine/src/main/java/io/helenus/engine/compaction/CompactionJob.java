@@ -1,22 +1,24 @@
 package io.helenus.engine.compaction;
 
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
+import io.helenus.engine.compaction.merge.CacheWarmer;
+import io.helenus.engine.compaction.merge.MergeInputs;
+import io.helenus.engine.compaction.merge.MergeMemory;
+import io.helenus.engine.compaction.merge.OversizedMerges;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.lifecycle.Arrivals;
-import io.helenus.engine.storage.lifecycle.FileRuns;
 import io.helenus.engine.storage.read.RunCursor;
 import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.sstable.file.CorruptSSTableException;
-import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.ShadowedCursor;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,11 +46,6 @@ final class CompactionJob {
     /// Reading a block into the cache takes as long as merging this many items.
     private static final int ITEMS_PER_WARMED_KEY = 64;
 
-    /// All cursors of a merge together read that much ahead, and each at least a block or two.
-    private static final int READ_AHEAD_BYTES_ALL = 8 << 20;
-
-    private static final int READ_AHEAD_BYTES_MIN = 32 << 10;
-
     /// What is to be done.
     ///
     /// @param files that are read
@@ -65,6 +62,10 @@ final class CompactionJob {
         Plan {
             files = List.copyOf(files);
             expired = List.copyOf(expired);
+        }
+
+        Plan withFiles(List<SSTable> others) {
+            return new Plan(kind, others, expired, cut, target, overlapping, owned);
         }
 
         List<SSTable> all() {
@@ -84,6 +85,8 @@ final class CompactionJob {
     private final Consumer<List<SSTable>> finished;
     private final Function<TableStore, PurgeLimits> purgeLimits;
     private final ColdOffload coldOffload;
+    private final MergeMemory.Reservation memory;
+    private final OversizedMerges oversized;
     private final UUID id;
     private final TableStore table;
     private final TableCompaction settings;
@@ -102,6 +105,8 @@ final class CompactionJob {
     private @Nullable Work work;
     private @Nullable Copy copy;
     private boolean merged;
+    private boolean isOversized;
+    private boolean lacksMemory;
     private List<SSTable> outputs = List.of();
     private long bytesPaid;
     private final long[] rowsBySources;
@@ -120,23 +125,23 @@ final class CompactionJob {
     /// The same for a cleanup.
     private record Copy(CleanupCopy source, CompactionOutput output) {}
 
-    /// @param finished told of the outputs before they come into the table
+    /// @param memory the caller releases it after the last step
     CompactionJob(
-            UUID id,
-            TableStore table,
-            TableCompaction settings,
+            TableState of,
             Plan plan,
-            long startedAtMillis,
             CompactionEnvironment environment,
-            Consumer<List<SSTable>> finished) {
-        this.finished = finished;
+            MergeMemory.Reservation memory,
+            OversizedMerges oversized) {
+        this.memory = memory;
+        this.oversized = oversized;
+        finished = of::noteOutputs;
         purgeLimits = environment.purgeLimits();
         coldOffload = environment.coldOffload();
-        this.id = id;
-        this.table = table;
-        this.settings = settings;
+        id = environment.uuids().get();
+        table = of.store;
+        settings = of.settings;
         this.plan = plan;
-        this.startedAtMillis = startedAtMillis;
+        startedAtMillis = environment.wallMicros().getAsLong() / 1_000;
         bytesTotal =
                 plan.target().moves()
                         ? 0
@@ -159,6 +164,19 @@ final class CompactionJob {
 
     Plan plan() {
         return plan;
+    }
+
+    MergeMemory.Reservation memory() {
+        return memory;
+    }
+
+    List<SSTable> outputs() {
+        return outputs;
+    }
+
+    /// Whether it has ended only because its blocks are larger than expected.
+    boolean lacksMemory() {
+        return lacksMemory && !stopped;
     }
 
     /// Has the next step end it.
@@ -215,7 +233,7 @@ final class CompactionJob {
     Compactions.Outcome outcome() {
         return switch (state) {
             case DONE -> new Compactions.Outcome(1, 0, bytesTotal, bytesOut());
-            case STOPPED -> new Compactions.Outcome(0, 1, 0, 0);
+            case STOPPED -> new Compactions.Outcome(0, lacksMemory() ? 0 : 1, 0, 0);
             case RUNNING, FAILED -> Compactions.Outcome.NOTHING;
         };
     }
@@ -283,6 +301,9 @@ final class CompactionJob {
             }
         } catch (Purge.StoppedException _) {
             state = State.STOPPED;
+        } catch (MergeMemory.ExhaustedException _) {
+            lacksMemory = true;
+            state = State.STOPPED;
         } catch (CorruptSSTableException e) {
             table.engine().noteDamage(e);
             fail(e);
@@ -302,7 +323,7 @@ final class CompactionJob {
     }
 
     private boolean isTableGone() {
-        return table.isClosed() || !table.sstables().containsAll(plan.all());
+        return !table.tracker().holds(plan.all());
     }
 
     private void fail(Exception e) {
@@ -393,6 +414,7 @@ final class CompactionJob {
                 coldOffload.offload(file, () -> stopped || isTableGone());
             }
         }
+        memory.expectLargeBlocksIn(outputs);
         finished.accept(outputs);
         output.publish(plan.all());
         if (staysCold) {
@@ -449,7 +471,18 @@ final class CompactionJob {
     private Work open(long nowSeconds) {
         List<RunCursor> sources = new ArrayList<>();
         CacheWarmer warmer = new CacheWarmer(table.engine().blockCache().statistics().bytesMax());
-        MergeCursor merge = merge(plan.files(), sources, warmer::watch);
+        noteIfOversized();
+        MergeCursor merge =
+                MergeInputs.merge(
+                        plan.files(),
+                        sources,
+                        (cursor, run) -> {
+                            warmer.watch(cursor);
+                            cursor.onLargeBlock((reader, bytes) -> {
+                                memory.cover(run, reader, bytes);
+                                noteIfOversized();
+                            });
+                        });
         OverlapTimestamps outside = new OverlapTimestamps(table, plan.all());
         boolean repaired = repairedAt() > 0;
         Purge purge =
@@ -461,12 +494,16 @@ final class CompactionJob {
                         outside,
                         () -> stopped);
         RowCursor top = merge;
-        List<SSTable> shadowing = shadowing();
+        List<SSTable> shadowing =
+                plan.overlapping() == Overlapping.NONE
+                        ? List.of()
+                        : MergeInputs.shadowing(
+                                table, plan.all(), plan.overlapping() == Overlapping.CELL);
         if (!shadowing.isEmpty()) {
             top =
                     new ShadowedCursor(
                             top,
-                            merge(shadowing, new ArrayList<>(), _ -> {}),
+                            MergeInputs.merge(shadowing, new ArrayList<>(), (_, _) -> {}),
                             plan.overlapping() == Overlapping.CELL);
         }
         CompactionOutput output =
@@ -495,54 +532,21 @@ final class CompactionJob {
         return plan.files().stream().mapToLong(file -> file.file().repairedAt()).min().orElse(0);
     }
 
-    /// Files that do not overlap are read one after the other.
-    private static MergeCursor merge(
-            List<SSTable> files, List<RunCursor> opened, Consumer<SSTableCursor> watcher) {
-        FileRuns runs = FileRuns.of(files);
-        RowCursor[] cursors = new RowCursor[runs.count()];
-        int readAhead = Math.max(READ_AHEAD_BYTES_MIN, READ_AHEAD_BYTES_ALL / cursors.length);
-        readAhead = Math.min(readAhead, SSTableCursor.READ_AHEAD_BYTES_MAX);
-        for (int run = 0; run < cursors.length; run++) {
-            SSTableCursor blocks = new SSTableCursor().readAhead(readAhead);
-            watcher.accept(blocks);
-            RunCursor cursor = RunCursor.all(runs, run, blocks);
-            cursors[run] = cursor;
-            opened.add(cursor);
-        }
-        return new MergeCursor().open(cursors, cursors.length, false);
-    }
-
-    /// Files outside of the compaction whose deletions it is to be relieved of.
-    private List<SSTable> shadowing() {
-        if (plan.overlapping() == Overlapping.NONE) {
-            return List.of();
-        }
-        byte[] first = plan.files().getFirst().file().firstKey();
-        byte[] last = plan.files().getFirst().file().lastKey();
-        for (SSTable file : plan.files()) {
-            byte[] otherFirst = file.file().firstKey();
-            byte[] otherLast = file.file().lastKey();
-            first = Arrays.compareUnsigned(otherFirst, first) < 0 ? otherFirst : first;
-            last = Arrays.compareUnsigned(otherLast, last) > 0 ? otherLast : last;
-        }
-        List<SSTable> candidates = new ArrayList<>();
-        for (SSTable file : table.sstables()) {
-            boolean overlaps =
-                    Arrays.compareUnsigned(file.file().firstKey(), last) <= 0
-                            && Arrays.compareUnsigned(file.file().lastKey(), first) >= 0;
-            if (!plan.all().contains(file)
-                    && !file.isDamaged()
-                    && !file.isCold()
-                    && overlaps
-                    && (plan.overlapping() == Overlapping.CELL
-                            || file.reader().metadata().hasDeletions())) {
-                candidates.add(file);
+    private void noteIfOversized() {
+        if (!isOversized && memory.isOversized()) {
+            isOversized = true;
+            try {
+                oversized.begin(plan.files());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
-        return table.retain(candidates);
     }
 
     private void close() {
+        if (isOversized) {
+            close(() -> oversized.end(plan.files()));
+        }
         Copy copying = copy;
         copy = null;
         if (copying != null) {

@@ -3,6 +3,8 @@ package io.helenus.engine.compaction;
 import io.helenus.engine.compaction.CompactionJob.Plan;
 import io.helenus.engine.compaction.CompactionRunner.Running;
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
+import io.helenus.engine.compaction.merge.MergeMemory;
+import io.helenus.engine.compaction.merge.OversizedMerges;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
@@ -38,7 +40,6 @@ public final class CompactionManager implements Compactions {
     private static final long MIB = 1L << 20;
     private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(60);
-    private static final long MICROS_PER_MILLI = 1_000;
 
     private final CompactionEnvironment environment;
     private final CompactionRecords records;
@@ -47,6 +48,8 @@ public final class CompactionManager implements Compactions {
     private final CompactionRunner runner;
     private final CompactionPlanner planner;
     private final DiskSpaceBudget diskSpace;
+    private final CompactionAdmission admission;
+    private final OversizedMerges oversized;
 
     // Guarded by this.
     private final Map<UUID, TableState> tables = new TreeMap<>();
@@ -60,6 +63,7 @@ public final class CompactionManager implements Compactions {
     private boolean closed;
     private boolean planning;
     private boolean planAgain;
+    private boolean isMemoryAwaited; // in this round of planning
     private boolean rechecked;
     private long recheckedAtNanos;
     private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
@@ -80,8 +84,11 @@ public final class CompactionManager implements Compactions {
         Path history =
                 storage.options().dataDirectory().resolveSibling(CompactionHistory.FILE_NAME);
         records = new CompactionRecords(environment, new CompactionHistory(files, history));
-        planner = new CompactionPlanner(environment);
+        Path attempts = history.resolveSibling(OversizedMerges.DIRECTORY);
+        oversized = new OversizedMerges(files, attempts, environment.memoryBytes());
+        planner = new CompactionPlanner(environment, oversized);
         diskSpace = new DiskSpaceBudget(this::bytesAhead, environment);
+        admission = new CompactionAdmission(new MergeMemory(environment.memoryBytes()), diskSpace);
         runner = new CompactionRunner(environment, throttle, diskSpace, records, this::end);
     }
 
@@ -190,6 +197,7 @@ public final class CompactionManager implements Compactions {
                     return;
                 }
                 planAgain = false;
+                isMemoryAwaited = false;
             }
             try {
                 startRequested();
@@ -224,9 +232,15 @@ public final class CompactionManager implements Compactions {
     private boolean startNext(OperatorRequest each) {
         try {
             while (!closed && running.size() < concurrency && !each.remaining().isEmpty()) {
-                Plan plan = each.remaining().remove();
-                if (each.table.store.reserve(plan.all())) {
-                    start(each.table, plan, each);
+                Plan whole = each.remaining().getFirst();
+                Plan plan = admission.ofRequest(whole);
+                MergeMemory.Reservation memory = admission.reserve(plan);
+                if (memory == null) {
+                    isMemoryAwaited = true;
+                    return false;
+                }
+                each.remaining().removeFirst();
+                if (start(each.table, plan, whole, memory, each)) {
                     return true;
                 }
                 // A file has gone meanwhile: there is nothing left to do for it.
@@ -286,42 +300,33 @@ public final class CompactionManager implements Compactions {
 
     private void startIfItFits(PendingCompaction wanted) {
         TableState table = wanted.table();
-        CompactionCandidate.Target target = wanted.pick().target();
-        List<SSTable> files =
-                target.moves()
-                        ? wanted.files()
-                        : diskSpace.fitting(table.store, wanted.files(), target.needsAll());
+        Plan plan = mayStart(wanted) ? admission.ofCandidate(wanted) : null;
         synchronized (this) {
-            if (files.isEmpty() && wanted.expired().isEmpty()) {
-                unplanned.add(table.store.name().id());
-                return; // smaller candidates may still fit
-            }
-            Plan plan =
-                    new Plan(
-                            wanted.pick().kind(),
-                            files,
-                            wanted.expired(),
-                            wanted.pick().cut(),
-                            target,
-                            table.settings.overlapping(),
-                            null);
-            boolean mayStart =
-                    !closed
-                            && enabled
-                            && table.isEnabled()
-                            && running.size() < concurrency
-                            && !requests.hasAnyOf(table);
-            if (mayStart && table.store.reserve(plan.all())) {
-                table.pending--;
-                records.noteLeftOut(wanted.files().size() - files.size());
-                start(table, plan, null);
-            } else {
-                unplanned.add(table.store.name().id()); // until one that runs is done
-                if (!plan.expired().isEmpty()) {
-                    table.expiredChecked = false;
+            if (plan != null && mayStart(wanted)) {
+                MergeMemory.Reservation memory = admission.reserve(plan);
+                isMemoryAwaited |= memory == null;
+                if (memory != null) {
+                    table.leaveBacklog(wanted);
+                    if (start(table, plan, plan, memory, null)) {
+                        table.pending--;
+                        records.noteLeftOut(wanted.files().size() - plan.files().size());
+                        return;
+                    }
                 }
             }
+            unplanned.add(table.store.name().id()); // until one that runs is done
+            table.expiredChecked &=
+                    wanted.expired().isEmpty() && wanted.pick().kind() != Kind.TOMBSTONE;
         }
+    }
+
+    private synchronized boolean mayStart(PendingCompaction wanted) {
+        return !closed
+                && enabled
+                && running.size() < concurrency
+                && (!isMemoryAwaited || wanted.files().isEmpty())
+                && wanted.table().isEnabled()
+                && !requests.hasAnyOf(wanted.table());
     }
 
     private synchronized long bytesAhead() {
@@ -337,18 +342,19 @@ public final class CompactionManager implements Compactions {
 
     // ---- Running
 
-    /// Under the lock; the files have been reserved.
-    private void start(TableState table, Plan plan, @Nullable OperatorRequest by) {
-        CompactionJob job =
-                new CompactionJob(
-                        environment.uuids().get(),
-                        table.store,
-                        table.settings,
-                        plan,
-                        environment.wallMicros().getAsLong() / MICROS_PER_MILLI,
-                        environment,
-                        table::noteOutputs);
-        Running started = new Running(job, table, by);
+    /// Under the lock. Returns false, and releases the memory, if the files cannot be reserved.
+    private boolean start(
+            TableState table,
+            Plan plan,
+            Plan whole,
+            MergeMemory.Reservation memory,
+            @Nullable OperatorRequest by) {
+        if (!table.store.reserve(plan.all())) {
+            memory.release();
+            return false;
+        }
+        CompactionJob job = new CompactionJob(table, plan, environment, memory, oversized);
+        Running started = new Running(job, table, by, whole);
         running.put(job.id(), started);
         table.running++;
         if (by != null) {
@@ -358,6 +364,7 @@ public final class CompactionManager implements Compactions {
                 .listener()
                 .onStart(table.store, job.task(), by != null || table.settings.logAll());
         runner.submit(started);
+        return true;
     }
 
     private void end(Running each, CompactionJob.State state) {
@@ -369,6 +376,7 @@ public final class CompactionManager implements Compactions {
         CompletableFuture<Void> nothingRuns = null;
         synchronized (this) {
             running.remove(job.id());
+            job.memory().release();
             table.running--;
             unplanned.add(table.store.name().id());
             if (state == CompactionJob.State.FAILED) {
@@ -376,9 +384,7 @@ public final class CompactionManager implements Compactions {
             }
             OperatorRequest by = each.by();
             if (by != null) {
-                by.running--;
-                by.outcome = by.outcome.plus(job.outcome());
-                by.failure = by.failure == null ? job.failure() : by.failure;
+                by.noteEnd(job, state, each.whole());
             }
             done = requests.takeDone();
             if (closed && running.isEmpty()) {
@@ -402,27 +408,13 @@ public final class CompactionManager implements Compactions {
     @Override
     public CompletableFuture<Outcome> userDefined(TableStore table, Collection<SSTable> files) {
         List<SSTable> wanted = List.copyOf(files);
-        List<SSTable> present = table.sstables();
-        for (SSTable file : wanted) {
-            if (!present.contains(file)) {
-                throw new IllegalArgumentException(file + " is not in table " + table);
-            }
-            if (file.isDamaged()) {
-                throw new IllegalArgumentException(file + " is damaged");
-            }
-        }
+        CompactionPlanner.requireIntact(table, wanted);
         return request(Kind.USER_DEFINED, table, state -> planner.userDefined(state, wanted));
     }
 
     @Override
     public CompletableFuture<Outcome> compact(TableStore table, Predicate<SSTable> chosen) {
-        return request(
-                Kind.USER_DEFINED,
-                table,
-                state ->
-                        planner.userDefined(
-                                state,
-                                CompactionPlanner.intact(state).stream().filter(chosen).toList()));
+        return request(Kind.USER_DEFINED, table, state -> planner.matching(state, chosen));
     }
 
     @Override
@@ -515,6 +507,15 @@ public final class CompactionManager implements Compactions {
             }
         }
         return pending;
+    }
+
+    @Override
+    public List<Window> windows(TableStore store) {
+        TableState table;
+        synchronized (this) {
+            table = tables.get(store.name().id());
+        }
+        return table == null ? List.of() : planner.windows(table, isEnabled(store));
     }
 
     @Override

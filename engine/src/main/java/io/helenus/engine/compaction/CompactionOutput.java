@@ -10,21 +10,23 @@ import io.helenus.sstable.file.SSTableWriter;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
+import io.helenus.sstable.window.WindowSplit;
+import io.helenus.sstable.window.WindowSplitter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The SSTables that one compaction writes, in sequence. Closing it without [#publish] deletes them. Used by one thread
-/// at a time.
+/// The SSTables that one compaction writes: in sequence, or in one sequence for each time window. Closing it without
+/// [#publish] deletes them. Used by one thread at a time.
 final class CompactionOutput implements AutoCloseable {
     private final TableStore table;
     private final SSTableOptions options;
     private final int level;
     private final List<SSTable> finished = new ArrayList<>();
-    private @Nullable SSTableDraft draft;
-    private @Nullable SSTableWriter writer;
+    private final List<Sequence> sequences = new ArrayList<>();
+    private final WindowSplitter splitter;
     private @Nullable IndexBuild build;
     private @Nullable BlockImporter importer;
     private int indexed; // of the finished files
@@ -32,9 +34,8 @@ final class CompactionOutput implements AutoCloseable {
     /// Key tokens, in the order of keys as unsigned numbers, at which the output is cut.
     private final long[] cuts;
 
-    private int nextCut;
     private final long[] sizes;
-    private long lastToken;
+
     private long bytesFinished;
     private boolean keepsInPageCache;
 
@@ -54,6 +55,15 @@ final class CompactionOutput implements AutoCloseable {
         this.options = options;
         cuts = cut.tokens().stream().mapToLong(token -> token ^ Long.MIN_VALUE).toArray();
         sizes = cut.sizes().stream().mapToLong(size -> size).toArray();
+        WindowSplit split = cut.split();
+        splitter =
+                new WindowSplitter(
+                        split == null ? null : split.limitedFor(options), this::newSequence);
+    }
+
+    private Sequence newSequence() {
+        sequences.add(new Sequence());
+        return sequences.getLast();
     }
 
     /// Has the outputs stay in the page cache if most of the inputs are there.
@@ -69,33 +79,13 @@ final class CompactionOutput implements AutoCloseable {
 
     /// Writes the item that a forward cursor is at.
     void append(Kind kind, RowCursor from) throws IOException {
-        byte[] key = from.keyArray();
-        int offset = from.keyOffset();
-        if (cuts.length > nextCut || sizes.length > 0) {
-            cutBefore(ByteWriter.getLong(key, offset));
-        }
-        SSTableWriter to = writer;
-        if (to == null) {
-            to = begin();
-        }
-        if (kind == Kind.BOUNDARY) {
-            to.appendBoundary(from);
-            return;
-        }
-        to.append(
-                kind,
-                key,
-                offset,
-                from.keyLength(),
-                from.valueArray(),
-                from.valueOffset(),
-                from.valueLength());
+        splitter.append(kind, from);
     }
 
     /// Writes exported blocks of one SSTable, instead of items. The output is one file.
     void appendBlocks(ByteWriter blocks, SSTable source) throws IOException {
         if (importer == null) {
-            SSTableWriter to = begin();
+            SSTableWriter to = newSequence().begin();
             // The blocks may have cells of columns that were dropped since.
             to.describeAs(source.reader().schemaHeader());
             importer = new BlockImporter(to);
@@ -103,54 +93,83 @@ final class CompactionOutput implements AutoCloseable {
         importer.append(blocks.array(), 0, blocks.length());
     }
 
-    private void cutBefore(long token) throws IOException {
-        boolean passed = false;
-        while (nextCut < cuts.length && Long.compareUnsigned(token, cuts[nextCut]) >= 0) {
-            nextCut++;
-            passed = true;
-        }
-        SSTableWriter open = writer;
-        if (open == null) {
-            lastToken = token;
-            return;
-        }
-        if (sizes.length > 0 && token != lastToken) {
-            long size = sizes[Math.min(finished.size(), sizes.length - 1)];
-            passed |= open.bytesWritten() >= size;
-        }
-        if (passed) {
-            finishDraft();
-        }
-        lastToken = token;
-    }
+    /// Files that follow each other in key order.
+    private final class Sequence implements WindowSplitter.Output {
+        private @Nullable SSTableDraft draft;
+        private int nextCut;
+        private int finishedCount;
+        private long lastToken;
 
-    private SSTableWriter begin() throws IOException {
-        SSTableDraft begun = table.newAnnouncedDraft(options);
-        draft = begun;
-        if (keepsInPageCache) {
-            begun.keepInPageCache();
-        }
-        writer = begun.writer();
-        return begun.writer();
-    }
-
-    private void finishDraft() throws IOException {
-        SSTableDraft open = draft;
-        if (open != null) {
-            if (hasDropped.getAsBoolean()) {
-                open.nameDropped();
+        @Override
+        public SSTableWriter writerFor(byte[] key, int keyOffset) throws IOException {
+            if (cuts.length > nextCut || sizes.length > 0) {
+                cutBefore(ByteWriter.getLong(key, keyOffset));
             }
-            SSTable done = open.finish(level);
-            finished.add(done);
-            bytesFinished += done.file().bytes();
-            draft = null;
-            writer = null;
+            SSTableDraft open = draft;
+            return open == null ? begin() : open.writer();
         }
+
+        private void cutBefore(long token) throws IOException {
+            boolean passed = false;
+            while (nextCut < cuts.length && Long.compareUnsigned(token, cuts[nextCut]) >= 0) {
+                nextCut++;
+                passed = true;
+            }
+            SSTableDraft open = draft;
+            if (open != null && sizes.length > 0 && token != lastToken) {
+                passed |=
+                        open.writer().bytesWritten()
+                                >= sizes[Math.min(finishedCount, sizes.length - 1)];
+            }
+            if (passed) {
+                finishDraft();
+            }
+            lastToken = token;
+        }
+
+        private SSTableWriter begin() throws IOException {
+            SSTableDraft begun = table.newAnnouncedDraft(options);
+            draft = begun;
+            if (keepsInPageCache) {
+                begun.keepInPageCache();
+            }
+            return begun.writer();
+        }
+
+        private void finishDraft() throws IOException {
+            SSTableDraft open = draft;
+            if (open != null) {
+                if (hasDropped.getAsBoolean()) {
+                    open.nameDropped();
+                }
+                SSTable done = open.finish(level);
+                finished.add(done);
+                finishedCount++;
+                bytesFinished += done.file().bytes();
+                draft = null;
+            }
+        }
+    }
+
+    private void finishDrafts() throws IOException {
+        for (Sequence sequence : sequences) {
+            sequence.finishDraft();
+        }
+    }
+
+    private List<SSTableDraft> drafts() {
+        List<SSTableDraft> open = new ArrayList<>();
+        for (Sequence sequence : sequences) {
+            if (sequence.draft != null) {
+                open.add(sequence.draft);
+            }
+        }
+        return open;
     }
 
     /// Makes all of it durable.
     List<SSTable> finish() throws IOException {
-        finishDraft();
+        finishDrafts();
         return List.copyOf(finished);
     }
 
@@ -158,7 +177,7 @@ final class CompactionOutput implements AutoCloseable {
     ///
     /// @return whether all have them
     boolean finishAndIndex(int itemsPerStep) throws IOException {
-        finishDraft();
+        finishDrafts();
         while (indexed < finished.size()) {
             IndexBuild open = build;
             if (open == null) {
@@ -185,15 +204,14 @@ final class CompactionOutput implements AutoCloseable {
     }
 
     long bytesWritten() {
-        SSTableWriter open = writer;
-        return bytesFinished + (open == null ? 0 : open.bytesWritten());
+        return bytesFinished
+                + drafts().stream().mapToLong(draft -> draft.writer().bytesWritten()).sum();
     }
 
     @Override
     public void close() throws IOException {
-        SSTableDraft open = draft;
-        draft = null;
-        writer = null;
+        List<SSTableDraft> open = drafts();
+        sequences.clear();
         IndexBuild unfinished = build;
         build = null;
         if (unfinished != null) {
@@ -201,8 +219,6 @@ final class CompactionOutput implements AutoCloseable {
         }
         table.giveUp(finished);
         finished.clear();
-        if (open != null) {
-            open.close();
-        }
+        SSTableDraft.closeAll(open);
     }
 }

@@ -5,7 +5,9 @@ import io.helenus.engine.compaction.CompactionJob.Plan;
 import io.helenus.engine.compaction.CompactionStrategy.Situation;
 import io.helenus.engine.compaction.Compactions.Kind;
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
+import io.helenus.engine.compaction.merge.OversizedMerges;
 import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.TableStore;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -21,9 +23,16 @@ final class CompactionPlanner {
     private static final long MICROS_PER_SECOND = 1_000_000;
     private static final long LEVELED_EXPIRED_CHECK_SECONDS = 600;
 
-    private final CompactionEnvironment environment;
+    /// A plan with so many merges is reused for a while. Otherwise each of them would cost a pass over all files.
+    private static final int BACKLOG_MERGES_MIN = 64;
 
-    CompactionPlanner(CompactionEnvironment environment) {
+    private static final long BACKLOG_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final CompactionEnvironment environment;
+    private final OversizedMerges oversized;
+
+    CompactionPlanner(CompactionEnvironment environment, OversizedMerges oversized) {
+        this.oversized = oversized;
         this.environment = environment;
     }
 
@@ -43,6 +52,48 @@ final class CompactionPlanner {
     ///
     /// @param roomBytes that a compaction may take on the disk
     List<PendingCompaction> wanted(TableState table, long roomBytes) {
+        long now = environment.nanoClock().getAsLong();
+        TableCompaction settings = table.settings;
+        if (table.backlog.size() >= BACKLOG_MERGES_MIN
+                && now - table.plannedAtNanos < BACKLOG_NANOS
+                && settings.equals(table.plannedWith)) {
+            return List.copyOf(table.backlog);
+        }
+        List<PendingCompaction> wanted = plan(table, roomBytes);
+        table.plannedAtNanos = now;
+        table.plannedWith = settings;
+        table.backlog.clear();
+        // Only a plain merge stays valid whatever else happens to the table.
+        if (wanted.size() >= BACKLOG_MERGES_MIN
+                && wanted.stream()
+                        .allMatch(each ->
+                                each.expired().isEmpty() && !each.pick().target().needsAll())) {
+            table.backlog.addAll(wanted);
+        }
+        return wanted;
+    }
+
+    /// The windows of a table; none if it has another strategy. Any thread.
+    List<Compactions.Window> windows(TableState table, boolean isEnabled) {
+        TableCompaction settings = table.settings;
+        if (!(settings.strategy() instanceof StrategyOptions.TimeWindow options)) {
+            return List.of();
+        }
+        List<SSTable> files = table.store.sstables();
+        try (OverlapTimestamps memtables = new OverlapTimestamps(table.store, List.of())) {
+            return new WindowSurvey(
+                            options,
+                            files,
+                            facts(table, files),
+                            nowSeconds(),
+                            settings.gcGraceSeconds(),
+                            isEnabled,
+                            memtables::memtablesHoldUpTo)
+                    .windows();
+        }
+    }
+
+    private List<PendingCompaction> plan(TableState table, long roomBytes) {
         Map<Long, SSTable> byGeneration = new TreeMap<>();
         List<SSTable> files = table.store.sstables();
         files.forEach(file -> byGeneration.put(file.generation(), file));
@@ -75,10 +126,10 @@ final class CompactionPlanner {
         table.flushSizes.look(bytes);
         List<SSTableStats> whole = facts(table, files);
         Set<Long> idle = new HashSet<>();
-        Set<Long> cold = new HashSet<>();
+        Set<Long> cold = new HashSet<>(); // and others that must not be read
         for (SSTable file : files) {
             if (!file.isDamaged() && !table.store.isReserved(file)) {
-                (file.isCold() ? cold : idle).add(file.generation());
+                (file.isCold() || oversized.isExcluded(file) ? cold : idle).add(file.generation());
             }
         }
         TableCompaction settings = table.settings;
@@ -184,6 +235,23 @@ final class CompactionPlanner {
             }
         }
         return plans;
+    }
+
+    /// @throws IllegalArgumentException if a file is not in the table, or is damaged
+    static void requireIntact(TableStore table, List<SSTable> files) {
+        Set<SSTable> present = new HashSet<>(table.sstables());
+        for (SSTable file : files) {
+            if (!present.contains(file)) {
+                throw new IllegalArgumentException(file + " is not in table " + table);
+            }
+            if (file.isDamaged()) {
+                throw new IllegalArgumentException(file + " is damaged");
+            }
+        }
+    }
+
+    List<Plan> matching(TableState table, Predicate<SSTable> chosen) {
+        return userDefined(table, intact(table).stream().filter(chosen).toList());
     }
 
     List<Plan> userDefined(TableState table, List<SSTable> files) {

@@ -17,7 +17,12 @@ record CompactionRunner(
     private static final long MICROS_PER_SECOND = 1_000_000;
 
     /// @param by null if the table's strategy chose it
-    record Running(CompactionJob job, TableState table, @Nullable OperatorRequest by) {}
+    /// @param whole the compaction of which the job may be only a part
+    record Running(
+            CompactionJob job,
+            TableState table,
+            @Nullable OperatorRequest by,
+            CompactionJob.Plan whole) {}
 
     void submit(Running each) {
         environment.executor().execute(() -> run(each));

@@ -2,6 +2,7 @@ package io.helenus.engine.compaction;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.LongPredicate;
 
@@ -39,7 +40,7 @@ sealed interface CompactionStrategy
 
         Situation without(Collection<SSTableStats> chosen) {
             List<SSTableStats> left = new ArrayList<>(idle);
-            left.removeAll(chosen);
+            left.removeAll(new HashSet<>(chosen));
             return withIdle(left);
         }
 

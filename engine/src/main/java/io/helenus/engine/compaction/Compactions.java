@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// The operator's interface for controlling and inspecting a node's compactions. Thread-safe and non-blocking.
 ///
@@ -119,6 +120,22 @@ public interface Compactions {
             Map<Integer, Long> rowsMerged,
             Map<String, String> properties) {}
 
+    /// The SSTables whose newest write is in one time window.
+    ///
+    /// @param mixed how many of them also have older windows
+    /// @param cold how many of them are in cold storage
+    /// @param expiresAtSeconds when all their data has expired; [Long#MAX_VALUE] for never
+    /// @param blockedBy what keeps the largest of the expired ones; null if none has expired, or the next check drops it
+    record Window(
+            long startMillis,
+            long lengthMillis,
+            int sstables,
+            int mixed,
+            int cold,
+            long bytes,
+            long expiresAtSeconds,
+            @Nullable String blockedBy) {}
+
     // ---- Compacting now
 
     /// Compacts all of a table: into one file, or as many as its strategy wants to have.
@@ -164,6 +181,11 @@ public interface Compactions {
     /// About how many compactions are wanted, by table; tables without any are left out. Those that
     /// run are not counted.
     Map<TableStore, Integer> pending();
+
+    /// The time windows of a table, the oldest first; none if it has another strategy. May read its memtables.
+    default List<Window> windows(TableStore table) {
+        return List.of();
+    }
 
     /// Compactions that were done, the newest first, as far back as they are kept: also over restarts.
     List<Completed> history();

@@ -272,9 +272,11 @@ final class LeveledPlan {
 
     /// Deletions that cannot go, as they delete something in a higher level, are taken to it.
     private void sinkTombstones() {
+        boolean mayRaiseFlushed = areFree(levels.level(0));
         for (SSTableStats file : TombstoneCompaction.due(situation, strategy.tombstones())) {
             int level = levels.levelOf(file);
-            if (level == 0 && areFree(levels.level(0))) {
+            if (level == 0 && mayRaiseFlushed) {
+                mayRaiseFlushed = false; // the result is the same for each of its files
                 CompactionCandidate upwards = upwards(levels.level(0), 0);
                 if (upwards != null) {
                     add(upwards);

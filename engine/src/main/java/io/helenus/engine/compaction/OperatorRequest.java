@@ -1,8 +1,13 @@
 package io.helenus.engine.compaction;
 
 import io.helenus.engine.compaction.Compactions.Outcome;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.sstable.window.TimeWindows;
+import io.helenus.sstable.window.WindowSplit;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -19,6 +24,7 @@ final class OperatorRequest {
     private final Function<TableState, List<CompactionJob.Plan>> prepare;
 
     private @Nullable Deque<CompactionJob.Plan> remaining;
+    private boolean isCancelled;
     int running;
     Outcome outcome = Outcome.NOTHING;
     @Nullable Exception failure;
@@ -53,8 +59,60 @@ final class OperatorRequest {
 
     /// Starts nothing more. What was not begun counts as stopped, so that nobody takes it for done.
     void cancel() {
+        isCancelled = true;
         outcome = outcome.plus(new Outcome(0, waiting(), 0, 0));
         remaining = new ArrayDeque<>();
+    }
+
+    /// Counts a compaction that has ended, and queues what it has left to do.
+    ///
+    /// @param whole the compaction of which the job may have been only a part
+    void noteEnd(CompactionJob job, CompactionJob.State state, CompactionJob.Plan whole) {
+        running--;
+        outcome = outcome.plus(job.outcome());
+        failure = failure == null ? job.failure() : failure;
+        List<CompactionJob.Plan> rest =
+                job.lacksMemory()
+                        ? List.of(whole)
+                        : state == CompactionJob.State.DONE ? rest(job, whole) : List.of();
+        if (isCancelled) {
+            outcome = outcome.plus(new Outcome(0, rest.size(), 0, 0));
+        } else {
+            rest.forEach(remaining()::addFirst);
+        }
+    }
+
+    private List<CompactionJob.Plan> rest(CompactionJob done, CompactionJob.Plan whole) {
+        if (done.plan().files().size() < whole.files().size()) {
+            List<SSTable> files = new ArrayList<>(whole.files());
+            files.removeAll(new HashSet<>(done.plan().files()));
+            files.addAll(done.outputs());
+            return List.of(whole.withFiles(files));
+        }
+        WindowSplit split = whole.cut().split();
+        if (split == null || table.store.sstables().size() >= TimeWindows.SSTABLES_MAX) {
+            return List.of();
+        }
+        List<CompactionJob.Plan> splits = new ArrayList<>();
+        for (SSTable file : done.outputs()) {
+            OutputBoundaries cut =
+                    OutputBoundaries.NONE.splitBy(
+                            split.windows(),
+                            file.file().minTimestamp(),
+                            file.file().maxTimestamp());
+            if (cut.split() != null) {
+                splits.add(
+                        new CompactionJob.Plan(
+                                kind,
+                                List.of(file),
+                                List.of(),
+                                cut,
+                                whole.target(),
+                                TableCompaction.Overlapping.NONE,
+                                null));
+            }
+        }
+        return splits;
     }
 
     boolean isDone() {

@@ -1,13 +1,21 @@
 package io.helenus.engine.compaction;
 
+import io.helenus.sstable.window.TimeWindows;
+import io.helenus.sstable.window.WindowSplit;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/// Defines where a compaction switches from one output SSTable to the next, which is always between two tokens.
+/// Defines where a compaction switches from one output SSTable to the next, which is always between two tokens, and
+/// whether it writes one such sequence for each time window.
 ///
 /// @param tokens ascending: an output ends before each of them
 /// @param sizes the size in bytes at which each output ends; the last size applies to all further outputs
-record OutputBoundaries(List<Long> tokens, List<Long> sizes) {
+/// @param split null to keep all time windows together
+record OutputBoundaries(List<Long> tokens, List<Long> sizes, @Nullable WindowSplit split) {
+    /// Windows that one compaction gives an SSTable each.
+    private static final int WINDOWS_MAX = 32;
+
     private static final double RING = 0x1p64;
 
     static final OutputBoundaries NONE = new OutputBoundaries(List.of(), List.of());
@@ -15,6 +23,20 @@ record OutputBoundaries(List<Long> tokens, List<Long> sizes) {
     OutputBoundaries {
         tokens = List.copyOf(tokens);
         sizes = List.copyOf(sizes);
+    }
+
+    OutputBoundaries(List<Long> tokens, List<Long> sizes) {
+        this(tokens, sizes, null);
+    }
+
+    /// The same, split by time window if the inputs' timestamps span several.
+    OutputBoundaries splitBy(TimeWindows windows, long minTimestamp, long maxTimestamp) {
+        return windows.isMixed(minTimestamp, maxTimestamp)
+                ? new OutputBoundaries(
+                        tokens,
+                        sizes,
+                        WindowSplit.of(windows, WINDOWS_MAX, minTimestamp, maxTimestamp))
+                : this;
     }
 
     /// Cuts the token range into equal parts; of the cuts, those between two tokens.

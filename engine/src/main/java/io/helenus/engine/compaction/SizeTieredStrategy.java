@@ -3,7 +3,6 @@ package io.helenus.engine.compaction;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /// Size-tiered compaction (STCS). Compacts SSTables of similar size together, so the number of times that a row is
 /// rewritten is logarithmic in the data size. Among the buckets that are large enough, the most read one goes first.
@@ -18,14 +17,10 @@ record SizeTieredStrategy(StrategyOptions.SizeTiered options, TableCompaction.To
     @Override
     public List<CompactionCandidate> picks(Situation situation) {
         List<CompactionCandidate> picks = new ArrayList<>();
-        Situation left = situation;
-        for (List<SSTableStats> next = interesting(left.idle(), options);
-                !next.isEmpty();
-                next = interesting(left.idle(), options)) {
+        for (List<SSTableStats> files : groups(situation.idle(), options)) {
             picks.add(
                     CompactionCandidate.of(
-                            Compactions.Kind.COMPACTION, next, OutputBoundaries.NONE));
-            left = left.without(next);
+                            Compactions.Kind.COMPACTION, files, OutputBoundaries.NONE));
         }
         if (picks.isEmpty()) {
             // The largest one first: it is the longest until its turn comes in another way.
@@ -49,17 +44,31 @@ record SizeTieredStrategy(StrategyOptions.SizeTiered options, TableCompaction.To
     /// The files to compact next; none if there is no need to.
     static List<SSTableStats> interesting(
             List<SSTableStats> files, StrategyOptions.SizeTiered options) {
-        Optional<List<SSTableStats>> hottest =
-                buckets(files, options).stream()
-                        .map(bucket -> hottest(bucket, options.maxThreshold()))
-                        .filter(bucket -> bucket.size() >= options.minThreshold())
-                        .max(
-                                Comparator.comparingDouble(SizeTieredStrategy::hotness)
-                                        .thenComparing(
-                                                Comparator.comparingDouble(
-                                                                SizeTieredStrategy::averageBytes)
-                                                        .reversed()));
-        return hottest.orElse(List.of());
+        List<List<SSTableStats>> groups = groups(files, options);
+        return groups.isEmpty() ? List.of() : groups.getFirst();
+    }
+
+    /// All groups of files to compact, the most read first.
+    static List<List<SSTableStats>> groups(
+            List<SSTableStats> files, StrategyOptions.SizeTiered options) {
+        List<List<SSTableStats>> groups = new ArrayList<>();
+        for (List<SSTableStats> bucket : buckets(files, options)) {
+            bucket.sort(
+                    Comparator.comparingDouble(SSTableStats::hotness)
+                            .reversed()
+                            .thenComparing(BY_SIZE));
+            int from = 0;
+            while (bucket.size() - from >= options.minThreshold()) {
+                int count = Math.min(bucket.size() - from, options.maxThreshold());
+                groups.add(bucket.subList(from, from + count));
+                from += count;
+            }
+        }
+        groups.sort(
+                Comparator.comparingDouble(SizeTieredStrategy::hotness)
+                        .reversed()
+                        .thenComparingDouble(SizeTieredStrategy::averageBytes));
+        return groups;
     }
 
     private static double hotness(List<SSTableStats> files) {
@@ -70,23 +79,21 @@ record SizeTieredStrategy(StrategyOptions.SizeTiered options, TableCompaction.To
         return (double) CompactionCandidate.bytes(files) / files.size();
     }
 
-    private static List<SSTableStats> hottest(List<SSTableStats> bucket, int countMax) {
-        return bucket.stream()
-                .sorted(
-                        Comparator.comparingDouble(SSTableStats::hotness)
-                                .reversed()
-                                .thenComparing(BY_SIZE))
-                .limit(countMax)
-                .toList();
-    }
-
     /// Groups of files of about the same size.
     static List<List<SSTableStats>> buckets(
             List<SSTableStats> files, StrategyOptions.SizeTiered options) {
         List<List<SSTableStats>> buckets = new ArrayList<>();
         List<Double> averages = new ArrayList<>();
+        int first = 0; // the sizes ascend, so the buckets before it take no more files
         for (SSTableStats file : files.stream().sorted(BY_SIZE).toList()) {
-            int at = bucketOf(file, averages, options);
+            while (first < averages.size()
+                    && file.bytes()
+                            >= Math.max(
+                                    (double) options.minSSTableBytes(),
+                                    averages.get(first) * options.bucketHigh())) {
+                first++;
+            }
+            int at = bucketOf(file, averages, first, options);
             if (at < 0) {
                 buckets.add(new ArrayList<>(List.of(file)));
                 averages.add((double) file.bytes());
@@ -101,10 +108,13 @@ record SizeTieredStrategy(StrategyOptions.SizeTiered options, TableCompaction.To
     }
 
     private static int bucketOf(
-            SSTableStats file, List<Double> averages, StrategyOptions.SizeTiered options) {
+            SSTableStats file,
+            List<Double> averages,
+            int first,
+            StrategyOptions.SizeTiered options) {
         double bytes = file.bytes();
         double small = options.minSSTableBytes();
-        for (int i = 0; i < averages.size(); i++) {
+        for (int i = first; i < averages.size(); i++) {
             double average = averages.get(i);
             boolean isSimilar =
                     bytes > average * options.bucketLow() && bytes < average * options.bucketHigh();

@@ -1,5 +1,6 @@
 package io.helenus.engine.compaction;
 
+import io.helenus.sstable.window.TimeWindows;
 import java.util.Arrays;
 import java.util.List;
 
@@ -74,12 +75,14 @@ public sealed interface StrategyOptions {
     /// @param newest how files of the newest window are chosen
     /// @param expiredCheckSeconds between two looks for files that can be dropped as a whole
     /// @param ignoreOverlaps whether they are dropped without asking what they shadow
+    /// @param splits whether an SSTable with several windows is split
     record TimeWindow(
             long windowMillis,
             long timestampNanos,
             SizeTiered newest,
             long expiredCheckSeconds,
-            boolean ignoreOverlaps)
+            boolean ignoreOverlaps,
+            boolean splits)
             implements StrategyOptions {
         public TimeWindow {
             if (windowMillis < 1 || timestampNanos < 1) {
@@ -87,6 +90,20 @@ public sealed interface StrategyOptions {
                         "window of %s ms, timestamps of %s ns"
                                 .formatted(windowMillis, timestampNanos));
             }
+        }
+
+        /// With splitting.
+        public TimeWindow(
+                long windowMillis,
+                long timestampNanos,
+                SizeTiered newest,
+                long expiredCheckSeconds,
+                boolean ignoreOverlaps) {
+            this(windowMillis, timestampNanos, newest, expiredCheckSeconds, ignoreOverlaps, true);
+        }
+
+        TimeWindows windows() {
+            return new TimeWindows(windowMillis, timestampNanos);
         }
     }
 

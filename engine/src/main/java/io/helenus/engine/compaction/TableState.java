@@ -6,6 +6,7 @@ import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.sstable.file.SSTableMetadata;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -30,11 +31,18 @@ final class TableState {
     // ---- Of planning
 
     final FlushSizes flushSizes = new FlushSizes();
+
+    /// The merges of the last plan that have not been started, if they are many; when it was made, and with which settings.
+    final List<PendingCompaction> backlog = new ArrayList<>();
+
+    long plannedAtNanos;
+    @Nullable TableCompaction plannedWith;
+
     boolean expiredChecked;
     long expiredCheckedAtNanos;
 
     /// When a file was first seen, and how often it had been read.
-    private final Map<SSTable, Long> seenAtNanos = new WeakHashMap<>();
+    private final Map<SSTable, Long> seenAtNanos = Collections.synchronizedMap(new WeakHashMap<>());
 
     TableState(TableStore store, TableCompaction settings) {
         this.store = store;
@@ -44,6 +52,13 @@ final class TableState {
     boolean isEnabled() {
         Boolean byOperator = enabledByOperator;
         return byOperator == null ? settings.enabled() : byOperator;
+    }
+
+    /// For a merge that has been started, or whose files have gone.
+    void leaveBacklog(PendingCompaction merge) {
+        if (!merge.files().isEmpty()) {
+            backlog.removeIf(each -> each.files().getFirst().equals(merge.files().getFirst()));
+        }
     }
 
     /// Says that files are no flushed ones.
@@ -93,6 +108,7 @@ final class TableState {
         }
         SSTableMetadata metadata = file.reader().metadata();
         long mortal = metadata.tombstones() + metadata.boundaries() + metadata.expiring();
+        long purgeBefore = Math.min(gcBefore, verifiedBefore);
         long seenAt = seenAtNanos.computeIfAbsent(file, _ -> nowNanos);
         double seconds = Math.max(1, (nowNanos - seenAt) / 1e9);
         return new SSTableStats(
@@ -108,8 +124,10 @@ final class TableState {
                                 || awaitsRepair(metadata, verifiedBefore)
                         ? Long.MAX_VALUE
                         : metadata.maxDropTime(),
-                metadata.droppableBefore(Math.min(gcBefore, verifiedBefore))
-                        / Math.max(1, mortal + metadata.immortal()),
+                mortal > 0 && metadata.allGoneBefore(purgeBefore)
+                        ? 1
+                        : metadata.droppableBefore(purgeBefore)
+                                / Math.max(1, mortal + metadata.immortal()),
                 file.reads() / seconds / Math.max(1, metadata.partitions()),
                 file.writtenAtMillis() / 1_000,
                 repaired,

@@ -1,17 +1,34 @@
 package io.helenus.engine.compaction;
 
+import io.helenus.sstable.window.TimeWindows;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/// Time-window compaction (TWCS), for time series. SSTables are grouped by the window of their newest write. The newest
-/// window is compacted by size tiers. Each older window is compacted into one SSTable, which is left alone until it has
-/// fully expired and is dropped. Late data forms a second SSTable in an old window, and is compacted with the first.
+/// Time-window compaction (TWCS), for time series. An SSTable with several windows is split. The newest window is compacted
+/// by size tiers. The SSTables of an older window are merged, but a large one only with enough new data to pay for its
+/// rewrite. A window is dropped unread when it has fully expired, or else rewritten when only late rows keep it.
 record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.Tombstones tombstones)
         implements CompactionStrategy {
-    private static final long NANOS_PER_MILLI = 1_000_000;
+    /// An SSTable of an old window is merged with smaller ones if it is at most so many times as large as they are together.
+    private static final int SIZE_RATIO_MAX = 4;
+
+    /// An SSTable below this size is always merged: rewriting it costs little more than creating a file.
+    private static final long SMALL_BYTES = 256 << 10;
+
+    /// Mixed SSTables are split together up to this size, which makes fewer small files.
+    private static final long SPLIT_BATCH_BYTES = 256 << 20;
+
+    /// The share of an SSTable that must be purgeable before it is rewritten to free its space.
+    private static final double RECLAIMED_SHARE_MIN = 0.8;
+
+    private static final int RECLAIMED_FILES_MAX = 512;
+    private static final long RECLAIMED_AGE_MIN_SECONDS = 60;
 
     private static final Comparator<SSTableStats> BY_SIZE =
             Comparator.comparingLong(SSTableStats::bytes)
@@ -29,12 +46,19 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
             }
         }
         int found = picks.size();
-        for (List<SSTableStats> next = next(left); !next.isEmpty(); next = next(left)) {
-            picks.add(
-                    CompactionCandidate.of(
-                            Compactions.Kind.COMPACTION, next, OutputBoundaries.NONE));
-            left = left.without(next);
+        CompactionCandidate reclaim =
+                situation.checkExpired() && found == 0 ? reclaiming(left) : null;
+        if (reclaim != null) {
+            picks.add(reclaim);
+            left = left.without(reclaim.files());
         }
+        if (options.splits() && situation.whole().size() < TimeWindows.SSTABLES_MAX) {
+            List<SSTableStats> mixed =
+                    left.idle().stream().filter(this::isMixed).sorted(BY_SIZE).toList();
+            addSplits(mixed, picks);
+            left = left.without(mixed);
+        }
+        addMerges(left, picks);
         if (picks.size() == found) {
             TombstoneCompaction.worthwhile(left, tombstones).stream()
                     .min(BY_SIZE)
@@ -53,63 +77,160 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
                 CompactionCandidate.Target.NONE); // costs nothing and gives room
     }
 
-    private List<SSTableStats> next(Situation situation) {
-        NavigableMap<Long, List<SSTableStats>> windows = windows(situation.idle());
-        long newest = windows(situation.all()).isEmpty() ? 0 : windows(situation.all()).lastKey();
-        StrategyOptions.SizeTiered tiers = options.newest();
-        for (var window : windows.descendingMap().entrySet()) {
-            List<SSTableStats> files = window.getValue();
-            if (window.getKey() >= newest) {
-                List<SSTableStats> chosen =
-                        files.size() < tiers.minThreshold()
-                                ? List.of()
-                                : SizeTieredStrategy.interesting(files, tiers);
-                if (!chosen.isEmpty()) {
-                    return chosen;
-                }
-            } else if (files.size() >= 2) {
-                return files.stream().sorted(BY_SIZE).limit(tiers.maxThreshold()).toList();
+    private boolean isMixed(SSTableStats file) {
+        return options.windows().isMixed(file.minTimestamp(), file.maxTimestamp());
+    }
+
+    /// @param mixed the smallest first
+    private void addSplits(List<SSTableStats> mixed, List<CompactionCandidate> picks) {
+        int from = 0;
+        while (from < mixed.size()) {
+            int to = from + 1;
+            long bytes = mixed.get(from).bytes();
+            while (to < mixed.size()
+                    && to - from < options.newest().maxThreshold()
+                    && bytes + mixed.get(to).bytes() <= SPLIT_BATCH_BYTES) {
+                bytes += mixed.get(to++).bytes();
+            }
+            List<SSTableStats> batch = mixed.subList(from, to);
+            picks.add(CompactionCandidate.of(Compactions.Kind.COMPACTION, batch, cut(batch)));
+            from = to;
+        }
+    }
+
+    private void addMerges(Situation situation, List<CompactionCandidate> picks) {
+        long newest =
+                options.windows()
+                        .of(
+                                situation.all().stream()
+                                        .mapToLong(SSTableStats::maxTimestamp)
+                                        .max()
+                                        .orElse(0));
+        for (var window : windows(situation.idle()).descendingMap().entrySet()) {
+            List<List<SSTableStats>> groups =
+                    window.getKey() >= newest
+                            ? SizeTieredStrategy.groups(window.getValue(), options.newest())
+                            : groupsOfOldWindow(window.getValue());
+            for (List<SSTableStats> files : groups) {
+                picks.add(
+                        CompactionCandidate.of(
+                                Compactions.Kind.COMPACTION, files, OutputBoundaries.NONE));
             }
         }
-        return List.of();
+    }
+
+    /// The sizes of the SSTables that this leaves alone grow geometrically, so they are few.
+    private List<List<SSTableStats>> groupsOfOldWindow(List<SSTableStats> files) {
+        files.sort(BY_SIZE);
+        int end = 0;
+        long smaller = 0;
+        for (int i = 0; i < files.size(); i++) {
+            long bytes = files.get(i).bytes();
+            if (bytes < SMALL_BYTES || bytes <= smaller * SIZE_RATIO_MAX) {
+                end = i + 1;
+            }
+            smaller += bytes;
+        }
+        List<List<SSTableStats>> groups = new ArrayList<>();
+        int from = 0;
+        while (end - from >= 2) {
+            int count = Math.min(end - from, options.newest().maxThreshold());
+            groups.add(files.subList(from, from + count));
+            from += count;
+        }
+        return groups;
+    }
+
+    /// Late rows expire later than their window, and keep it and all newer windows from being dropped. This merges the oldest
+    /// windows when that frees at least as much as it writes. It takes every SSTable up to some window, so that nothing outside
+    /// it is old enough to prevent the purge.
+    private @Nullable CompactionCandidate reclaiming(Situation situation) {
+        if (!options.splits()) {
+            return null;
+        }
+        Set<SSTableStats> idle = new HashSet<>(situation.idle());
+        long firstBlocked = Long.MAX_VALUE;
+        for (SSTableStats file : situation.whole()) {
+            if (file.damaged()) {
+                return null;
+            }
+            if (!idle.contains(file) || isMixed(file)) {
+                firstBlocked = Math.min(firstBlocked, options.windows().of(file.minTimestamp()));
+            }
+        }
+        List<SSTableStats> oldest = new ArrayList<>();
+        int count = 0;
+        double gain = 0; // bytes freed, less bytes written
+        for (List<SSTableStats> window : windows(situation.idle()).headMap(firstBlocked).values()) {
+            oldest.addAll(window);
+            if (oldest.size() > RECLAIMED_FILES_MAX) {
+                break;
+            }
+            double freed = window.stream().mapToDouble(file -> reclaimable(file, situation)).sum();
+            gain += 2 * freed - CompactionCandidate.bytes(window);
+            count = freed > 0 && gain >= 0 ? oldest.size() : count;
+        }
+        List<SSTableStats> files = oldest.subList(0, count);
+        if (files.isEmpty() || situation.memtablesHoldUpTo().test(maxTimestamp(files))) {
+            return null;
+        }
+        return new CompactionCandidate(
+                Compactions.Kind.TOMBSTONE,
+                files,
+                List.of(),
+                cut(files),
+                files.size(),
+                CompactionCandidate.Target.sameLevel(0));
+    }
+
+    /// The bytes that a rewrite would free; 0 if the file is about to expire as a whole. The purgeable share is an estimate, so
+    /// a file that has not fully expired is rewritten at most once in the length of a window.
+    private double reclaimable(SSTableStats file, Situation now) {
+        long windowSeconds = Math.max(RECLAIMED_AGE_MIN_SECONDS, options.windowMillis() / 1_000);
+        long age = now.nowSeconds() - file.writtenAtSeconds();
+        boolean isDue =
+                file.maxDropTime() < now.gcBefore()
+                        ? age >= RECLAIMED_AGE_MIN_SECONDS
+                        : age >= windowSeconds
+                                && file.maxDropTime() - windowSeconds > now.gcBefore();
+        return isDue && file.droppable() >= RECLAIMED_SHARE_MIN
+                ? file.bytes() * file.droppable()
+                : 0;
     }
 
     /// Files by the number of the window of their newest write.
     private NavigableMap<Long, List<SSTableStats>> windows(List<SSTableStats> files) {
+        TimeWindows numbers = options.windows();
         NavigableMap<Long, List<SSTableStats>> windows = new TreeMap<>();
         for (SSTableStats file : files) {
-            windows.computeIfAbsent(window(file.maxTimestamp()), _ -> new ArrayList<>()).add(file);
+            windows.computeIfAbsent(numbers.of(file.maxTimestamp()), _ -> new ArrayList<>())
+                    .add(file);
         }
         return windows;
     }
 
-    private long window(long timestamp) {
-        long perMilli = NANOS_PER_MILLI / Math.min(NANOS_PER_MILLI, options.timestampNanos());
-        long millis =
-                options.timestampNanos() <= NANOS_PER_MILLI
-                        ? Math.floorDiv(timestamp, perMilli)
-                        : saturatedProduct(timestamp, options.timestampNanos() / NANOS_PER_MILLI);
-        return Math.floorDiv(millis, options.windowMillis());
-    }
-
-    private static long saturatedProduct(long a, long b) {
-        long high = Math.multiplyHigh(a, b);
-        long low = a * b;
-        boolean fits = high == (low >> (Long.SIZE - 1));
-        if (fits) {
-            return low;
-        }
-        return a < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
-    }
-
+    /// Reads all windows together, so that a tombstone meets the older data that it shadows, and writes them apart.
     @Override
     public List<CompactionCandidate> major(List<SSTableStats> files, boolean splitOutput) {
-        // As in Cassandra, a major compaction makes one file of all windows.
-        return new SizeTieredStrategy(options.newest(), tombstones).major(files, splitOutput);
+        return new SizeTieredStrategy(options.newest(), tombstones)
+                .major(files, splitOutput).stream()
+                        .map(all ->
+                                CompactionCandidate.of(
+                                        all.kind(), files, byWindow(all.cut(), files)))
+                        .toList();
     }
 
     @Override
     public OutputBoundaries cut(List<SSTableStats> files) {
-        return OutputBoundaries.NONE;
+        return byWindow(OutputBoundaries.NONE, files);
+    }
+
+    private OutputBoundaries byWindow(OutputBoundaries cut, List<SSTableStats> files) {
+        long min = files.stream().mapToLong(SSTableStats::minTimestamp).min().orElse(0);
+        return options.splits() ? cut.splitBy(options.windows(), min, maxTimestamp(files)) : cut;
+    }
+
+    private static long maxTimestamp(List<SSTableStats> files) {
+        return files.stream().mapToLong(SSTableStats::maxTimestamp).max().orElse(0);
     }
 }

@@ -1,5 +1,6 @@
 package io.helenus.engine.compaction;
 
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -17,7 +18,16 @@ final class TombstoneCompaction {
         if (!options.wanted()) {
             return List.of();
         }
-        return now.idle().stream().filter(file -> isWorthwhile(file, now, options)).toList();
+        List<SSTableStats> due =
+                now.idle().stream().filter(file -> isDue(file, now, options)).toList();
+        if (due.isEmpty() || options.unchecked()) {
+            return due;
+        }
+        Coverage coverage = new Coverage(now.whole());
+        return due.stream()
+                .filter(file ->
+                        coverage.exclusiveShare(file) * file.droppable() > options.threshold())
+                .toList();
     }
 
     /// Those that are if nothing overlaps them, the ones with the most to drop first.
@@ -44,41 +54,64 @@ final class TombstoneCompaction {
                 && file.droppable() > options.threshold();
     }
 
-    private static boolean isWorthwhile(
-            SSTableStats file,
-            CompactionStrategy.Situation now,
-            TableCompaction.Tombstones options) {
-        if (!isDue(file, now, options)) {
-            return false;
-        }
-        if (options.unchecked()) {
-            return true;
-        }
-        List<SSTableStats> overlapping =
-                now.whole().stream()
-                        .filter(other -> !other.equals(file) && other.overlaps(file))
-                        .toList();
-        return remaining(file, overlapping) * file.droppable() > options.threshold();
-    }
+    /// Measures the tokens that exactly one file covers.
+    private static final class Coverage {
+        private final long[] firsts;
+        private final long[] lasts;
 
-    /// Which part of the file's tokens no other file covers.
-    private static double remaining(SSTableStats file, List<SSTableStats> others) {
-        List<SSTableStats> sorted =
-                others.stream()
-                        .sorted((a, b) -> Long.compare(a.firstToken(), b.firstToken()))
-                        .toList();
-        double from = (double) file.firstToken();
-        double to = (double) file.lastToken();
-        if (from == to) {
-            return sorted.isEmpty() ? 1 : 0;
+        /// All first and last tokens, ascending.
+        private final long[] edges;
+
+        /// For each edge, how many tokens before it are in exactly one file; unsigned.
+        private final long[] exclusive;
+
+        Coverage(List<SSTableStats> files) {
+            firsts = files.stream().mapToLong(SSTableStats::firstToken).sorted().toArray();
+            lasts = files.stream().mapToLong(SSTableStats::lastToken).sorted().toArray();
+            edges = new long[2 * files.size()];
+            exclusive = new long[edges.length];
+            int begun = 0;
+            int ended = 0;
+            for (int i = 0; i < edges.length; i++) {
+                boolean isExclusive = begun - ended == 1;
+                boolean begins = begun < firsts.length && firsts[begun] <= lasts[ended];
+                edges[i] = begins ? firsts[begun++] : lasts[ended++];
+                if (i > 0) {
+                    exclusive[i] = exclusive[i - 1] + (isExclusive ? edges[i] - edges[i - 1] : 0);
+                }
+            }
         }
-        double free = 0;
-        double at = from;
-        for (SSTableStats other : sorted) {
-            free += Math.max(0, Math.min(to, (double) other.firstToken()) - at);
-            at = Math.max(at, (double) other.lastToken());
+
+        /// Which part of the tokens of one of the files no other file covers.
+        double exclusiveShare(SSTableStats file) {
+            long first = file.firstToken();
+            long last = file.lastToken();
+            if (first == last) {
+                return count(firsts, first, true) - count(lasts, first, false) <= 1 ? 1 : 0;
+            }
+            long alone =
+                    exclusive[Arrays.binarySearch(edges, last)]
+                            - exclusive[Arrays.binarySearch(edges, first)];
+            return unsigned(alone) / unsigned(last - first);
         }
-        free += Math.max(0, to - at);
-        return free / (to - from);
+
+        private static double unsigned(long value) {
+            return value >= 0 ? (double) value : (double) value + 0x1p64;
+        }
+
+        /// How many of the sorted tokens are less than a token, or also equal to it.
+        private static int count(long[] sorted, long token, boolean withEqual) {
+            int low = 0;
+            int high = sorted.length;
+            while (low < high) {
+                int middle = (low + high) >>> 1;
+                if (sorted[middle] < token || (withEqual && sorted[middle] == token)) {
+                    low = middle + 1;
+                } else {
+                    high = middle;
+                }
+            }
+            return low;
+        }
     }
 }

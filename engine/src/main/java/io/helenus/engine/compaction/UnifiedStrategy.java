@@ -25,6 +25,11 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
 
     private static final int EXTRA_DOUBLINGS_MAX = 4;
 
+    /// Where more files overlap, and several times as many as a compaction takes, only the oldest are planned.
+    private static final int PLANNED_OVERLAP_MIN = 128;
+
+    private static final int PLANNED_OVERLAP_MAX = 4_096;
+
     /// So many parts are made however small files get; more only if each has a mebibyte.
     private static final int SHARDS_OF_ANY_SIZE = 1_024;
 
@@ -57,7 +62,7 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
         List<Bucket> buckets = new ArrayList<>();
         List<List<SSTableStats>> levels = levels(left.idle(), left.flushBytes());
         for (int level = 0; level < levels.size(); level++) {
-            buckets.addAll(buckets(level, levels.get(level)));
+            buckets.addAll(buckets(level, planned(level, levels.get(level))));
         }
         buckets.sort(
                 Comparator.comparingInt(Bucket::overlap)
@@ -99,8 +104,9 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
         for (List<SSTableStats> section : sections(files)) {
             List<SSTableStats> smallest = new ArrayList<>(section);
             smallest.sort(Comparator.comparingLong(SSTableStats::bytes));
-            while (smallest.size() > 2 && CompactionCandidate.bytes(smallest) > bytesMax) {
-                smallest.removeLast();
+            long bytes = CompactionCandidate.bytes(smallest);
+            while (smallest.size() > 2 && bytes > bytesMax) {
+                bytes -= smallest.removeLast().bytes();
             }
             choices.add(smallest);
         }
@@ -141,6 +147,44 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
     private double baseBytes(long measuredFlushBytes) {
         double flush = options.flushBytes() > 0 ? options.flushBytes() : measuredFlushBytes;
         return Math.max(FLUSH_BYTES_MIN, flush) * (1 - 0.9 / options.fanout(0));
+    }
+
+    /// The token that the most files cover, and their number.
+    private record Peak(long token, int overlap) {
+        static Peak of(List<SSTableStats> files) {
+            long[] firsts = files.stream().mapToLong(SSTableStats::firstToken).sorted().toArray();
+            long[] lasts = files.stream().mapToLong(SSTableStats::lastToken).sorted().toArray();
+            Peak peak = new Peak(0, 0);
+            int ended = 0;
+            for (int i = 0; i < firsts.length; i++) {
+                while (ended < i && lasts[ended] < firsts[i]) {
+                    ended++;
+                }
+                if (i + 1 - ended > peak.overlap()) {
+                    peak = new Peak(firsts[i], i + 1 - ended);
+                }
+            }
+            return peak;
+        }
+    }
+
+    /// The files of a level that are considered now. The cost of [#sections] is their number times their overlap.
+    private List<SSTableStats> planned(int level, List<SSTableStats> files) {
+        int limit =
+                Math.max(
+                        options.threshold(level),
+                        Math.clamp(
+                                4L * options.maxFiles(), PLANNED_OVERLAP_MIN, PLANNED_OVERLAP_MAX));
+        Peak peak = Peak.of(files);
+        if (peak.overlap() <= limit) {
+            return files;
+        }
+        return files.stream()
+                .filter(file ->
+                        file.firstToken() <= peak.token() && peak.token() <= file.lastToken())
+                .sorted(OLDEST_FIRST)
+                .limit(limit)
+                .toList();
     }
 
     private List<Bucket> buckets(int level, List<SSTableStats> files) {
@@ -185,13 +229,11 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
         List<SSTableStats> open = new ArrayList<>();
         boolean grew = false;
         for (SSTableStats file : files.stream().sorted(BY_TOKEN).toList()) {
-            List<SSTableStats> ended =
-                    open.stream().filter(each -> each.lastToken() < file.firstToken()).toList();
-            if (!ended.isEmpty()) {
+            if (open.stream().anyMatch(each -> each.lastToken() < file.firstToken())) {
                 if (grew) {
                     sections.add(List.copyOf(open));
                 }
-                open.removeAll(ended);
+                open.removeIf(each -> each.lastToken() < file.firstToken());
             }
             open.add(file);
             grew = true;
@@ -220,16 +262,17 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
             }
             limit = (int) product;
         }
-        List<SSTableStats> chosen = new ArrayList<>();
-        for (SSTableStats file : bucket.files()) {
-            chosen.add(file);
-            int deepest = sections(chosen).stream().mapToInt(List::size).max().orElse(0);
-            if (deepest > limit) {
-                chosen.removeLast();
-                break;
+        int low = 0;
+        int high = bucket.files().size();
+        while (low < high) {
+            int count = (low + high + 1) >>> 1;
+            if (Peak.of(bucket.files().subList(0, count)).overlap() <= limit) {
+                low = count;
+            } else {
+                high = count - 1;
             }
         }
-        return chosen;
+        return bucket.files().subList(0, low);
     }
 
     @Override

@@ -14,6 +14,12 @@
 /// SSTables being received, in any memtable, and in writes that a commit log replay would apply again. With
 /// `tombstone_gc` mode `repair` it must also be verified on all replicas ([io.helenus.engine.storage.verification]).
 ///
+/// **Time windows.** [io.helenus.sstable.window] splits a compaction's output, as it does a flush's. Imported and streamed
+/// SSTables enter the table as they are, and the strategy splits those that have several windows. A split increases the
+/// number of files and a merge stays within one window, so neither undoes the other.
+///
+/// **Planning** takes O(n log n) time for n SSTables. A plan with many merges is reused for some seconds.
+///
 /// **Cleanup** does not merge: `CleanupCopy` copies the blocks of the owned token ranges. An SSTable without owned rows is
 /// deleted, and one without foreign rows stays as it is.
 ///
@@ -21,8 +27,8 @@
 /// throttle and for [io.helenus.engine.util.throttle.StoragePacer], which `CompactionBacklog` informs. Reads use blocks that
 /// are already cached but do not fill the block cache, except with the Bloom filters of other SSTables that purging checks.
 /// `CacheWarmer` then loads the output's blocks for the data that was hot. SSTables that do not overlap are read sequentially. A compaction
-/// buffers about 200 KiB for each open input (less with more than 64) and 300 KiB for each output, out of the
-/// memory that is not assigned to memtables, the cache or requests. Outputs go to the disk as they are written.
+/// reserves memory for its blocks from [io.helenus.engine.compaction.merge]. `CompactionAdmission` leaves out the inputs that
+/// do not fit; an operator's compaction then takes several passes. Outputs go to the disk as they are written.
 ///
 /// **Failure and cancellation.** Outputs are announced in the manifest before they are created, and are added in
 /// the same edit that removes the inputs, so the replacement is atomic. Files left by a crash are deleted at the

@@ -453,6 +453,11 @@ public final class Settings extends SettingAccessors {
                 values.machine().heapBytesMax());
     }
 
+    /// The memory for the blocks and buffers of all compactions: an eighth of the heap.
+    public long compactionMemoryBytes() {
+        return values.machine().heapBytesMax() / 8;
+    }
+
     public int compactionThroughputMiB() {
         return Math.toIntExact(get(Setting.COMPACTION_THROUGHPUT) >> 20);
     }

@@ -77,7 +77,8 @@ final class NodeCompaction implements AutoCloseable {
                                 this::purgeLimits,
                                 new CompactionLog(nanoTime),
                                 CompactionEnvironment.ITEMS_PER_STEP,
-                                coldOffload),
+                                coldOffload,
+                                settings.compactionMemoryBytes()),
                         settings.get(Setting.CONCURRENT_COMPACTORS),
                         settings.compactionThroughputMiB());
     }

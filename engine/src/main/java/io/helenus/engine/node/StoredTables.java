@@ -324,7 +324,8 @@ final class StoredTables implements TableLifecycle {
                         settings.get(Setting.AUTO_SNAPSHOT_TTL),
                         table.options().incrementalBackups()),
                 ColumnIndex.stored(table),
-                table.keepsSiblings());
+                table.keepsSiblings(),
+                FileOptions.windows(table));
     }
 
     @Override

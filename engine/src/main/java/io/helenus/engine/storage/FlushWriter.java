@@ -10,81 +10,123 @@ import io.helenus.sstable.model.ForwardingCursor;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.window.TimeWindows;
+import io.helenus.sstable.window.WindowSplit;
+import io.helenus.sstable.window.WindowSplitter;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Writes memtables of a table to an SSTable, which the caller then publishes. Blocks.
+/// Writes memtables of a table to SSTables, which the caller then publishes together: one, or one for each time window.
+/// Blocks.
 final class FlushWriter {
     /// Of keys and values, between two reports of progress: about a millisecond of work.
     private static final int STEP_BYTES = 256 << 10;
 
-    private final TableStore table;
+    /// Windows that get an SSTable each. All further ones share one more, which compaction splits.
+    private static final int WINDOWS_MAX = 8;
 
+    private final TableStore table;
+    private final List<SSTableDraft> drafts = new ArrayList<>();
+
+    /// For one flush.
     FlushWriter(TableStore table) {
         this.table = table;
     }
 
-    /// Writes one SSTable of several memtables at rest.
+    /// Writes the content of several memtables at rest.
     ///
-    /// @return null if there is nothing in them, or the table has been closed meanwhile
-    @Nullable SSTable write(List<CountedMemtable> memtables) throws IOException {
-        try (Sources sources = new Sources(memtables)) {
-            if (!sources.retained || sources.content.next() == RowCursor.Kind.END) {
-                return null;
-            }
-        }
-        try (Sources sources = new Sources(memtables)) {
-            SSTableDraft begun = sources.retained ? begin() : null;
-            if (begun == null) {
-                return null;
-            }
-            try (SSTableDraft draft = begun) {
-                draft.keepInPageCache();
-                draft.writer().appendAll(new Paced(sources.content, memtables, draft.writer()));
+    /// @return empty if there is nothing in them, or the table has been closed meanwhile
+    List<SSTable> write(List<CountedMemtable> memtables) throws IOException {
+        List<SSTable> written = new ArrayList<>();
+        boolean isDone = false;
+        try (Sources sources = new Sources(memtables);
+                Closeable _ = this::closeDrafts) {
+            if (sources.retained) {
+                copy(new Paced(sources.content, memtables));
                 memtables.forEach(memtable -> memtable.markWritten(1));
+            }
+            for (SSTableDraft draft : drafts) {
                 if (sources.dropped != null && sources.dropped.hasRest()) {
                     draft.nameDropped();
                 }
-                return indexed(draft.finish(0));
+                written.add(draft.finish(0));
+                table.indexes().complete(written.getLast());
+            }
+            isDone = true;
+            return written;
+        } catch (TableClosedException _) {
+            return List.of();
+        } finally {
+            if (!isDone) {
+                table.giveUp(written);
             }
         }
     }
 
-    /// Gives a new file its parts of the table's indexes.
-    private SSTable indexed(SSTable written) throws IOException {
-        try {
-            table.indexes().complete(written);
-            return written;
-        } catch (IOException | RuntimeException e) {
-            table.giveUp(List.of(written));
-            throw e;
+    private void copy(RowCursor content) throws IOException {
+        TableSettings settings = table.settings();
+        TimeWindows windows = settings.windows();
+        WindowSplit split =
+                windows == null || table.sstables().size() >= TimeWindows.SSTABLES_MAX
+                        ? null
+                        : WindowSplit.of(windows, WINDOWS_MAX).limitedFor(settings.flushed());
+        WindowSplitter splitter = new WindowSplitter(split, Output::new);
+        for (RowCursor.Kind kind = content.next();
+                kind != RowCursor.Kind.END;
+                kind = content.next()) {
+            splitter.append(kind, content);
+        }
+    }
+
+    private void closeDrafts() throws IOException {
+        SSTableDraft.closeAll(drafts);
+    }
+
+    /// One SSTable, which begins with its first item.
+    private final class Output implements WindowSplitter.Output {
+        private @Nullable SSTableWriter writer;
+
+        @Override
+        public SSTableWriter writerFor(byte[] key, int keyOffset) throws IOException {
+            SSTableWriter open = writer;
+            if (open == null) {
+                open = begin().writer();
+                writer = open;
+            }
+            return open;
         }
     }
 
     /// Announced, so that a process that ends before the manifest has the file leaves nothing.
-    ///
-    /// @return null if the table is closed
-    private @Nullable SSTableDraft begin() throws IOException {
+    private SSTableDraft begin() throws IOException {
         synchronized (table.tracker().fileLock()) {
-            return table.isClosed() ? null : table.newAnnouncedDraft(table.settings().flushed());
+            if (table.isClosed()) {
+                throw new TableClosedException();
+            }
+            drafts.add(table.newAnnouncedDraft(table.settings().flushed()));
         }
+        drafts.getLast().keepInPageCache();
+        return drafts.getLast();
     }
+
+    /// Ends a flush whose table has been closed.
+    private static final class TableClosedException extends IOException {}
 
     /// Reports the progress of the flush, which admits writes, and waits for the node's pacer.
     private final class Paced extends ForwardingCursor {
         private final List<CountedMemtable> memtables;
-        private final SSTableWriter writer;
         private final double memtableBytes;
         private long bytes;
         private long reportAt = STEP_BYTES;
         private long paidBytes;
 
-        Paced(RowCursor content, List<CountedMemtable> memtables, SSTableWriter writer) {
+        Paced(RowCursor content, List<CountedMemtable> memtables) {
             delegate = content;
             this.memtables = memtables;
-            this.writer = writer;
+
             memtableBytes = memtables.stream().mapToLong(each -> each.memtable().bytes()).sum();
         }
 
@@ -107,7 +149,11 @@ final class FlushWriter {
             double ofRing = (ByteWriter.getLong(keyArray(), keyOffset()) >>> 1) * 0x1p-63;
             double share = Math.min(1, Math.max(ofRing, bytes / memtableBytes));
             memtables.forEach(memtable -> memtable.markWritten(share));
-            long unpaid = Math.max(0, writer.bytesWritten() - paidBytes);
+            long written = 0;
+            for (SSTableDraft draft : drafts) {
+                written += draft.writer().bytesWritten();
+            }
+            long unpaid = Math.max(0, written - paidBytes);
             paidBytes += unpaid;
             StorageEngine engine = table.engine();
             engine.pacer()

@@ -119,6 +119,25 @@ public final class SSTableDraft implements AutoCloseable {
         return new SSTable(table, entry, reader, table.engine().wallMicros() / 1_000);
     }
 
+    /// Closes all of them, also if one fails.
+    public static void closeAll(List<SSTableDraft> drafts) throws IOException {
+        IOException failure = null;
+        for (SSTableDraft draft : drafts) {
+            try {
+                draft.close();
+            } catch (IOException e) {
+                if (failure == null) {
+                    failure = e;
+                } else {
+                    failure.addSuppressed(e);
+                }
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
     @Override
     public void close() throws IOException {
         if (!finished) {

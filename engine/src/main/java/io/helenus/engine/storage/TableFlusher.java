@@ -42,14 +42,14 @@ public final class TableFlusher {
     private abstract class Step {
         final CompletableFuture<Void> done = new CompletableFuture<>();
         private boolean isWritten;
-        private @Nullable SSTable written;
+        private List<SSTable> written = List.of();
         private boolean isAnnounced;
 
-        /// Writes the memtables' SSTable, but not again if a run before this one did and then failed: a
+        /// Writes the memtables' SSTables, but not again if a run before this one did and then failed: a
         /// disk that takes files and not the manifest would soon be full of them.
         ///
-        /// @return null if there is nothing in them
-        final @Nullable SSTable writeOnce(List<CountedMemtable> memtables) throws IOException {
+        /// @return empty if there is nothing in them
+        final List<SSTable> writeOnce(List<CountedMemtable> memtables) throws IOException {
             if (!isWritten) {
                 written = new FlushWriter(table).write(memtables);
                 isWritten = true;
@@ -60,12 +60,12 @@ public final class TableFlusher {
         /// Closes what was written, as the table is closed, and deletes it: unless the manifest was once
         /// told of it, and may name it after all when it is read again.
         final void giveUpWritten() {
-            SSTable unwanted = written;
-            written = null;
-            if (unwanted != null && isAnnounced) {
-                unwanted.closeUnused();
-            } else if (unwanted != null) {
-                table.giveUp(List.of(unwanted));
+            List<SSTable> unwanted = written;
+            written = List.of();
+            if (isAnnounced) {
+                unwanted.forEach(SSTable::closeUnused);
+            } else {
+                table.giveUp(unwanted);
             }
         }
 
@@ -75,8 +75,7 @@ public final class TableFlusher {
         final boolean publish(
                 List<CountedMemtable> goneMemtables, Collection<SSTable> gone, ManifestEdit edit)
                 throws IOException {
-            SSTable added = written;
-            List<SSTable> fresh = added == null ? List.of() : List.of(added);
+            List<SSTable> fresh = written;
             synchronized (tracker.fileLock()) {
                 if (table.isClosed()) {
                     giveUpWritten();
@@ -88,7 +87,7 @@ public final class TableFlusher {
                 tracker.manifest().append(edit);
                 gone.forEach(SSTable::remove);
                 tracker.swap(goneMemtables, gone, fresh);
-                written = null; // the View's now
+                written = List.of(); // the View's now
                 tracker.replayable().release(tracker.manifest().replayPosition());
             }
             engine.filesChanged(table);
@@ -343,10 +342,10 @@ public final class TableFlusher {
                 return true; // a truncation or the table's end took it along
             }
             List<CountedMemtable> flushed = List.of(memtable);
-            SSTable added = writeOnce(flushed);
+            List<SSTable> added = writeOnce(flushed);
             noteReplayable(added, memtable, position);
             boolean published = true;
-            if (added == null) {
+            if (added.isEmpty()) {
                 if (!tracker.replayable().isEmpty()) {
                     tracker.setReplayPosition(position);
                 }
@@ -356,8 +355,10 @@ public final class TableFlusher {
                 ManifestEdit edit = new ManifestEdit().replayPosition(position);
                 published = publish(flushed, List.of(), edit);
                 if (published) {
-                    engine.listener().onFlushed(table, added);
-                    table.snapshotWriter().backUp(added);
+                    for (SSTable file : added) {
+                        engine.listener().onFlushed(table, file);
+                        table.snapshotWriter().backUp(file);
+                    }
                 }
             }
             if (published) {
@@ -439,13 +440,13 @@ public final class TableFlusher {
                 return false;
             }
             List<CountedMemtable> flushed = between(until);
-            SSTable added = writeOnce(flushed);
+            List<SSTable> added = writeOnce(flushed);
             noteReplayable(added, until, position);
             List<CountedMemtable> unwanted = unwanted();
             List<CountedMemtable> goneMemtables = new ArrayList<>(flushed);
             goneMemtables.addAll(unwanted);
             boolean keep = !kept && keepsSnapshots();
-            SSTable parting = keep ? writeForSnapshot(unwanted) : null;
+            List<SSTable> parting = keep ? writeForSnapshot(unwanted) : List.of();
             synchronized (tracker.fileLock()) {
                 List<SSTable> gone = table.sstables();
                 if (keep) {
@@ -476,17 +477,14 @@ public final class TableFlusher {
                         incarnation.emptied().run();
                     }
                     engine.unloggedChanges().reset(table);
-                    if (added != null) {
-                        table.snapshotWriter().backUp(added);
-                    }
+                    added.forEach(table.snapshotWriter()::backUp);
                     engine.markClean(table.name().id(), position);
                 }
             }
             return true;
         }
 
-        private @Nullable SSTable writeForSnapshot(List<CountedMemtable> unwanted)
-                throws IOException {
+        private List<SSTable> writeForSnapshot(List<CountedMemtable> unwanted) throws IOException {
             try {
                 return new FlushWriter(table).write(unwanted);
             } catch (IOException | UncheckedIOException e) {
@@ -494,7 +492,7 @@ public final class TableFlusher {
                     throw e;
                 }
                 engine.listener().onSnapshotFailure(table, e);
-                return null;
+                return List.of();
             }
         }
 
@@ -510,10 +508,10 @@ public final class TableFlusher {
 
     /// @param from the last memtable in the file, at rest
     /// @param released log position that its flush releases
-    private void noteReplayable(@Nullable SSTable flushed, CountedMemtable from, long released) {
+    private void noteReplayable(List<SSTable> flushed, CountedMemtable from, long released) {
         tracker.replayable()
                 .note(
-                        flushed == null ? null : flushed.file(),
+                        flushed.stream().map(SSTable::file).toList(),
                         from.memtable().group().lateTo(),
                         released);
         engine.flushScheduler().watch(table);
@@ -522,17 +520,15 @@ public final class TableFlusher {
     /// Under the file lock: keeps what a truncation takes away.
     ///
     /// @param parting what was not flushed yet; it is not needed any more
-    private void snapshot(List<SSTable> gone, @Nullable SSTable parting) throws IOException {
+    private void snapshot(List<SSTable> gone, List<SSTable> parting) throws IOException {
         List<SSTable> kept = new ArrayList<>(gone);
-        if (parting != null) {
-            kept.add(parting);
-        }
+        kept.addAll(parting);
         try {
             if (!kept.isEmpty()) {
                 table.snapshotWriter().beforeRemoval("truncated", kept);
             }
         } finally {
-            table.giveUp(parting == null ? List.of() : List.of(parting));
+            table.giveUp(parting);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.engine.storage.snapshot.TableBackup;
 import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.model.DroppedCells;
+import io.helenus.sstable.window.TimeWindows;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param backup the snapshot and backup settings
 /// @param indexes the indexes of which every memtable and SSTable must have a part
 /// @param keepsSiblings whether its range deletions shadow every entry in their range, so that reads can seek past them
+/// @param windows the time windows by which a flush splits its output; null for one SSTable
 public record TableSettings(
         SSTableOptions sstable,
         Headers schemaHeader,
@@ -26,7 +28,8 @@ public record TableSettings(
         long flushPeriodMillis,
         TableBackup backup,
         List<IndexedTerms> indexes,
-        boolean keepsSiblings) {
+        boolean keepsSiblings,
+        @Nullable TimeWindows windows) {
     /// The bytes that explain a file.
     @FunctionalInterface
     public interface Headers {
@@ -51,6 +54,28 @@ public record TableSettings(
         }
     }
 
+    /// Without time windows.
+    public TableSettings(
+            SSTableOptions sstable,
+            Headers schemaHeader,
+            @Nullable DroppedCells dropped,
+            boolean durableWrites,
+            long flushPeriodMillis,
+            TableBackup backup,
+            List<IndexedTerms> indexes,
+            boolean keepsSiblings) {
+        this(
+                sstable,
+                schemaHeader,
+                dropped,
+                durableWrites,
+                flushPeriodMillis,
+                backup,
+                indexes,
+                keepsSiblings,
+                null);
+    }
+
     /// How flushed files are written. Reads find most of what they look for elsewhere, and these are few
     /// and small: so they have a good filter, also where the table is content with less.
     public SSTableOptions flushed() {
@@ -69,7 +94,8 @@ public record TableSettings(
                 flushPeriodMillis,
                 backup,
                 indexes,
-                keepsSiblings);
+                keepsSiblings,
+                windows);
     }
 
     public TableSettings withDurableWrites(boolean durable) {
@@ -81,7 +107,8 @@ public record TableSettings(
                 flushPeriodMillis,
                 backup,
                 indexes,
-                keepsSiblings);
+                keepsSiblings,
+                windows);
     }
 
     public TableSettings withFlushPeriodMillis(long millis) {
@@ -93,7 +120,8 @@ public record TableSettings(
                 millis,
                 backup,
                 indexes,
-                keepsSiblings);
+                keepsSiblings,
+                windows);
     }
 
     public TableSettings withBackup(TableBackup settings) {
@@ -105,7 +133,8 @@ public record TableSettings(
                 flushPeriodMillis,
                 settings,
                 indexes,
-                keepsSiblings);
+                keepsSiblings,
+                windows);
     }
 
     public static TableSettings defaults() {

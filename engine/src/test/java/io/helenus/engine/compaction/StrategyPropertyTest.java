@@ -10,6 +10,7 @@ import io.helenus.engine.compaction.StrategyOptions.TimeWindow;
 import io.helenus.engine.compaction.StrategyOptions.Unified;
 import io.helenus.engine.compaction.TableCompaction.Tombstones;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -41,19 +42,22 @@ class StrategyPropertyTest {
     void timeWindows(@ForAll long seed) {
         Random random = new Random(seed);
         SizeTiered newest = tiers(random);
-        TimeWindow options = new TimeWindow(WINDOW_MILLIS, 1_000, newest, 0, false);
+        TimeWindow options = new TimeWindow(WINDOW_MILLIS, 1_000, newest, 0, false, false);
         Table table = new Table(random, new TimeWindowStrategy(options, Tombstones.DEFAULT));
         table.compactAll();
-        Map<Long, Integer> files = new HashMap<>();
-        for (SSTableStats file : table.intact()) {
-            files.merge(window(file), 1, Integer::sum);
-        }
         long last = table.files.stream().mapToLong(StrategyPropertyTest::window).max().orElse(0);
-        files.forEach((window, count) -> {
-            if (window != last) {
-                assertThat(count).as("window %d", window).isEqualTo(1);
+        Map<Long, Long> smaller = new HashMap<>();
+        for (SSTableStats file :
+                table.intact().stream()
+                        .sorted(Comparator.comparingLong(SSTableStats::bytes))
+                        .toList()) {
+            if (window(file) != last) {
+                assertThat(file.bytes())
+                        .as("window %d", window(file))
+                        .isGreaterThan(4 * smaller.getOrDefault(window(file), 0L));
+                smaller.merge(window(file), file.bytes(), Long::sum);
             }
-        });
+        }
     }
 
     private static long window(SSTableStats file) {

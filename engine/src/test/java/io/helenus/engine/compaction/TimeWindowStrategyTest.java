@@ -31,7 +31,7 @@ class TimeWindowStrategyTest {
     }
 
     private static Facts at(long generation, double hour, long mebibytes) {
-        return file(generation, mebibytes * MIB).timestamps(micros(hour) - 10, micros(hour));
+        return file(generation, mebibytes * MIB).timestamps(micros(hour), micros(hour) + 10);
     }
 
     record Case(String name, List<Facts> files, List<List<Long>> expected) {
@@ -55,8 +55,19 @@ class TimeWindowStrategyTest {
                         List.of(List.of(1L, 2L, 3L, 4L))),
                 new Case(
                         "an older window as a whole",
-                        List.of(at(1, 1.1, 5), at(2, 1.2, 900), at(3, 2.5)),
+                        List.of(at(1, 1.1, 250), at(2, 1.2, 900), at(3, 2.5)),
                         List.of(List.of(1L, 2L))),
+                new Case(
+                        "a few late rows leave a large file alone",
+                        List.of(at(1, 1.1, 5), at(2, 1.2, 900), at(3, 1.3, 4), at(4, 2.5)),
+                        List.of(List.of(1L, 3L))),
+                new Case(
+                        "a file of two windows is split by itself",
+                        List.of(
+                                at(1, 2.1),
+                                at(2, 2.2).timestamps(micros(1.9), micros(2.2)),
+                                at(3, 3.5)),
+                        List.of(List.of(2L))),
                 new Case(
                         "late data joins its window, newer windows first",
                         List.of(at(1, 1.1), at(2, 1.9), at(3, 2.1), at(4, 2.2), at(5, 3.5)),

@@ -5,6 +5,7 @@ import io.helenus.engine.compaction.TableCompaction;
 import io.helenus.engine.storage.manifest.ManifestFile;
 import io.helenus.engine.storage.snapshot.TableBackup;
 import io.helenus.sstable.file.SSTableOptions;
+import io.helenus.sstable.window.TimeWindows;
 
 /// Copies of records with one component changed.
 final class Altered {
@@ -19,7 +20,8 @@ final class Altered {
                 of.flushPeriodMillis(),
                 of.backup(),
                 of.indexes(),
-                of.keepsSiblings());
+                of.keepsSiblings(),
+                of.windows());
     }
 
     static TableSettings withSSTable(TableSettings of, SSTableOptions options) {
@@ -31,7 +33,8 @@ final class Altered {
                 of.flushPeriodMillis(),
                 of.backup(),
                 of.indexes(),
-                of.keepsSiblings());
+                of.keepsSiblings(),
+                of.windows());
     }
 
     static TableSettings withFlushPeriodMillis(TableSettings of, long millis) {
@@ -43,7 +46,8 @@ final class Altered {
                 millis,
                 of.backup(),
                 of.indexes(),
-                of.keepsSiblings());
+                of.keepsSiblings(),
+                of.windows());
     }
 
     static TableSettings withBackup(TableSettings of, TableBackup kept) {
@@ -55,7 +59,21 @@ final class Altered {
                 of.flushPeriodMillis(),
                 kept,
                 of.indexes(),
-                of.keepsSiblings());
+                of.keepsSiblings(),
+                of.windows());
+    }
+
+    static TableSettings withWindows(TableSettings of, TimeWindows windows) {
+        return new TableSettings(
+                of.sstable(),
+                of.schemaHeader(),
+                of.dropped(),
+                of.durableWrites(),
+                of.flushPeriodMillis(),
+                of.backup(),
+                of.indexes(),
+                of.keepsSiblings(),
+                windows);
     }
 
     static TableCompaction withStrategy(TableCompaction of, StrategyOptions changed) {

@@ -52,6 +52,7 @@ public final class CompactedTable implements AutoCloseable {
     int itemsPerStep = 3;
     int concurrency = 2;
     int throughputMiB;
+    long memoryBytes = 1L << 30;
     private @Nullable CompactionManager manager;
 
     public CompactedTable(Random random) {
@@ -181,7 +182,8 @@ public final class CompactedTable implements AutoCloseable {
                                 _ -> PurgeLimits.NONE,
                                 new Events(),
                                 itemsPerStep,
-                                new ColdOffload()),
+                                new ColdOffload(),
+                                memoryBytes),
                         concurrency,
                         throughputMiB);
         manager = made;

@@ -2,11 +2,13 @@ package io.helenus.engine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.compaction.StrategyOptions;
 import io.helenus.engine.compaction.TableCompaction;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowReader;
 import io.helenus.sstable.model.RowWriter;
+import io.helenus.sstable.window.TimeWindows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -31,13 +33,19 @@ class CompactionPropertyTest {
 
     @Property(tries = 40, seed = "1")
     void clientsSeeWhatTheyWouldWithoutCompaction(@ForAll long seed) throws IOException {
-        new Run(seed).run(220);
+        new Run(seed, false).run(220);
+    }
+
+    /// Each epoch has several time windows, so that most rows and deletions are split.
+    @Property(tries = 40, seed = "1")
+    void splittingByWindowChangesNothingThatClientsSee(@ForAll long seed) throws IOException {
+        new Run(seed, true).run(220);
     }
 
     /// The disk dies at any operation of a compaction, power is lost, the node starts again.
     @Property(tries = 30, seed = "1")
     void nothingIsLostWhenThePowerGoes(@ForAll long seed) throws IOException {
-        new Run(seed).crashes(6);
+        new Run(seed, seed % 3 == 0).crashes(6);
     }
 
     private static final class Run {
@@ -47,13 +55,28 @@ class CompactionPropertyTest {
         private final Set<Long> timestamps = new HashSet<>();
         private int snapshots;
 
-        Run(long seed) {
+        Run(long seed, boolean hasWindows) {
             random = new Random(seed);
-            t = new CompactedTable(random);
+            TimeWindows windows = new TimeWindows(seed % 2 == 0 ? 90 : 400, 1_000);
+            t =
+                    new CompactedTable(
+                            random,
+                            hasWindows
+                                    ? Altered.withWindows(TestNode.smallBlocks(), windows)
+                                    : TestNode.smallBlocks());
+            t.memoryBytes = seed % 4 == 1 ? 800_000 : t.memoryBytes; // for three inputs
             t.itemsPerStep = 1 + random.nextInt(4);
             t.settings =
                     Altered.withStrategy(
-                            CompactedTable.settings(0), CompactedTable.eagerStrategy(random));
+                            CompactedTable.settings(0),
+                            hasWindows
+                                    ? new StrategyOptions.TimeWindow(
+                                            windows.windowMillis(),
+                                            1_000,
+                                            StrategyOptions.SizeTiered.DEFAULT,
+                                            0,
+                                            false)
+                                    : CompactedTable.eagerStrategy(random));
             if (random.nextInt(3) == 0) {
                 t.settings = relieved(t.settings);
             }

@@ -50,6 +50,10 @@ final class BlockCompressor implements AutoCloseable {
         return storedLength > rawLength - rawLength / 8;
     }
 
+    void releaseBuffer() {
+        compressed = new byte[0];
+    }
+
     /// What was compressed last.
     byte[] array() {
         return compressed;

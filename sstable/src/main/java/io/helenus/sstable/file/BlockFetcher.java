@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.ObjIntConsumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,8 @@ final class BlockFetcher {
 
     private boolean wasHot;
 
+    private @Nullable ObjIntConsumer<SSTableReader> largeBlockListener;
+
     BlockFetcher() {
         this(new ReadBuffer());
     }
@@ -76,6 +79,16 @@ final class BlockFetcher {
     /// Says how many bytes a scan reads at a time when it goes from block to block; 0 for one block.
     void readAhead(int bytes) {
         readAheadBytes = bytes;
+    }
+
+    void onLargeBlock(ObjIntConsumer<SSTableReader> listener) {
+        largeBlockListener = listener;
+    }
+
+    private void announce(SSTableReader reader, int blockBytes) {
+        if (blockBytes > READ_AHEAD_BYTES && largeBlockListener != null) {
+            largeBlockListener.accept(reader, blockBytes);
+        }
     }
 
     /// What [#fetch] got. Not to be written to, and valid until the next fetch or [#clear].
@@ -193,6 +206,7 @@ final class BlockFetcher {
             return;
         }
         takeCached();
+        announce(reader, length);
         if (length < bytes.length) { // a scan may pause for long, and must not pin a slab meanwhile
             bytes = target(length, false);
             System.arraycopy(cached.array(), start, bytes, 0, length);
@@ -275,6 +289,7 @@ final class BlockFetcher {
                             .formatted(rawLength, payload, codec));
         }
         reader.blockListener.accept(rawLength);
+        announce(reader, rawLength);
         byte[] target = target(rawLength, fresh);
         BlockDecompressor.decompress(
                 reader, offset, codec, raw, start, payload, target, 0, rawLength);
@@ -318,6 +333,7 @@ final class BlockFetcher {
             raw = window.array();
         } else {
             reader.blockListener.accept(fileLength);
+            announce(reader, fileLength);
             read(reader, offset, single.room(fileLength), fileLength);
             windowReader = null; // its bytes are no longer the current ones
             raw = single.array();

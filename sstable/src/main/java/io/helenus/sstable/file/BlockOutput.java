@@ -111,6 +111,10 @@ final class BlockOutput implements AutoCloseable {
                         SSTableFormat.CODEC_ZSTD_DICTIONARY);
     }
 
+    void releaseBuffers() {
+        compressor.releaseBuffer();
+    }
+
     /// Where the next byte goes: the file's length so far.
     long position() {
         return position;

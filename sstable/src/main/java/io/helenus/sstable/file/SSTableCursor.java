@@ -5,6 +5,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CursorItem;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// A cursor over a key range of one SSTable, in either direction. It emits the entries as stored. It can be reopened on
@@ -62,6 +63,11 @@ public final class SSTableCursor extends AbstractCursor {
     public SSTableCursor readAhead(int bytes) {
         dataFetcher.readAhead(bytes);
         return this;
+    }
+
+    /// @param listener gets the size of each data block above [#READ_AHEAD_BYTES_MAX] before memory is allocated for it; may throw
+    public void onLargeBlock(ObjIntConsumer<SSTableReader> listener) {
+        dataFetcher.onLargeBlock(listener);
     }
 
     /// Goes before the first item from `start` (inclusive) up to `end` (exclusive), or in reverse.

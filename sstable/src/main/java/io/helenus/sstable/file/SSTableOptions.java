@@ -32,6 +32,11 @@ public record SSTableOptions(
         return new SSTableOptions(16 << 10, 4 << 10, 8, Compression.lz4(), 0.01, 0);
     }
 
+    /// Whether a writer samples its first blocks for a compression dictionary.
+    public boolean trainsDictionary() {
+        return compression.trainer() != null;
+    }
+
     public SSTableOptions withBlockBytes(int blockBytes) {
         return new SSTableOptions(
                 blockBytes,

@@ -32,7 +32,8 @@ public final class SSTableWriter implements AutoCloseable {
     private byte[] schemaHeader;
     private final BlockOutput out;
 
-    private final BlockBuilder block;
+    private BlockBuilder block;
+    private boolean isBlockEndedEarly;
     private final IndexBuilder page = new IndexBuilder();
     private final IndexBuilder root = new IndexBuilder();
     private final ByteWriter indexValue = new ByteWriter();
@@ -319,6 +320,18 @@ public final class SSTableWriter implements AutoCloseable {
         statistics.boundary(key, 0, length, deletionTimestamp, deletionTime);
     }
 
+    /// Ends the current block, and frees the buffers that a large entry has grown.
+    public void releaseBuffers() throws IOException {
+        if (sampler == null && !block.isEmpty()) {
+            begin();
+            flushBlock();
+            block = new BlockBuilder(options.restartInterval());
+            out.releaseBuffers();
+            isBlockEndedEarly = true;
+            state = State.OPEN;
+        }
+    }
+
     /// Whether nothing was appended: such a file cannot be finished.
     public boolean isEmpty() {
         return lastLength == 0;
@@ -443,6 +456,9 @@ public final class SSTableWriter implements AutoCloseable {
         }
         int bytes = keyLength - shared + valueLength + 4;
         if (block.isEmpty()) {
+            if (isBlockEndedEarly) {
+                flushPageIfFull(shared);
+            }
             beginBlock(key, keyOffset, lastLength == 0 ? 0 : shared + 1);
         } else if (block.size() + bytes > blockBytesMax()
                 && block.size() >= bytesMinBefore(shared)) {

@@ -283,7 +283,8 @@ public final class CompactionBench {
                         _ -> PurgeLimits.NONE,
                         new LoudCompactions(),
                         CompactionEnvironment.ITEMS_PER_STEP,
-                        new ColdOffload()),
+                        new ColdOffload(),
+                        1L << 30),
                 1,
                 0);
     }

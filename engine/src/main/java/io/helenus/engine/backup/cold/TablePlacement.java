@@ -4,6 +4,7 @@ import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.PurgeLimits;
+import io.helenus.sstable.window.TimeWindows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -53,13 +54,21 @@ final class TablePlacement {
                 state = isOld ? State.COLD : State.AWAITING_RECALL;
             } else if (!isOld || file.isDamaged()) {
                 state = State.HOT;
-            } else if (table.isReserved(file) || localByWindow.getOrDefault(window(file), 0L) > 1) {
+            } else if (table.isReserved(file)
+                    || localByWindow.getOrDefault(window(file), 0L) > 1
+                    || (isCompacting && isMixed(file))) {
                 state = State.AWAITING_COMPACTION;
             } else {
                 state = verified.isVerified(file) ? State.AWAITING_UPLOAD : State.AWAITING_REPAIR;
             }
             byState.computeIfAbsent(state, _ -> new ArrayList<>()).add(file);
         }
+    }
+
+    private boolean isMixed(SSTable file) {
+        TimeWindows windows = table.settings().windows();
+        return windows != null
+                && windows.isMixed(file.file().minTimestamp(), file.file().maxTimestamp());
     }
 
     private long window(SSTable file) {

@@ -1,6 +1,8 @@
 package io.helenus.engine.schema.sstable;
 
+import io.helenus.engine.schema.ChangeLogTable;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.CompactionParams;
 import io.helenus.engine.schema.options.CompressionParams;
 import io.helenus.engine.schema.options.DictionaryTraining;
 import io.helenus.engine.util.clock.MonotonicClock;
@@ -8,7 +10,9 @@ import io.helenus.sstable.codec.DictionaryTrainer;
 import io.helenus.sstable.codec.ZstdLibrary;
 import io.helenus.sstable.file.Compression;
 import io.helenus.sstable.file.SSTableOptions;
+import io.helenus.sstable.window.TimeWindows;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /// Derives the SSTable options from a table's options. Stateless.
@@ -28,6 +32,25 @@ public final class FileOptions {
                 .withCompression(
                         compression(compression, nanoClock)
                                 .withRatioMin(compression.minCompressRatio()));
+    }
+
+    /// The time windows by which a table's SSTables are split; null if they are not.
+    ///
+    /// A counter cell has shards of several windows. Purging needs a view's row in one piece, to see whether it is live. A
+    /// change log expires in the order of its flushes, whatever its files overlap.
+    public static @Nullable TimeWindows windows(TableSchema table) {
+        CompactionParams params = table.options().compaction();
+        if (params.strategy() != CompactionParams.Strategy.TIME_WINDOW
+                || table.isCounter()
+                || table.isView()
+                || ChangeLogTable.isLog(table)) {
+            return null;
+        }
+        try {
+            return new TimeWindows(params.windowMillis(), params.timestampUnit().toNanos(1));
+        } catch (IllegalArgumentException _) {
+            return null; // the table must still open; compaction reports its invalid options
+        }
     }
 
     private static Compression compression(CompressionParams params, MonotonicClock nanoClock) {

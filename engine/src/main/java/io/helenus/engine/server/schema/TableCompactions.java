@@ -11,6 +11,7 @@ import io.helenus.engine.compaction.TableCompaction.Overlapping;
 import io.helenus.engine.compaction.TableCompaction.Tombstones;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.CompactionParams;
+import io.helenus.engine.schema.sstable.FileOptions;
 import io.helenus.engine.schema.view.HiddenCells;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ public final class TableCompactions {
         CompactionParams params = table.options().compaction();
         String overlapping = params.text(CompactionParams.PROVIDE_OVERLAPPING_TOMBSTONES);
         return new TableCompaction(
-                strategy(params, allowUnsafeExpiration),
+                strategy(params, allowUnsafeExpiration, FileOptions.windows(table) != null),
                 params.isEnabled(),
                 tombstones(params),
                 // A restore writes old tombstones before the rows that they delete.
@@ -68,10 +69,11 @@ public final class TableCompactions {
                 params.bool(CompactionParams.UNCHECKED_TOMBSTONE_COMPACTION, false));
     }
 
-    private static StrategyOptions strategy(CompactionParams params, boolean allowUnsafe) {
+    private static StrategyOptions strategy(
+            CompactionParams params, boolean allowUnsafe, boolean splits) {
         return switch (params.strategy()) {
             case SIZE_TIERED -> sizeTiered(params);
-            case TIME_WINDOW -> timeWindow(params, allowUnsafe);
+            case TIME_WINDOW -> timeWindow(params, allowUnsafe, splits);
             case UNIFIED -> unified(params, allowUnsafe);
             case LEVELED -> leveled(params);
         };
@@ -87,13 +89,15 @@ public final class TableCompactions {
                 params.number(CompactionParams.BUCKET_HIGH, SizeTiered.DEFAULT.bucketHigh()));
     }
 
-    private static TimeWindow timeWindow(CompactionParams params, boolean allowUnsafe) {
+    private static TimeWindow timeWindow(
+            CompactionParams params, boolean allowUnsafe, boolean splits) {
         return new TimeWindow(
                 params.windowMillis(),
                 params.timestampUnit().toNanos(1),
                 sizeTiered(params),
                 params.longInteger(CompactionParams.EXPIRED_CHECK_SECONDS, EXPIRED_CHECK_SECONDS),
-                allowUnsafe && params.bool(CompactionParams.UNSAFE_EXPIRATION, false));
+                allowUnsafe && params.bool(CompactionParams.UNSAFE_EXPIRATION, false),
+                splits);
     }
 
     private static Unified unified(CompactionParams params, boolean allowUnsafe) {

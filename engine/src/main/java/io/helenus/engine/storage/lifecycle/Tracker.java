@@ -117,7 +117,7 @@ public final class Tracker {
     /// Reserves files for one compaction, all or none.
     public boolean reserve(Collection<? extends TableFile> wanted) {
         synchronized (viewLock) {
-            if (!List.of(view.sstables).containsAll(wanted)) {
+            if (!view.holdsAll(wanted)) {
                 return false;
             }
             synchronized (reserved) {
@@ -135,7 +135,7 @@ public final class Tracker {
 
     public void unreserve(Collection<? extends TableFile> given) {
         synchronized (reserved) {
-            reserved.removeAll(given);
+            given.forEach(reserved::remove);
         }
         given.forEach(TableFile::release);
     }
@@ -197,7 +197,7 @@ public final class Tracker {
 
     /// Whether the table is open and has all of these files.
     public boolean holds(Collection<? extends TableFile> some) {
-        return !closed && sstables().containsAll(some);
+        return !closed && view.holdsAll(some);
     }
 
     /// Exchanges files for others in the manifest and the View. Under the file lock.

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// The memtables and SSTables of a table at one moment, each ordered by newest data first. Immutable. It retains them
 /// from its creation until [ViewPins] finds that it has no readers.
@@ -77,13 +79,21 @@ public final class View {
         List<CountedMemtable> keptMemtables = new ArrayList<>(List.of(memtables));
         keptMemtables.removeAll(goneMemtables);
         List<TableFile> keptSSTables = new ArrayList<>(List.of(sstables));
-        keptSSTables.removeAll(goneSSTables);
+        keptSSTables.removeAll(new HashSet<>(goneSSTables));
         keptSSTables.addAll(added);
         return of(keptMemtables, keptSSTables);
     }
 
     public boolean holds(CountedMemtable memtable) {
         return List.of(memtables).contains(memtable);
+    }
+
+    boolean holdsAll(Collection<? extends TableFile> some) {
+        Set<TableFile> missing = new HashSet<>(some);
+        for (int i = 0; i < sstables.length && !missing.isEmpty(); i++) {
+            missing.remove(sstables[i]);
+        }
+        return missing.isEmpty();
     }
 
     /// Lets go of its parts. Once, by [ViewPins].

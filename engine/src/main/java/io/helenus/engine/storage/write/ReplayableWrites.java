@@ -3,7 +3,6 @@ package io.helenus.engine.storage.write;
 import io.helenus.engine.storage.manifest.ManifestFile;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.jspecify.annotations.Nullable;
 
 /// Tracks the flushed writes of one table that a commit log replay would apply again. They were in flight when
 /// their memtable was switched, so they lie after the replay position that its flush recorded. Tombstones that
@@ -18,17 +17,17 @@ public final class ReplayableWrites {
 
     private final List<InFile> files = new CopyOnWriteArrayList<>();
 
-    /// To be called before the file comes into the View.
+    /// To be called before the files come into the View.
     ///
-    /// @param flushed null if there was nothing to write
+    /// @param flushed the files of one flush
     /// @param lateTo log position of the last write of its memtables
     /// @param released log position that its flush releases
-    public void note(@Nullable ManifestFile flushed, long lateTo, long released) {
-        if (flushed == null || lateTo <= released) {
+    public void note(List<ManifestFile> flushed, long lateTo, long released) {
+        if (lateTo <= released) {
             return;
         }
         if (files.stream().noneMatch(each -> each.upTo() == lateTo)) { // else tried again
-            files.add(new InFile(lateTo, flushed));
+            files.addAll(flushed.stream().map(file -> new InFile(lateTo, file)).toList());
         }
     }
 

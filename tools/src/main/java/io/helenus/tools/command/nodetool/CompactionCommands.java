@@ -35,6 +35,7 @@ final class CompactionCommands {
                 .exitsWith(CompactionCommands::exitCodeOf);
         commands.add(CompactionStats.class);
         commands.add(CompactionHistory.class);
+        commands.add(TimeWindowsCommand.class);
         commands.add(Stop.class);
         commands.post(
                         "enableautocompaction",

@@ -44,6 +44,28 @@ class MaintenanceCommandsTest {
     }
 
     @Test
+    void timewindowsShowsEachWindowAndWhatKeepsIt() {
+        node.session()
+                .execute(
+                        "CREATE TABLE ks.series (k int PRIMARY KEY, v int) WITH compaction = {'class': 'TimeWindowCompactionStrategy'}");
+        node.session().execute("INSERT INTO ks.series (k, v) VALUES (1, 1) USING TIMESTAMP 1");
+        node.session().execute("DELETE FROM ks.series USING TIMESTAMP 86400000000 WHERE k = 2");
+        node.run(0, "flush", "ks", "series");
+
+        assertThat(node.run(0, "timewindows", "ks", "series").lines())
+                .satisfiesExactly(
+                        name -> assertThat(name).isEqualTo("ks.series"),
+                        header -> assertThat(header).startsWith("Window"),
+                        first ->
+                                assertThat(first)
+                                        .matches("1970-01-01T00:00:00Z +1 +0 +0 .* never +- *"),
+                        second ->
+                                assertThat(second)
+                                        .matches(
+                                                "1970-01-02T00:00:00Z +1 .*gc_grace_seconds, until .*"));
+    }
+
+    @Test
     void getsstablesFindsRowsAndTombstones() {
         createTable("located", 1, 2);
         node.session().execute("DELETE FROM ks.located WHERE k IN (1, 3)");

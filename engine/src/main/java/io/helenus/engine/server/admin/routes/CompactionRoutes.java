@@ -58,6 +58,12 @@ public record CompactionRoutes(Compactions compactions, TableSelection tables) {
                         "/v1/compactions", "The running and pending compactions.", _ -> state()),
                 AdminRoute.get(
                         "/v1/compactions/history", "The completed compactions.", _ -> history()),
+                AdminRoute.get(
+                        "/v1/compactions/windows",
+                        "The time windows of tables: size, expiry, and what keeps expired SSTables.",
+                        this::windows,
+                        "keyspace",
+                        "tables"),
                 AdminRoute.change(
                         "POST",
                         "/v1/compactions/stop",
@@ -280,6 +286,37 @@ public record CompactionRoutes(Compactions compactions, TableSelection tables) {
 
     private static String text(TableStore table) {
         return table.name().toString();
+    }
+
+    private Json windows(AdminRequest request) {
+        List<Json> found = new ArrayList<>();
+        for (TableStore table : stores(request)) {
+            List<Json> windows =
+                    compactions.windows(table).stream().map(CompactionRoutes::window).toList();
+            if (!windows.isEmpty()) {
+                found.add(
+                        Json.object()
+                                .put("keyspace", table.name().keyspace())
+                                .put("table", table.name().table())
+                                .put("windows", new Json.Items(windows)));
+            }
+        }
+        return Json.object().put("tables", new Json.Items(found));
+    }
+
+    private static Json window(Compactions.Window window) {
+        Json.Members members =
+                Json.object()
+                        .put("start_millis", window.startMillis())
+                        .put("length_millis", window.lengthMillis())
+                        .put("sstables", window.sstables())
+                        .put("mixed_sstables", window.mixed())
+                        .put("cold_sstables", window.cold())
+                        .put("bytes", window.bytes())
+                        .put("blocked_by", window.blockedBy());
+        return window.expiresAtSeconds() == Long.MAX_VALUE
+                ? members.put("expires_at_seconds", (String) null)
+                : members.put("expires_at_seconds", window.expiresAtSeconds());
     }
 
     private Json history() {

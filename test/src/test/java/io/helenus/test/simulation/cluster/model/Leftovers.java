@@ -1,6 +1,8 @@
 package io.helenus.test.simulation.cluster.model;
 
 import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.sstable.window.TimeWindows;
 import io.helenus.test.simulation.cluster.Part;
 import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedNode;
@@ -10,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Checks that a quiet node holds no request memory, and no files that it does not use.
+/// Checks that a quiet node holds no request memory, no files that it does not use, and no SSTable of several time windows.
 public final class Leftovers implements Part {
     private final Scenario scenario;
 
@@ -25,7 +27,26 @@ public final class Leftovers implements Part {
                     "left-over request memory",
                     () -> node.node().requestBudget().bytes() == 0 ? null : node);
             scenario.await("left-over file", () -> unusedFiles(node));
+            scenario.await("mixed time windows", () -> mixedFile(node));
         }
+    }
+
+    private static @Nullable Path mixedFile(SimulatedNode node) {
+        for (TableStore table : node.node().storage().tables()) {
+            TimeWindows windows = table.settings().windows();
+            if (windows == null || !node.node().compactions().isEnabled(table)) {
+                continue;
+            }
+            for (SSTable file : table.sstables()) {
+                if (!file.isCold()
+                        && !file.isDamaged()
+                        && windows.isMixed(
+                                file.file().minTimestamp(), file.file().maxTimestamp())) {
+                    return file.path();
+                }
+            }
+        }
+        return null;
     }
 
     private @Nullable String unusedFiles(SimulatedNode node) {

@@ -1,4 +1,4 @@
-package io.helenus.engine.compaction;
+package io.helenus.engine.compaction.merge;
 
 import io.helenus.engine.storage.SSTable;
 import io.helenus.sstable.file.ReadMode;
@@ -7,12 +7,11 @@ import io.helenus.sstable.file.SSTablePoint;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /// Keeps data in the block cache across a compaction. During the merge it samples the keys at which an input is in a hot
 /// block. Before the outputs replace the inputs, it reads the outputs at those keys. One thread at a time.
-final class CacheWarmer {
+public final class CacheWarmer {
     /// Between two samples. No more than the usual block, so that each has one.
     private static final int SAMPLE_BYTES = 4 << 10;
 
@@ -27,19 +26,18 @@ final class CacheWarmer {
     private long budgetBytes;
     private long bytesSinceSample = SAMPLE_BYTES;
     private int warmedBytes;
-    private int output;
 
     /// @param cacheBytes the size of the block cache. Half of it is warmed at most, as the inputs' blocks are still in use
-    CacheWarmer(long cacheBytes) {
+    public CacheWarmer(long cacheBytes) {
         budgetBytes = cacheBytes / 2;
     }
 
-    void watch(SSTableCursor input) {
+    public void watch(SSTableCursor input) {
         inputs.add(input);
     }
 
     /// To be called for each item that is written.
-    void add(RowCursor item) {
+    public void add(RowCursor item) {
         if (bytesSinceSample >= SAMPLE_BYTES) {
             endSample();
             if (budgetBytes > 0 && keptBytes + item.keyLength() < KEY_BYTES_MAX) {
@@ -65,9 +63,9 @@ final class CacheWarmer {
 
     /// Reads some of the hot blocks into the cache.
     ///
-    /// @param outputs in key order
+    /// @param outputs in any order; those of different time windows overlap
     /// @return whether all have been read
-    boolean warm(List<SSTable> outputs, int keysMax) {
+    public boolean warm(List<SSTable> outputs, int keysMax) {
         endSample();
         if (warmedBytes == keptBytes || outputs.isEmpty()) {
             return true;
@@ -78,30 +76,19 @@ final class CacheWarmer {
                 int length = ByteWriter.getInt(keys.array(), warmedBytes);
                 int offset = warmedBytes + Integer.BYTES;
                 warmedBytes = offset + length;
-                SSTable file = outputOf(outputs, offset, length);
-                // A full cache admits a block on its second miss.
-                for (int i = 0; i < 2; i++) {
-                    point.clear();
-                    boolean _ =
-                            point.seekExact(
-                                    file.reader(), keys.array(), offset, length, ReadMode.FILL);
+                for (SSTable file : outputs) {
+                    // A full cache admits a block on its second miss.
+                    for (int i = 0; i < 2 && file.spans(keys.array(), offset, length); i++) {
+                        point.clear();
+                        boolean _ =
+                                point.seekExact(
+                                        file.reader(), keys.array(), offset, length, ReadMode.FILL);
+                    }
                 }
             }
         } finally {
             point.clear();
         }
         return warmedBytes == keptBytes;
-    }
-
-    private SSTable outputOf(List<SSTable> outputs, int offset, int length) {
-        while (output + 1 < outputs.size()) {
-            byte[] last = outputs.get(output).file().lastKey();
-            if (Arrays.compareUnsigned(keys.array(), offset, offset + length, last, 0, last.length)
-                    <= 0) {
-                break;
-            }
-            output++;
-        }
-        return outputs.get(output);
     }
 }

@@ -1,0 +1,100 @@
+package io.helenus.engine.compaction.merge;
+
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.files.StorageFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Counts on disk the attempts to merge SSTables with more memory than the budget has, so that a merge that ends the
+/// process is not repeated after every restart. The package describes the files. Thread-safe; does I/O.
+public final class OversizedMerges {
+    public static final String DIRECTORY = "compaction_attempts";
+
+    private static final Logger LOG = LoggerFactory.getLogger(OversizedMerges.class);
+
+    /// One interruption may have another cause.
+    private static final int ATTEMPTS_MAX = 2;
+
+    private final StorageFiles files;
+    private final Path directory;
+    private final long budgetBytes;
+    private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+    /// The files that earlier processes have left; null until the first use.
+    private volatile @Nullable Set<String> leftOver;
+
+    public OversizedMerges(StorageFiles files, Path directory, long budgetBytes) {
+        this.files = files;
+        this.directory = directory;
+        this.budgetBytes = budgetBytes;
+    }
+
+    private Set<String> leftOver() {
+        Set<String> names = leftOver;
+        if (names == null) {
+            names = new HashSet<>();
+            try {
+                for (Path path :
+                        files.exists(directory) ? files.list(directory) : List.<Path>of()) {
+                    names.add(String.valueOf(path.getFileName()));
+                }
+            } catch (IOException e) {
+                LOG.warn("Cannot list {}; interrupted compactions are retried", directory, e);
+            }
+            leftOver = names;
+        }
+        return names;
+    }
+
+    private String name(SSTable file, int attempt) {
+        return "%s_%s_%s_%s"
+                .formatted(file.table().name().id(), file.generation(), budgetBytes, attempt);
+    }
+
+    /// Whether automatic compaction must skip an SSTable.
+    public boolean isExcluded(SSTable file) {
+        if (leftOver().isEmpty() || !leftOver().contains(name(file, ATTEMPTS_MAX))) {
+            return false;
+        }
+        if (reported.add(name(file, ATTEMPTS_MAX))) {
+            LOG.warn(
+                    "Not compacting {}: its rows exceed the memory for compactions ({} bytes), and the node has exited"
+                            + " twice while merging it. Raise the heap size, or retry with nodetool compact",
+                    file.path(),
+                    budgetBytes);
+        }
+        return true;
+    }
+
+    /// To be called before the merge allocates its blocks.
+    public void begin(List<SSTable> inputs) throws IOException {
+        Set<String> earlier = leftOver();
+        files.createDirectories(directory);
+        for (SSTable file : inputs) {
+            int attempt = 1;
+            while (attempt < ATTEMPTS_MAX && earlier.contains(name(file, attempt))) {
+                attempt++;
+            }
+            Path marker = directory.resolve(name(file, attempt));
+            if (!files.exists(marker)) {
+                files.create(marker).close();
+            }
+        }
+    }
+
+    /// The node has survived the merge, whatever its result.
+    public void end(List<SSTable> inputs) throws IOException {
+        for (SSTable file : inputs) {
+            for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+                files.delete(directory.resolve(name(file, attempt)));
+            }
+        }
+    }
+}
