@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds rows to one writer from one thread. A rejected row has no effect, and the appender remains usable.
 public final class BulkAppender {
+    /// The latest time at which the longest TTL still gives an expiry that can be stored.
+    private static final long SECONDS_MAX = 0xffff_fffeL - 20L * 365 * 24 * 60 * 60;
+
     private final SSTableBulkWriter writer;
     private final List<BulkStatement> statements;
     private final Workspace workspace;
@@ -116,15 +119,33 @@ public final class BulkAppender {
     ///
     /// @param number of the statement: 0 for the builder's own, then in the order of their naming
     public void add(int number, long timestamp, BoundValues values) throws IOException {
+        write(number, timestamp, nowSeconds, values);
+    }
+
+    /// The same as if it had been written at another time, from which its TTL and its tombstones' grace period count.
+    ///
+    /// @param seconds since 1970
+    public void addAsOf(int number, long timestamp, long seconds, BoundValues values)
+            throws IOException {
+        if (seconds < 0 || seconds > SECONDS_MAX) {
+            throw CqlException.invalid(
+                    "A TTL cannot start at second %s since 1970: it must be from 0 to %s"
+                            .formatted(seconds, SECONDS_MAX));
+        }
+        write(number, timestamp, seconds, values);
+    }
+
+    private void write(int number, long timestamp, long seconds, BoundValues values)
+            throws IOException {
         BulkStatement statement = statements.get(number);
         if (values.count() != statement.markers().size()) {
             throw wrongCount(statement.markers().size(), values.count());
         }
-        workspace.evaluation.start(values, timestamp, nowSeconds);
+        workspace.evaluation.start(values, timestamp, seconds);
         EntryTarget entries = sorted != null ? sorted : buffer;
         if (!statement.isOneEntry()) {
-            addAll(statement, timestamp, entries);
-        } else if (statement.plan().encode(workspace, timestamp, nowSeconds, times, key, value)) {
+            addAll(statement, timestamp, seconds, entries);
+        } else if (statement.plan().encode(workspace, timestamp, seconds, times, key, value)) {
             entries.add(key, value);
         }
         rows++;
@@ -134,11 +155,11 @@ public final class BulkAppender {
     }
 
     /// By way of mutations, so that a row of many entries is refused before the first is added.
-    private void addAll(BulkStatement statement, long timestamp, EntryTarget entries)
+    private void addAll(BulkStatement statement, long timestamp, long seconds, EntryTarget entries)
             throws IOException {
         bytes.clear();
         mutations = 0;
-        statement.plan().execute(workspace, timestamp, nowSeconds, times, target);
+        statement.plan().execute(workspace, timestamp, seconds, times, target);
         int end = bytes.length();
         byte[] array = bytes.array();
         for (int i = 0; i < mutations; i++) {

@@ -32,6 +32,7 @@ final class Ingest {
     private final RejectFile rejects;
     private final long errorsMax;
     private final @Nullable Long timestamp;
+    private final boolean ttlFromTimestamp;
     private final BlockingQueue<Batch> waiting;
     private final List<Thread> workers = new ArrayList<>();
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
@@ -45,11 +46,13 @@ final class Ingest {
             RejectFile rejects,
             long errorsMax,
             @Nullable Long timestamp,
+            boolean ttlFromTimestamp,
             int threads) {
         this.writer = writer;
         this.rejects = rejects;
         this.errorsMax = errorsMax;
         this.timestamp = timestamp;
+        this.ttlFromTimestamp = ttlFromTimestamp;
         waiting = new ArrayBlockingQueue<>(threads * BATCHES_WAITING);
     }
 
@@ -189,7 +192,12 @@ final class Ingest {
         for (RawRow record : batch.records()) {
             try {
                 BoundValues values = mapper.map(record);
-                appender.add(mapper.statement(), at, values);
+                long written = mapper.timestamp(at);
+                if (ttlFromTimestamp) {
+                    appender.addAsOf(mapper.statement(), written, mapper.seconds(written), values);
+                } else {
+                    appender.add(mapper.statement(), written, values);
+                }
             } catch (BadRowException e) {
                 if (e.endsAll()) {
                     throw new BulkFailure("%s: %s".formatted(record.place(), e.getMessage()));

@@ -13,6 +13,7 @@ import io.helenus.tools.lib.values.ValueReader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Converts a record to the bound values of a statement. Reused; one thread.
@@ -33,6 +34,13 @@ final class RowMapper implements ValueReader.Fields {
     private final ByteWriter bytes = new ByteWriter(1024);
     private final int[] offsets;
     private final int[] lengths;
+    private final boolean[] isStored;
+
+    /// Indexes of the columns with the write time and the TTL, or -1.
+    private final int timestampIndex;
+
+    private final int ttlIndex;
+    private final TimeUnit timestampUnit;
     private int begun; // of the value that is being read
     private int statement;
 
@@ -66,6 +74,14 @@ final class RowMapper implements ValueReader.Fields {
         this.passedOver = passedOver;
         offsets = new int[plan.columns().size()];
         lengths = new int[plan.columns().size()];
+        TimeColumns times = plan.times();
+        isStored = new boolean[lengths.length];
+        for (int i = 0; i < isStored.length; i++) {
+            isStored[i] = times.isStored(plan.columns().get(i));
+        }
+        timestampIndex = times.timestamp() == null ? -1 : plan.columns().indexOf(times.timestamp());
+        ttlIndex = times.ttl() == null ? -1 : plan.columns().indexOf(times.ttl());
+        timestampUnit = times.unit();
     }
 
     /// Adds the values of a record to samples, one for each column of the plan.
@@ -104,11 +120,44 @@ final class RowMapper implements ValueReader.Fields {
         statement = isStatic ? STATIC_STATEMENT : ROW_STATEMENT;
         values.reset(bytes.array());
         for (int i = 0; i < lengths.length; i++) {
-            if (!isStatic || RowPlan.isOfPartition(plan.columns().get(i))) {
+            if (isStored[i] && (!isStatic || RowPlan.isOfPartition(plan.columns().get(i)))) {
                 values.add(offsets[i], length(i));
             }
         }
+        if (ttlIndex >= 0) {
+            values.add(
+                    offsets[ttlIndex],
+                    lengths[ttlIndex] > 0 ? lengths[ttlIndex] : BoundValues.UNSET);
+        }
         return values;
+    }
+
+    /// The write timestamp of the record that [#map] saw last.
+    ///
+    /// @param otherwise the result if no column has it
+    long timestamp(long otherwise) throws BadRowException {
+        if (timestampIndex < 0) {
+            return otherwise;
+        }
+        ColumnSchema column = plan.columns().get(timestampIndex);
+        if (lengths[timestampIndex] <= 0) {
+            throw new BadRowException("column %s has no write time".formatted(column.name()));
+        }
+        long timestamp =
+                TimeColumns.writeTimestamp(
+                        column.type(), timestampUnit, bytes.array(), offsets[timestampIndex]);
+        // Conversions saturate, and the timestamp before a row's own must exist to overwrite a
+        // collection.
+        if (timestamp <= Long.MIN_VALUE + 1 || timestamp == Long.MAX_VALUE) {
+            throw new BadRowException(
+                    "the write time in column %s is out of range".formatted(column.name()));
+        }
+        return timestamp;
+    }
+
+    /// Converts a write timestamp to seconds since 1970.
+    long seconds(long timestamp) {
+        return timestampUnit.toSeconds(timestamp);
     }
 
     /// Which statement the values are of that [#map] returned last.
@@ -120,7 +169,7 @@ final class RowMapper implements ValueReader.Fields {
     private boolean isStatic() {
         boolean anyStatic = false;
         for (int i = 0; i < lengths.length; i++) {
-            if (lengths[i] < 0) {
+            if (lengths[i] < 0 || !isStored[i]) {
                 continue;
             }
             ColumnSchema column = plan.columns().get(i);

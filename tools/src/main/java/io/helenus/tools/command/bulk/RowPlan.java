@@ -21,18 +21,20 @@ final class RowPlan {
     private static final String PASSED_OVER = "-";
 
     private final TableSchema table;
+    private final TimeColumns times;
     private final List<ColumnSchema> columns;
     private final int[] fields;
     private final boolean ignoresOthers;
     private final List<String> passedOver;
 
     private RowPlan(
-            TableSchema table,
+            TimeColumns times,
             List<ColumnSchema> columns,
             int[] fields,
             boolean ignoresOthers,
             List<String> passedOver) {
-        this.table = table;
+        this.times = times;
+        table = times.table();
         this.columns = List.copyOf(columns);
         this.fields = fields;
         this.ignoresOthers = ignoresOthers;
@@ -43,7 +45,11 @@ final class RowPlan {
         return table;
     }
 
-    /// Those that are written, in the order of the statement's markers.
+    TimeColumns times() {
+        return times;
+    }
+
+    /// Those that are read. The stored ones are in the order of the statement's markers.
     List<ColumnSchema> columns() {
         return columns;
     }
@@ -69,15 +75,15 @@ final class RowPlan {
     }
 
     /// @param names that a file begins with; those that are no columns are passed over
-    static RowPlan ofHeader(TableSchema table, List<String> names) throws BulkFailure {
+    static RowPlan ofHeader(TimeColumns times, List<String> names) throws BulkFailure {
         List<String> passedOver = new ArrayList<>();
         List<String> known = new ArrayList<>();
         for (String written : names) {
             String name =
-                    column(table, written.strip()) == null
+                    times.column(written.strip()) == null
                             ? InvisibleCharacters.strip(written)
                             : written;
-            boolean isColumn = column(table, name.strip()) != null;
+            boolean isColumn = times.column(name.strip()) != null;
             known.add(isColumn ? name : PASSED_OVER);
             if (!isColumn && !name.strip().equals(PASSED_OVER)) {
                 passedOver.add(name.isBlank() ? "(no name)" : name.strip());
@@ -85,7 +91,7 @@ final class RowPlan {
         }
         RowPlan plan;
         try {
-            plan = ofCsv(table, known);
+            plan = ofCsv(times, known);
         } catch (BulkFailure e) {
             throw new BulkFailure(
                     "%s; the file has the columns %s (--columns names them, --delimiter separates them, --skip-lines skips a title above them)"
@@ -95,17 +101,18 @@ final class RowPlan {
                                             ControlCharacters.escape(names.toString()))),
                     e);
         }
-        return new RowPlan(table, plan.columns(), plan.fields, false, passedOver);
+        return new RowPlan(times, plan.columns(), plan.fields, false, passedOver);
     }
 
     /// @param names of the fields in order
-    static RowPlan ofCsv(TableSchema table, List<String> names) throws BulkFailure {
+    static RowPlan ofCsv(TimeColumns times, List<String> names) throws BulkFailure {
+        TableSchema table = times.table();
         List<ColumnSchema> columns = new ArrayList<>();
         int[] fields = new int[names.size()];
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < fields.length; i++) {
             String name = names.get(i).strip();
-            ColumnSchema column = column(table, name);
+            ColumnSchema column = times.column(name);
             if (column == null && name.equals(PASSED_OVER)) {
                 fields[i] = -1;
                 continue;
@@ -121,17 +128,28 @@ final class RowPlan {
             fields[i] = columns.size();
             columns.add(column);
         }
-        requireKey(table, columns);
-        return new RowPlan(table, columns, fields, false, List.of());
+        requireKey(table, columns.stream().filter(times::isStored).toList());
+        for (ColumnSchema needed : times.all()) {
+            if (!columns.contains(needed)) {
+                throw new BulkFailure(
+                        "the input has no column %s for the write time or TTL"
+                                .formatted(needed.name()));
+            }
+        }
+        return new RowPlan(times, columns, fields, false, List.of());
     }
 
     /// @param chosen names of columns; empty for all of the table
-    static RowPlan ofJson(TableSchema table, List<String> chosen) throws BulkFailure {
+    static RowPlan ofJson(TimeColumns times, List<String> chosen) throws BulkFailure {
         if (chosen.isEmpty()) {
-            return new RowPlan(table, copyOrder(table), new int[0], false, List.of());
+            List<ColumnSchema> all =
+                    Stream.concat(copyOrder(times.table()).stream(), times.all().stream())
+                            .distinct()
+                            .toList();
+            return new RowPlan(times, all, new int[0], false, List.of());
         }
-        RowPlan plan = ofCsv(table, chosen);
-        return new RowPlan(table, plan.columns(), new int[0], true, List.of());
+        RowPlan plan = ofCsv(times, chosen);
+        return new RowPlan(times, plan.columns(), new int[0], true, List.of());
     }
 
     /// As it is written, or as CQL has it: in double quotes, or in lower case without.
@@ -176,7 +194,7 @@ final class RowPlan {
 
     /// Index of the column with this name, or -1.
     int index(String name) {
-        ColumnSchema column = column(table, name);
+        ColumnSchema column = times.column(name);
         return column == null ? -1 : columns.indexOf(column);
     }
 
@@ -189,11 +207,11 @@ final class RowPlan {
     /// are null, and [#staticStatement] writes the others.
     boolean hasStaticStatement() {
         return columns.stream().anyMatch(ColumnSchema::isStatic)
-                && !columns.stream().allMatch(RowPlan::isOfPartition);
+                && !columns.stream().filter(times::isStored).allMatch(RowPlan::isOfPartition);
     }
 
     String statement(OptionalInt ttl) {
-        return insert(columns, ttl);
+        return insert(columns.stream().filter(times::isStored).toList(), ttl);
     }
 
     String staticStatement(OptionalInt ttl) {
@@ -206,13 +224,14 @@ final class RowPlan {
                         .map(column -> quoted(column.name()))
                         .collect(Collectors.joining(", "));
         String markers = written.stream().map(_ -> "?").collect(Collectors.joining(", "));
+        String fixedTtl = ttl.isPresent() ? " USING TTL " + ttl.getAsInt() : "";
         return "INSERT INTO %s.%s (%s) VALUES (%s)%s"
                 .formatted(
                         quoted(table.keyspace()),
                         quoted(table.name()),
                         names,
                         markers,
-                        ttl.isPresent() ? " USING TTL " + ttl.getAsInt() : "");
+                        times.ttl() != null ? " USING TTL ?" : fixedTtl);
     }
 
     static String quoted(String name) {

@@ -118,7 +118,12 @@ final class WriteJob {
                                     .open()) {
                 Ingest ingest =
                         new Ingest(
-                                writer, rejects, options.errorsMax(), options.timestamp(), threads);
+                                writer,
+                                rejects,
+                                options.errorsMax(),
+                                options.timestamp(),
+                                options.ttlFromTimestamp(),
+                                threads);
                 List<RowMapper> mappers =
                         Stream.generate(() -> mapper(plan, forms, passedOver))
                                 .limit(threads)
@@ -289,7 +294,7 @@ final class WriteJob {
     private Rows open(String name, Inputs opener, TableSchema table, boolean isFirst)
             throws IOException, BulkFailure {
         if (input.format() == InputOptions.Format.PARQUET) {
-            RowPlan plan = RowPlan.ofJson(table, input.columns());
+            RowPlan plan = RowPlan.ofJson(options.timeColumns(table), input.columns());
             return new ParquetRows(
                     name,
                     field -> {
@@ -328,16 +333,17 @@ final class WriteJob {
     }
 
     private RowPlan plan(TableSchema table, List<String> header) throws BulkFailure {
+        TimeColumns times = options.timeColumns(table);
         if (input.format() != InputOptions.Format.CSV) {
-            return RowPlan.ofJson(table, input.columns());
+            return RowPlan.ofJson(times, input.columns());
         }
         if (!input.columns().isEmpty()) {
-            return RowPlan.ofCsv(table, input.columns());
+            return RowPlan.ofCsv(times, input.columns());
         }
         return header.isEmpty()
                 ? RowPlan.ofCsv(
-                        table, RowPlan.copyOrder(table).stream().map(ColumnSchema::name).toList())
-                : RowPlan.ofHeader(table, header);
+                        times, RowPlan.copyOrder(table).stream().map(ColumnSchema::name).toList())
+                : RowPlan.ofHeader(times, header);
     }
 
     private String headerLine(List<String> header) {

@@ -1,6 +1,7 @@
 package io.helenus.tools.command.bulk;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.tools.lib.cli.ByteSize;
 import io.helenus.tools.lib.cli.Usage;
 import java.lang.management.ManagementFactory;
@@ -64,6 +65,25 @@ final class WriteOptions {
     @Option(names = "--ttl", paramLabel = "SECONDS", description = "The time to live of all rows.")
     private Optional<Integer> ttl = Optional.empty();
 
+    @Option(
+            names = "--timestamp-column",
+            paramLabel = "NAME",
+            description =
+                    "The input column with each row's write time: a timestamp, timeuuid, date or bigint column of the table, or an extra one with microseconds.")
+    private Optional<String> timestampColumn = Optional.empty();
+
+    @Option(
+            names = "--ttl-column",
+            paramLabel = "NAME",
+            description =
+                    "The input column with each row's time to live in seconds; an empty value means the table's default.")
+    private Optional<String> ttlColumn = Optional.empty();
+
+    @Option(
+            names = "--ttl-from-timestamp",
+            description = "Count each TTL from the row's write time instead of from now.")
+    private boolean ttlFromTimestamp;
+
     @Option(names = "--json", description = "Print the summary as JSON.")
     private boolean json;
 
@@ -96,6 +116,15 @@ final class WriteOptions {
         }
         if (timestamp.filter(micros -> micros == Long.MIN_VALUE).isPresent()) {
             throw usage.wrong("--timestamp is out of range");
+        }
+        if (timestamp.isPresent() && timestampColumn.isPresent()) {
+            throw usage.wrong("--timestamp and --timestamp-column exclude each other");
+        }
+        if (ttl.isPresent() && ttlColumn.isPresent()) {
+            throw usage.wrong("--ttl and --ttl-column exclude each other");
+        }
+        if (ttlFromTimestamp && timestamp.isEmpty() && timestampColumn.isEmpty()) {
+            throw usage.wrong("--ttl-from-timestamp needs --timestamp or --timestamp-column");
         }
     }
 
@@ -141,6 +170,14 @@ final class WriteOptions {
 
     @Nullable Long timestamp() {
         return timestamp.orElse(null);
+    }
+
+    TimeColumns timeColumns(TableSchema table) throws BulkFailure {
+        return TimeColumns.of(table, timestampColumn.orElse(null), ttlColumn.orElse(null));
+    }
+
+    boolean ttlFromTimestamp() {
+        return ttlFromTimestamp;
     }
 
     OptionalInt ttl() {
