@@ -536,7 +536,10 @@ final class CompactionJob {
         if (!isOversized && memory.isOversized()) {
             isOversized = true;
             try {
-                oversized.begin(plan.files());
+                boolean isAutomatic =
+                        plan.kind() == Compactions.Kind.COMPACTION
+                                || plan.kind() == Compactions.Kind.TOMBSTONE;
+                oversized.begin(plan.files(), isAutomatic);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -312,6 +312,8 @@ public final class CompactionManager implements Compactions {
                         records.noteLeftOut(wanted.files().size() - plan.files().size());
                         return;
                     }
+                    planAgain |= !table.backlog.isEmpty(); // which is out of date
+                    table.backlog.clear();
                 }
             }
             unplanned.add(table.store.name().id()); // until one that runs is done

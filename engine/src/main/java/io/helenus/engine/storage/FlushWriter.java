@@ -104,7 +104,9 @@ final class FlushWriter {
     private SSTableDraft begin() throws IOException {
         synchronized (table.tracker().fileLock()) {
             if (table.isClosed()) {
-                throw new TableClosedException();
+                throw drafts.isEmpty()
+                        ? new TableClosedException()
+                        : new IOException("Table %s is closed".formatted(table));
             }
             drafts.add(table.newAnnouncedDraft(table.settings().flushed()));
         }
@@ -112,7 +114,7 @@ final class FlushWriter {
         return drafts.getLast();
     }
 
-    /// Ends a flush whose table has been closed.
+    /// Ends a flush whose table was closed before it began.
     private static final class TableClosedException extends IOException {}
 
     /// Reports the progress of the flush, which admits writes, and waits for the node's pacer.

@@ -88,12 +88,12 @@ class CompactionMemoryTest {
 
     @Test
     void anOversizedMergeThatEndsTheNodeTwiceIsSkipped() throws IOException {
-        start(1_000_000, 4);
+        start(1_000_000, 8);
         dieDuringAMerge();
         dieDuringAMerge();
         t.compactions().tick();
         assertThat(mostInputs()).isZero();
-        assertThat(t.table().sstables()).hasSize(4);
+        assertThat(t.table().sstables()).hasSize(8);
 
         var done = t.compactions().major(t.table(), false);
         assertThat(mostInputs()).isEqualTo(2);

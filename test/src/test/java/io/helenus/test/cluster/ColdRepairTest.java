@@ -73,14 +73,17 @@ final class ColdRepairTest {
     @Test
     void automaticRepairLeavesColdDataInTheStoreAndStillCopiesALateWrite() throws IOException {
         startCluster(2);
-        // The replicas flush at different times: the second window is cold on node 0, and shares an
-        // SSTable with hot rows on node 1.
+        // The second window is cold on node 0, and shares an SSTable with hot rows on node 1.
+        nodetool(1, "disableautocompaction");
         writeWindow(0, 41);
         nodetool(0, "flush", "ks");
         nodetool(1, "flush", "ks");
         writeWindow(1, 40);
         nodetool(0, "flush", "ks");
         writeWindow(2, 0);
+        setWindowDays(36_500);
+        nodetool(1, "flush", "ks");
+        setWindowDays(1);
         assertThat(nodetool(0, "movecold")).contains("0 cold, 2 awaiting repair");
         nodetool(0, "repair", "ks", "t");
         assertThat(nodetool(0, "movecold")).contains("1 hot, 2 cold");
@@ -325,6 +328,13 @@ final class ColdRepairTest {
                 sensor,
                 at,
                 millis * 1_000);
+    }
+
+    private void setWindowDays(int days) {
+        cql(
+                1,
+                "ALTER TABLE ks.t WITH compaction = {'class': 'TimeWindowCompactionStrategy', 'compaction_window_unit': 'DAYS', 'compaction_window_size': %d}"
+                        .formatted(days));
     }
 
     /// On all nodes since they started, whether or not the disk cache had the chunk.

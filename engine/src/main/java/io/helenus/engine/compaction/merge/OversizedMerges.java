@@ -4,7 +4,6 @@ import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.files.StorageFiles;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +26,9 @@ public final class OversizedMerges {
     private final long budgetBytes;
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
+    /// SSTables that are excluded without an attempt of their own.
+    private final Set<String> refused = ConcurrentHashMap.newKeySet();
+
     /// The files that earlier processes have left; null until the first use.
     private volatile @Nullable Set<String> leftOver;
 
@@ -39,7 +41,7 @@ public final class OversizedMerges {
     private Set<String> leftOver() {
         Set<String> names = leftOver;
         if (names == null) {
-            names = new HashSet<>();
+            names = ConcurrentHashMap.newKeySet();
             try {
                 for (Path path :
                         files.exists(directory) ? files.list(directory) : List.<Path>of()) {
@@ -60,21 +62,33 @@ public final class OversizedMerges {
 
     /// Whether automatic compaction must skip an SSTable.
     public boolean isExcluded(SSTable file) {
-        if (leftOver().isEmpty() || !leftOver().contains(name(file, ATTEMPTS_MAX))) {
+        if (leftOver().isEmpty() || !(hasFailed(file) || refused.contains(name(file, 0)))) {
             return false;
         }
         if (reported.add(name(file, ATTEMPTS_MAX))) {
             LOG.warn(
                     "Not compacting {}: its rows exceed the memory for compactions ({} bytes), and the node has exited"
-                            + " twice while merging it. Raise the heap size, or retry with nodetool compact",
+                            + " twice during such a merge. Raise the heap size, or retry with nodetool compact",
                     file.path(),
                     budgetBytes);
         }
         return true;
     }
 
+    private boolean hasFailed(SSTable file) {
+        return leftOver().contains(name(file, ATTEMPTS_MAX));
+    }
+
     /// To be called before the merge allocates its blocks.
-    public void begin(List<SSTable> inputs) throws IOException {
+    ///
+    /// @throws MergeMemory.ExhaustedException if it is automatic and its table has used up the attempts; the inputs are then excluded
+    public void begin(List<SSTable> inputs, boolean isAutomatic) throws IOException {
+        if (isAutomatic
+                && !leftOver().isEmpty()
+                && inputs.getFirst().table().sstables().stream().anyMatch(this::hasFailed)) {
+            inputs.forEach(file -> refused.add(name(file, 0)));
+            throw new MergeMemory.ExhaustedException();
+        }
         Set<String> earlier = leftOver();
         files.createDirectories(directory);
         for (SSTable file : inputs) {

@@ -20,7 +20,8 @@
 ///
 /// This directory in the data directory has an empty file `<table id>_<generation>_<budget>_<attempt>` for each input of a
 /// running oversized merge, so a file at startup means that the process ended during one. After two such attempts with the
-/// same budget, automatic compaction skips the SSTable. Nothing is fsynced, and deleting the files is safe.
+/// same budget, automatic compaction skips the SSTable, and those of all other oversized merges of its table. Nothing is
+/// fsynced, and deleting the files is safe.
 @NullMarked
 package io.helenus.engine.compaction.merge;
 
