@@ -77,10 +77,10 @@ def limited_device(stack: ExitStack, work: Path, options: argparse.Namespace) ->
     mount.mkdir()
     subprocess.run(["fallocate", "-l", str(options.rows * 6_000 + (2 << 30)), image], check=True)
     device = subprocess.check_output(["losetup", "-f", "--show", "--direct-io=on", image], text=True).strip()
-    stack.callback(subprocess.run, ["losetup", "-d", device])
+    stack.callback(lambda: subprocess.run(["losetup", "-d", device]))
     subprocess.run(["mkfs.ext4", "-q", "-E", "nodiscard,lazy_itable_init=0", device], check=True)
     subprocess.run(["mount", device, mount], check=True)
-    stack.callback(subprocess.run, ["umount", "--lazy", mount])
+    stack.callback(lambda: subprocess.run(["umount", "--lazy", mount]))
     number = os.stat(device).st_rdev
     for name, limit in ("iops", options.iops), ("bps", options.megabytes * 1_000_000):
         for direction in "read", "write":
@@ -176,7 +176,8 @@ def measure(server: Server, idle: Probe, disk: Probe) -> tuple[Result, list[Resu
         warmup = 5 if number else options.peer_warmup if is_peer else options.warmup
         stopped = threading.Event()
         backlog = server.watch_backlog(stopped)
-        run = server.bench("mixed", "--read-percent", 50, "--rate", options.peer_rate if is_peer else options.rate,
+        rate = options.peer_rate if is_peer else options.rate
+        run = server.bench("mixed", "--read-percent", 50, "--rate", rate,
                            "--warmup", warmup, "--max-warmup", warmup, "--duration", options.seconds)
         stopped.set()
         begin = run["start_ms"] / 1e3
