@@ -80,11 +80,16 @@
 /// | lane | connections | carries |
 /// |---|---|---|
 /// | urgent | 1 | verbs marked urgent (gossip, the metadata log), of any size |
-/// | small | 1 per event loop | other messages up to 64 KiB |
+/// | small | 1 per event loop, or group of loops | other messages up to 64 KiB |
 /// | large | 1 | larger messages; compressed if both sides enable it |
 ///
 /// An event loop sends small messages and reads their responses on its own connection, so a client request that it
 /// coordinates needs no thread switch. All messages that are queued when the loop runs are sent with one flush.
+///
+/// A node opens at most 1,024 small-lane connections, or one for each peer if it has more peers. When loops times peers
+/// would exceed that, groups of 2, 4, 8 or more loops share a connection, at the cost of a thread switch in each direction.
+/// Only peers that get small messages count. A connection that becomes surplus is closed after the last deadline of its
+/// requests. The receiver needs to know nothing of this.
 ///
 /// The number of inbound connections grows with the cluster: each member may open its lanes. Only the connections from
 /// other addresses, such as nodes that have yet to register, share a fixed limit.

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Loops {
     private final EventLoop[] loops;
     private final AtomicInteger next = new AtomicInteger();
+    private final AtomicInteger nextFirstOfGroup = new AtomicInteger();
 
     Loops(EventLoopGroup group) {
         List<EventLoop> all = new ArrayList<>();
@@ -32,6 +33,11 @@ final class Loops {
     /// Each in its turn.
     int next() {
         return Math.floorMod(next.getAndIncrement(), loops.length);
+    }
+
+    /// The same with a counter of its own: each peer takes two turns of [#next], which would skip half of the loops.
+    int nextFirstOfGroup() {
+        return Math.floorMod(nextFirstOfGroup.getAndIncrement(), loops.length);
     }
 
     /// The one that runs the caller; for other threads always the same one.

@@ -39,6 +39,7 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
 
     private final TransportShared shared;
     private final Loops loops;
+    private final SmallLaneLimit smallLaneLimit;
     private final ByteBudget ownBudget;
     private final ConcurrentMap<Endpoint, Peer> peers = new ConcurrentHashMap<>();
     private final InboundConnections inbound;
@@ -59,6 +60,30 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
             Timer timer,
             RandomGenerator random,
             Runnable onContact) {
+        this(
+                clusterName,
+                self,
+                hosts,
+                options,
+                sockets,
+                nanoTime,
+                timer,
+                random,
+                onContact,
+                SmallLaneLimit.CONNECTIONS_MAX);
+    }
+
+    NettyTransport(
+            String clusterName,
+            Endpoint self,
+            HostDirectory hosts,
+            MessagingOptions options,
+            Sockets sockets,
+            MonotonicClock nanoTime,
+            Timer timer,
+            RandomGenerator random,
+            Runnable onContact,
+            int smallConnectionsMax) {
         int nameBytes = clusterName.getBytes(StandardCharsets.UTF_8).length;
         if (nameBytes > Handshake.NAME_BYTES_MAX) {
             throw new IllegalArgumentException(
@@ -92,6 +117,7 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
                         new AtomicInteger(MessagingVersion.OLDEST),
                         new CompletableFuture<>());
         loops = new Loops(sockets.loops());
+        smallLaneLimit = new SmallLaneLimit(loops.count(), smallConnectionsMax);
         ownBudget = new ByteBudget(options.queueBytesMax());
         inbound = new InboundConnections(shared, this::peerOfContact, onContact);
     }
@@ -150,7 +176,20 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
         Peer known = peers.get(endpoint);
         return known != null
                 ? known
-                : peers.computeIfAbsent(endpoint, _ -> new Peer(endpoint, shared, loops, inbound));
+                : peers.computeIfAbsent(
+                        endpoint,
+                        _ ->
+                                new Peer(
+                                        endpoint,
+                                        shared,
+                                        loops,
+                                        inbound,
+                                        smallLaneLimit,
+                                        this::closeSurplusConnections));
+    }
+
+    private void closeSurplusConnections() {
+        peers.values().forEach(Peer::closeSurplusConnections);
     }
 
     /// A stranger may say that it is anybody: there is a limit to whom it can make known here.

@@ -19,6 +19,7 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,7 @@ final class OutboundLane {
     private @Nullable UUID peerHostId; // presented on the current connection
     private boolean compress;
     private boolean sweeping;
+    private boolean isRetiring;
     private long connectedNanos;
 
     /// @param number of this connection among those of the same lane
@@ -227,6 +229,39 @@ final class OutboundLane {
             }
         }
         drain();
+        retire(); // the groups may have grown while it was connecting
+    }
+
+    /// On any thread.
+    void closeIfSurplus() {
+        if (state != State.IDLE) {
+            queue.execute(this::retire);
+        }
+    }
+
+    /// Closes a surplus connection once no response can arrive on it in time, so that no request fails.
+    private void retire() {
+        if (isRetiring
+                || state != State.CONNECTED
+                || lane != Lane.SMALL
+                || !peer.isSurplus(number)) {
+            return;
+        }
+        long waitNanos = queue.nanosToLatestDeadline();
+        if (waitNanos > 0 || queue.isInFlight() || !queue.isEmpty()) {
+            isRetiring = true;
+            Runnable again =
+                    () -> {
+                        isRetiring = false;
+                        retire();
+                    };
+            shared.timer().after(Math.max(waitNanos, SWEEP_NANOS), () -> queue.execute(again));
+            return;
+        }
+        attempt++; // the end of this connection is no failure
+        state = State.IDLE;
+        var _ = Objects.requireNonNull(channel).close();
+        channel = null;
     }
 
     /// The connection could not be made, the other side said no, or it has ended.

@@ -39,6 +39,7 @@ final class OutboundQueue {
     private int lastBufferBytes;
     private long inFlight; // bytes given to the connection and not yet taken by the socket
     private long progressNanos; // when it last took some
+    private long latestDeadlineNanos; // of all messages that were written
 
     /// @param budget of what may wait, perhaps shared with other queues
     /// @param drain is run on the loop when there is something to send; it calls [#write] or
@@ -57,6 +58,7 @@ final class OutboundQueue {
         this.loop = loop;
         this.counters = counters;
         this.budget = budget;
+        latestDeadlineNanos = shared.nanoTime().getAsLong();
         this.drain =
                 () -> {
                     woken.set(false);
@@ -122,6 +124,11 @@ final class OutboundQueue {
     /// Whether the connection has been given something that the socket has not taken yet.
     boolean isInFlight() {
         return inFlight > 0;
+    }
+
+    /// How long a response to a message that was written can still be of use.
+    long nanosToLatestDeadline() {
+        return latestDeadlineNanos - shared.nanoTime().getAsLong();
     }
 
     /// Whether it is so for longer than a connection may stand still.
@@ -208,6 +215,9 @@ final class OutboundQueue {
                 buffer = new Buffer(target.alloc().directBuffer(capacity));
             }
             Frame.encode(buffer.frames, message, compress, now);
+            if (message.deadlineNanos() - latestDeadlineNanos > 0) {
+                latestDeadlineNanos = message.deadlineNanos();
+            }
             buffer.messages.add(message);
             buffer.bytes += bytes;
         }

@@ -14,17 +14,32 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The lanes and counters of one remote node. The small lane has a connection per event loop, so that the same loop
-/// writes a request and reads its response. Any thread.
+/// writes a request and reads its response, unless the [SmallLaneLimit] makes loops share one. Any thread.
 final class Peer {
     private final Endpoint endpoint;
     private final Map<Lane, List<OutboundLane>> lanes = new EnumMap<>(Lane.class);
     private final Map<Lane, LaneCounters> counters = new EnumMap<>(Lane.class);
     private final Map<Lane, ByteBudget> budgets = new EnumMap<>(Lane.class);
     private final OutboundLane[] small; // by loop
+    private final SmallLaneLimit limit;
+    private final int firstLoop;
+    private final Runnable onGroupsGrown;
     private volatile int version = MessagingVersion.OLDEST;
+    private volatile boolean hasSentSmall; // written under this
+    private boolean isClosed; // guarded by this
 
-    Peer(Endpoint endpoint, TransportShared shared, Loops loops, InboundConnections readers) {
+    /// @param onGroupsGrown runs when this peer has made connections of all peers surplus
+    Peer(
+            Endpoint endpoint,
+            TransportShared shared,
+            Loops loops,
+            InboundConnections readers,
+            SmallLaneLimit limit,
+            Runnable onGroupsGrown) {
         this.endpoint = endpoint;
+        this.limit = limit;
+        this.onGroupsGrown = onGroupsGrown;
+        firstLoop = loops.nextFirstOfGroup();
         for (Lane lane : Lane.values()) {
             LaneCounters counted = new LaneCounters();
             long bytesMax = shared.options().queueBytesMax();
@@ -60,8 +75,30 @@ final class Peer {
     /// @param loop on which the caller is, or which it prefers
     void send(Message message, int loop) {
         Lane lane = Lane.of(message);
-        OutboundLane chosen = lane == Lane.SMALL ? small[loop] : all(lane).getFirst();
-        chosen.send(message);
+        if (lane != Lane.SMALL) {
+            all(lane).getFirst().send(message);
+            return;
+        }
+        if (!hasSentSmall && count()) {
+            onGroupsGrown.run();
+        }
+        small[limit.carrierOf(loop, firstLoop)].send(message);
+    }
+
+    /// @return whether the groups have grown
+    private synchronized boolean count() {
+        boolean isFirst = !hasSentSmall && !isClosed;
+        hasSentSmall = true;
+        return isFirst && limit.addPeers(1);
+    }
+
+    /// Whether the small lane's connection of a loop gets no new messages.
+    boolean isSurplus(int loop) {
+        return limit.carrierOf(loop, firstLoop) != loop;
+    }
+
+    void closeSurplusConnections() {
+        all(Lane.SMALL).forEach(OutboundLane::closeIfSurplus);
     }
 
     /// Why it cannot be reached; null if it can, or nothing urgent was sent to it.
@@ -96,6 +133,12 @@ final class Peer {
     }
 
     void close() {
+        synchronized (this) {
+            if (hasSentSmall && !isClosed) {
+                boolean _ = limit.addPeers(-1);
+            }
+            isClosed = true;
+        }
         lanes.values().forEach(lane -> lane.forEach(OutboundLane::close));
     }
 

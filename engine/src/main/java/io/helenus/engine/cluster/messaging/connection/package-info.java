@@ -7,6 +7,7 @@
 /// | `InternodeServer`, `HelloDecoder` | listen on `storage_port`, and dispatch each connection by its `Hello` |
 /// | `InboundHandshake`, `InboundConnection`, `InboundConnections` | accept connections and read from them |
 /// | `Peer`, `Lane`, `OutboundLane`, `OutboundQueue`, `OutboundConnection` | connect to a peer, queue messages and send them |
+/// | `SmallLaneLimit` | makes event loops share connections in a large cluster |
 /// | `Hello`, `Handshake`, `Frame`, `PayloadCompression` | the wire formats |
 /// | `MessagingOptions` | limits and reconnection delays |
 /// | `InternodeTls`, `OutboundTlsGate` | encrypt connections, and bind a peer's certificate to its address |

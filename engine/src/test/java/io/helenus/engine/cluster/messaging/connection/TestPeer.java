@@ -68,7 +68,14 @@ final class TestPeer implements AutoCloseable {
             MessagingOptions options,
             IoTransport io)
             throws IOException {
-        this(cluster, self, hosts, options, io, InternodeTls.off(System::nanoTime));
+        this(
+                cluster,
+                self,
+                hosts,
+                options,
+                io,
+                InternodeTls.off(System::nanoTime),
+                SmallLaneLimit.CONNECTIONS_MAX);
     }
 
     private TestPeer(
@@ -77,7 +84,8 @@ final class TestPeer implements AutoCloseable {
             HostDirectory hosts,
             MessagingOptions options,
             IoTransport io,
-            InternodeTls tls)
+            InternodeTls tls,
+            int smallConnectionsMax)
             throws IOException {
         IoTransport kind = io.usable();
         loops =
@@ -94,7 +102,8 @@ final class TestPeer implements AutoCloseable {
                         System::nanoTime,
                         this::later,
                         new SplittableRandom(1),
-                        contacts::incrementAndGet);
+                        contacts::incrementAndGet,
+                        smallConnectionsMax);
         server = new InternodeServer(sockets, this::later, System::nanoTime);
         server.register(Hello.MESSAGES, transport::accept);
         server.register(
@@ -160,9 +169,35 @@ final class TestPeer implements AutoCloseable {
 
     static TestPeer start(Endpoint self, InternodeTls tls) throws IOException {
         TestPeer peer =
-                new TestPeer("test", self, HostDirectory.NONE, options(), IoTransport.AUTO, tls);
+                new TestPeer(
+                        "test",
+                        self,
+                        HostDirectory.NONE,
+                        options(),
+                        IoTransport.AUTO,
+                        tls,
+                        SmallLaneLimit.CONNECTIONS_MAX);
         peer.listen();
         return peer;
+    }
+
+    static TestPeer start(Endpoint self, int smallConnectionsMax) throws IOException {
+        TestPeer peer =
+                new TestPeer(
+                        "test",
+                        self,
+                        HostDirectory.NONE,
+                        options(),
+                        IoTransport.AUTO,
+                        InternodeTls.off(System::nanoTime),
+                        smallConnectionsMax);
+        peer.listen();
+        return peer;
+    }
+
+    /// Sends the message once from each event loop.
+    void sendFromEachLoop(Endpoint to, Message message) {
+        loops.forEach(loop -> loop.submit(() -> transport.send(to, message)).syncUninterruptibly());
     }
 
     /// One that does not want to hear anything yet.
