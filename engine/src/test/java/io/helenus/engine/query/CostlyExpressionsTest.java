@@ -100,6 +100,35 @@ class CostlyExpressionsTest {
         assertThat(row.indexOf(element(300))).isNegative();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"b != %d", "v != %d", "c LIKE '%d%%'"})
+    void relationsOnOneColumnCostLinearly(String relation) {
+        assertThat(allocatedFor(relation, 20_000)).isLessThan(15 * allocatedFor(relation, 2_000));
+    }
+
+    private static long allocatedFor(String relation, int count) {
+        String relations =
+                IntStream.range(0, count)
+                        .mapToObj(relation::formatted)
+                        .collect(Collectors.joining(" AND "));
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        client.run(
+                "SELECT v FROM ks.keyed WHERE k = -1 AND a = '' AND %s ALLOW FILTERING"
+                        .formatted(relations));
+        return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+
+    @Test
+    void aJsonConstraintNamesTheLimitThatADocumentExceeds() {
+        client.run("CREATE TABLE ks.documents (k int PRIMARY KEY, j text CHECK JSON)");
+        String insert = "INSERT INTO ks.documents (k, j) VALUES (1, '%s')";
+        client.run(insert.formatted(within(64, "[", "1", "]")));
+        assertThat(client.query(insert.formatted(within(100, "[", "1", "]"))).lines().getFirst())
+                .isEqualTo(
+                        "! 2200 Value for column 'j' violated JSON constraint as it exceeds a limit: expected at most 64 levels.");
+    }
+
     @Test
     void aFunctionTakesALargeStoredValue() {
         String mib = "x".repeat(1 << 20);

@@ -10,6 +10,7 @@ import io.helenus.engine.types.value.Wire;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.engine.util.budget.MeteredPattern;
 import io.helenus.engine.util.json.Json;
+import io.helenus.engine.util.json.JsonLimitException;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -134,6 +135,10 @@ final class ColumnCheck {
     private void requireJson(String text) {
         try {
             Json _ = Json.parse(text);
+        } catch (JsonLimitException e) {
+            throw CqlException.invalid(
+                    "Value for column '%s' violated JSON constraint as it exceeds a limit: expected %s."
+                            .formatted(column.name(), e.limit()));
         } catch (IllegalArgumentException _) {
             throw CqlException.invalid(
                     "Value for column '%s' violated JSON constraint as it is not a valid JSON."

@@ -6,7 +6,6 @@ import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The combined relations of a WHERE clause on one column, or on several adjacent clustering columns. Validates which
@@ -34,10 +33,6 @@ sealed interface Restriction {
 
     private static String names(List<ColumnSchema> columns) {
         return String.join(", ", columns.stream().map(ColumnSchema::name).toList());
-    }
-
-    private static <T> List<T> concat(List<T> first, List<T> second) {
-        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     /// The columns that both have.
@@ -160,7 +155,7 @@ sealed interface Restriction {
             implements Restriction {
         public Interval {
             columns = List.copyOf(columns);
-            excluded = List.copyOf(excluded);
+            excluded = AppendedList.copyOf(excluded);
         }
 
         static Interval excluding(Restriction values, boolean tuple) {
@@ -191,7 +186,7 @@ sealed interface Restriction {
                     columns.size() >= interval.columns.size() ? columns : interval.columns,
                     lower == null ? interval.lower : lower,
                     upper == null ? interval.upper : upper,
-                    concat(excluded, interval.excluded),
+                    AppendedList.concat(excluded, interval.excluded),
                     tuple || interval.tuple);
         }
 
@@ -239,7 +234,7 @@ sealed interface Restriction {
     /// `column LIKE pattern`, with any further patterns and inequalities on the column.
     record Like(ColumnSchema column, List<RowFilter> filters) implements Restriction {
         public Like {
-            filters = List.copyOf(filters);
+            filters = AppendedList.copyOf(filters);
         }
 
         @Override
@@ -252,14 +247,14 @@ sealed interface Restriction {
             if (!(other instanceof Like || other instanceof Interval)) {
                 throw notAlone(this, other, "a LIKE");
             }
-            return new Like(column, concat(filters, other.filters()));
+            return new Like(column, AppendedList.concat(filters, other.filters()));
         }
     }
 
     /// CONTAINS, CONTAINS KEY, `collection[key] = value` and their negations, any number of them.
     record Containing(ColumnSchema column, List<RowFilter> filters) implements Restriction {
         public Containing {
-            filters = List.copyOf(filters);
+            filters = AppendedList.copyOf(filters);
         }
 
         @Override
@@ -274,7 +269,7 @@ sealed interface Restriction {
                         "Collection column %s can only be restricted by CONTAINS, CONTAINS KEY, or map-entry equality"
                                 .formatted(column.name()));
             }
-            return new Containing(column, concat(filters, more.filters));
+            return new Containing(column, AppendedList.concat(filters, more.filters));
         }
     }
 }

@@ -141,12 +141,19 @@ final class JsonText {
         return value;
     }
 
+    private JsonLimitException beyondLimit(String limit) {
+        return new JsonLimitException(mismatch(limit), limit);
+    }
+
     private IllegalArgumentException wrong(String expected) {
+        return new IllegalArgumentException(mismatch(expected));
+    }
+
+    private String mismatch(String expected) {
         String found =
                 at < text.length() ? "'" + text.charAt(at) + "' stands there" : "the text ends";
-        return new IllegalArgumentException(
-                "not valid JSON: expected %s at character %s, but %s"
-                        .formatted(expected, at + 1, found));
+        return "not valid JSON: expected %s at character %s, but %s"
+                .formatted(expected, at + 1, found);
     }
 
     private void skipBlanks() {
@@ -173,7 +180,7 @@ final class JsonText {
     private Json value(int depth) {
         Charge.memory(VALUE_BYTES, "a JSON document");
         if (depth > DEPTH_MAX) {
-            throw wrong("at most %s levels".formatted(DEPTH_MAX));
+            throw beyondLimit("at most %s levels".formatted(DEPTH_MAX));
         }
         if (take('{')) {
             return members(depth);
@@ -329,7 +336,7 @@ final class JsonText {
             at = start + number.length();
             return value;
         } catch (IllegalArgumentException e) {
-            IllegalArgumentException wrong = wrong("a number that 64 bits can hold");
+            IllegalArgumentException wrong = beyondLimit("a number that 64 bits can hold");
             wrong.initCause(e);
             throw wrong;
         }
