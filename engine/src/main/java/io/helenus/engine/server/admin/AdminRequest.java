@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The parameters of an admin request: the members of its JSON body together with those of its query string. Immutable;
 /// read by the admin threads.
@@ -108,15 +109,16 @@ public final class AdminRequest {
                 .orElseThrow(() -> AdminException.missing(name));
     }
 
-    /// A list of texts; in a query, separated by commas. Empty if it is left out.
+    /// A list of texts; in a query, separated by commas. Empty if it is left out. A repeated text counts once,
+    /// so that it cannot multiply the work of a request.
     public List<String> texts(String name) {
         return switch (parameters.get(name)) {
             case null -> List.of();
             case Json.Nothing _ -> List.of();
             case Json.Text(String value) when value.isEmpty() -> List.of();
-            case Json.Text(String value) -> List.of(value.split(","));
+            case Json.Text(String value) -> Stream.of(value.split(",")).distinct().toList();
             case Json.Items(List<Json> items) ->
-                    items.stream().map(item -> itemOf(name, item)).toList();
+                    items.stream().map(item -> itemOf(name, item)).distinct().toList();
             case Json other -> throw wrong(name, "a list of texts", other);
         };
     }

@@ -125,7 +125,7 @@ public final class TableSelection {
         if (names.isEmpty()) {
             throw AdminException.invalid("parameter 'files' is missing");
         }
-        return names.stream().map(this::sstable).toList();
+        return names.stream().map(this::sstable).distinct().toList();
     }
 
     private SSTable sstable(String name) {

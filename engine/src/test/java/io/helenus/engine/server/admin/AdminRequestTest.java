@@ -1,8 +1,11 @@
 package io.helenus.engine.server.admin;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.util.json.Json;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AdminRequestTest {
@@ -23,5 +26,14 @@ class AdminRequestTest {
                         Json.object().put(AdminRequest.KEYS, Json.object().put("key", "secret")));
         assertThatThrownBy(() -> request.texts(AdminRequest.KEYS))
                 .hasMessage("parameter 'master_keys' is ***, must be a list of texts");
+    }
+
+    @Test
+    void aRepeatedItemCountsOnce() {
+        for (String list : List.of("[\"b\", \"a\", \"b\", \"a\"]", "\"b,a,b,a\"")) {
+            AdminRequest request =
+                    AdminRequest.ofBody("{\"tables\": " + list + "}", Set.of("tables"));
+            assertThat(request.texts("tables")).containsExactly("b", "a");
+        }
     }
 }
