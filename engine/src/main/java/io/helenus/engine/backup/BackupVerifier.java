@@ -4,12 +4,14 @@ import io.helenus.engine.backup.objects.DamagedObjectException;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.backup.objects.TransferListener;
 import io.helenus.engine.storage.objectstore.ObjectNotFoundException;
+import io.helenus.engine.storage.objectstore.ObjectStore;
 import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -47,12 +49,21 @@ public final class BackupVerifier {
             check("Node " + node.address(), () -> collect(backup.attempt(), node, owners));
         }
         totalBytes = owners.keySet().stream().mapToLong(StoredObject::bytes).sum();
-        for (Map.Entry<StoredObject, String> entry : owners.entrySet()) {
-            StoredObject object = entry.getKey();
-            long end = doneBytes.get() + object.bytes();
-            check(entry.getValue(), () -> verify(object, isQuick, listener));
-            doneBytes.set(end);
-        }
+        repository
+                .objects()
+                .store()
+                .transfers()
+                .map(
+                        List.copyOf(owners.entrySet()),
+                        entry ->
+                                isQuick
+                                        ? 0
+                                        : ObjectStore.downloadBufferBytes(entry.getKey().bytes()),
+                        entry ->
+                                problemOf(
+                                        entry.getValue(),
+                                        () -> verify(entry.getKey(), isQuick, listener)))
+                .forEach(problem -> problem.ifPresent(problems::add));
         return Json.object()
                 .put("name", name)
                 .put("sstables", owners.size())
@@ -83,25 +94,36 @@ public final class BackupVerifier {
 
     private void verify(StoredObject object, boolean isQuick, TransferListener listener)
             throws IOException {
-        if (isQuick) {
-            repository.objects().verifySize(object);
-            return;
+        AtomicLong leftBytes = new AtomicLong(object.bytes());
+        try {
+            if (isQuick) {
+                repository.objects().verifySize(object);
+                return;
+            }
+            repository
+                    .objects()
+                    .verify(
+                            object,
+                            bytes -> {
+                                leftBytes.addAndGet(-bytes);
+                                doneBytes.addAndGet(bytes);
+                                listener.transferred(bytes);
+                            });
+        } finally {
+            doneBytes.addAndGet(leftBytes.get());
         }
-        repository
-                .objects()
-                .verify(
-                        object,
-                        bytes -> {
-                            doneBytes.addAndGet(bytes);
-                            listener.transferred(bytes);
-                        });
     }
 
     private void check(String owner, Check check) throws IOException {
+        problemOf(owner, check).ifPresent(problems::add);
+    }
+
+    private static Optional<String> problemOf(String owner, Check check) throws IOException {
         try {
             check.run();
+            return Optional.empty();
         } catch (ObjectNotFoundException | DamagedObjectException e) {
-            problems.add(owner + ": " + e.getMessage());
+            return Optional.of(owner + ": " + e.getMessage());
         }
     }
 

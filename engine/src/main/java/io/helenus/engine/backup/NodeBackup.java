@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One node's part of an attempt: pins its SSTables and uploads them. A worker runs it; any thread may cancel it or
-/// read its progress.
+/// One node's part of an attempt: pins its SSTables and uploads them. A worker runs it, and the threads of its transfers
+/// report to it; any thread may cancel it or read its progress.
 final class NodeBackup implements Runnable, TransferListener {
     private static final Logger LOG = LoggerFactory.getLogger(NodeBackup.class);
 
@@ -48,7 +48,7 @@ final class NodeBackup implements Runnable, TransferListener {
     private volatile Phase completed = Phase.NONE;
     private volatile @Nullable Phase allowed;
     private volatile long allowedNanos;
-    private long checkedNanos;
+    private volatile long checkedNanos; // transfers may race, which only repeats a check
 
     NodeBackup(BackupEnvironment environment, BackupMetrics metrics, Attempt attempt, long epoch) {
         this.environment = environment;

@@ -68,8 +68,14 @@ final class FileUploader {
                             listener));
         }
         environment.objects().reference(timeline.id().reference(set), objects);
+        List<SSTableUploader.LocalFile> files = new ArrayList<>();
         for (int i = 0; i < objects.size(); i++) {
-            uploader.upload(objects.get(i), timeline.path(set, set.pending().get(i)), listener);
+            files.add(
+                    new SSTableUploader.LocalFile(
+                            objects.get(i), timeline.path(set, set.pending().get(i))));
+        }
+        if (!files.isEmpty()) {
+            uploader.upload(files, listener);
         }
         timeline.replace(set, List.of(set.uploadedAs(objects)));
     }

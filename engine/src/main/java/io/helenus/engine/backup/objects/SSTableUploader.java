@@ -1,7 +1,5 @@
 package io.helenus.engine.backup.objects;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.files.ColdObject;
 import io.helenus.engine.storage.files.StorageFiles;
@@ -12,24 +10,29 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
-/// Uploads the SSTables of one node that the store does not have. It remembers the hash of each file until the
-/// process ends.
+/// Uploads the SSTables of one node that the store does not have. It hashes each file once.
 public final class SSTableUploader {
-    private static final int HASHES_MAX = 100_000;
-    private static final int TAIL_BYTES = 4096;
+    /// The name of a node's hash cache in its data directory.
+    public static final String HASHES_FILE = "backup-hashes";
+
+    private static final int HASHES_MAX = 131_072;
+    private static final int EDGE_BYTES = 4096;
 
     private final SSTableObjects objects;
     private final StorageFiles rawFiles;
-    private final Cache<FileVersion, StoredObject> hashes =
-            Caffeine.newBuilder().maximumSize(HASHES_MAX).executor(Runnable::run).build();
+    private final HashCache hashes;
 
-    /// Equal for hard links to one file. File systems reuse an identity and imports keep old modification times, so it
-    /// includes the end of the file, where an SSTable has its statistics and checksums.
-    private record FileVersion(Object identity, long bytes, long modifiedMillis, long tailCrc) {}
+    /// An [identified][#identify] file.
+    public record LocalFile(StoredObject object, Path path) {}
 
     /// What a table's manifest says about a file.
     ///
@@ -48,10 +51,18 @@ public final class SSTableUploader {
         void accept(byte[] array, int length) throws IOException;
     }
 
-    /// @param rawFiles the node's files without decryption
+    /// An uploader that keeps the hashes only in memory.
     public SSTableUploader(SSTableObjects objects, StorageFiles rawFiles) {
+        this(objects, rawFiles, null);
+    }
+
+    /// @param rawFiles the node's files without decryption
+    /// @param hashesFile keeps the hashes across restarts
+    public SSTableUploader(
+            SSTableObjects objects, StorageFiles rawFiles, @Nullable Path hashesFile) {
         this.objects = objects;
         this.rawFiles = rawFiles;
+        hashes = new HashCache(rawFiles, hashesFile, HASHES_MAX);
     }
 
     /// Creates or replaces a reference to these SSTables, then uploads those that are missing or damaged in the store.
@@ -62,17 +73,40 @@ public final class SSTableUploader {
     /// @throws IOException also if a file does not match the checksum in its table's manifest
     public List<StoredObject> upload(
             String reference, List<SSTable> pinned, TransferListener listener) throws IOException {
-        List<StoredObject> wanted = new ArrayList<>();
+        List<LocalFile> files = new ArrayList<>();
         for (SSTable sstable : pinned) {
-            wanted.add(identify(sstable, listener));
+            files.add(new LocalFile(identify(sstable, listener), sstable.path()));
         }
+        List<StoredObject> wanted = files.stream().map(LocalFile::object).toList();
         objects.reference(reference, wanted);
-        Set<String> damaged = objects.markedDamaged();
-        for (int i = 0; i < wanted.size(); i++) {
-            StoredObject object = wanted.get(i);
-            upload(object, pinned.get(i).path(), damaged.contains(object.sha256()), listener);
-        }
+        upload(files, listener);
         return wanted;
+    }
+
+    /// Uploads the files that the store does not have intact, several at a time. The caller has
+    /// [referenced][SSTableObjects#reference] their objects.
+    public void upload(List<LocalFile> files, TransferListener listener) throws IOException {
+        Set<String> damaged = objects.markedDamaged();
+        Map<StoredObject, LocalFile> distinct = new LinkedHashMap<>();
+        for (LocalFile file : files) {
+            if (distinct.putIfAbsent(file.object(), file) != null) {
+                listener.reused(file.object().bytes());
+            }
+        }
+        var _ =
+                objects.store()
+                        .transfers()
+                        .map(
+                                List.copyOf(distinct.values()),
+                                file -> ObjectStore.uploadBufferBytes(file.object().bytes()),
+                                file -> {
+                                    upload(
+                                            file.object(),
+                                            file.path(),
+                                            damaged.contains(file.object().sha256()),
+                                            listener);
+                                    return file;
+                                });
     }
 
     /// The object that has the bytes of a pinned SSTable, whether or not it is uploaded.
@@ -86,7 +120,7 @@ public final class SSTableUploader {
     /// [referenced][SSTableObjects#reference] the object.
     public void upload(StoredObject object, Path file, TransferListener listener)
             throws IOException {
-        upload(object, file, objects.markedDamaged().contains(object.sha256()), listener);
+        upload(List.of(new LocalFile(object, file)), listener);
     }
 
     private void upload(
@@ -114,17 +148,17 @@ public final class SSTableUploader {
         if (cold != null) {
             return new StoredObject(cold.sha256(), cold.bytes());
         }
-        FileVersion version = version(path);
-        StoredObject known = hashes.getIfPresent(version);
+        long storedBytes = rawFiles.storedBytes(path);
+        UUID fingerprint = fingerprint(path, storedBytes, expected);
+        String known = hashes.get(fingerprint);
         if (known != null) {
-            return known;
+            return new StoredObject(known, storedBytes);
         }
         ContentHash hash = new ContentHash();
         CRC32C crc = new CRC32C();
         read(
                 rawFiles,
                 path,
-                0,
                 (array, length) -> {
                     hash.update(array, 0, length);
                     crc.update(array, 0, length);
@@ -132,9 +166,8 @@ public final class SSTableUploader {
                 });
         StoredObject object = hash.finish();
         boolean isEncrypted = object.bytes() != expected.bytes();
-        requireChecksum(
-                path, expected, isEncrypted ? crc(expected.files(), path, 0) : crc.getValue());
-        hashes.put(version, object);
+        requireChecksum(path, expected, isEncrypted ? crc(expected.files(), path) : crc.getValue());
+        hashes.put(fingerprint, object.sha256());
         return object;
     }
 
@@ -146,28 +179,36 @@ public final class SSTableUploader {
         }
     }
 
-    private FileVersion version(Path path) throws IOException {
-        long bytes = rawFiles.storedBytes(path);
-        return new FileVersion(
-                rawFiles.identity(path),
-                bytes,
-                rawFiles.lastModifiedMillis(path),
-                crc(rawFiles, path, Math.max(0, bytes - TAIL_BYTES)));
+    /// Equal for hard links to one file, and after a restart, which can renumber devices and inodes. Imports keep old
+    /// modification times, so it includes the checksum of the content, and both ends of the stored bytes, which differ
+    /// between two encryptions of that content.
+    private UUID fingerprint(Path path, long bytes, Expected expected) throws IOException {
+        int edge = (int) Math.min(bytes, EDGE_BYTES);
+        ByteBuffer fields = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + 2 * edge);
+        fields.putLong(bytes)
+                .putLong(rawFiles.lastModifiedMillis(path))
+                .putInt(expected.checksum());
+        try (BlockFile file = rawFiles.open(path)) {
+            fields.put(file.readBytes(0, edge)).put(file.readBytes(bytes - edge, edge));
+        }
+        ContentHash hash = new ContentHash();
+        hash.update(fields.array(), 0, fields.position());
+        ByteBuffer digest = ByteBuffer.wrap(HexFormat.of().parseHex(hash.finish().sha256()));
+        return new UUID(digest.getLong(), digest.getLong());
     }
 
-    private static long crc(StorageFiles files, Path path, long from) throws IOException {
+    private static long crc(StorageFiles files, Path path) throws IOException {
         CRC32C crc = new CRC32C();
-        read(files, path, from, (array, length) -> crc.update(array, 0, length));
+        read(files, path, (array, length) -> crc.update(array, 0, length));
         return crc.getValue();
     }
 
-    private static void read(StorageFiles files, Path path, long from, ChunkConsumer consumer)
+    private static void read(StorageFiles files, Path path, ChunkConsumer consumer)
             throws IOException {
         try (BlockFile file = files.open(path)) {
             ByteBuffer buffer =
-                    ByteBuffer.allocate(
-                            Math.clamp(file.size() - from, 1, SSTableObjects.BUFFER_BYTES));
-            for (long at = from; file.read(buffer.clear(), at) >= 0; at += buffer.position()) {
+                    ByteBuffer.allocate(Math.clamp(file.size(), 1, SSTableObjects.BUFFER_BYTES));
+            for (long at = 0; file.read(buffer.clear(), at) >= 0; at += buffer.position()) {
                 consumer.accept(buffer.array(), buffer.position());
             }
         }

@@ -2,7 +2,7 @@ package io.helenus.engine.backup.objects;
 
 import java.io.IOException;
 
-/// Follows an upload or download on its thread. It may block to limit the rate, or throw to cancel.
+/// Follows uploads or downloads, on several threads if they run in parallel. It may block to limit the rate, or throw to cancel.
 @FunctionalInterface
 public interface TransferListener {
     TransferListener NONE = _ -> {};

@@ -5,6 +5,7 @@
 /// |---|---|
 /// | `SSTableObjects` | the entry point: references, downloads, verification and garbage collection |
 /// | `SSTableUploader` | hashes a node's SSTables and uploads those that the store lacks |
+/// | `HashCache` | keeps those hashes across restarts |
 /// | `GarbageCollector`, `Sweeps` | delete unreferenced objects; exclude concurrent uploads |
 /// | `JsonDocuments` | the envelope of all JSON objects |
 ///
@@ -21,6 +22,19 @@
 ///
 /// A *document* is the JSON object `{"version": 1, "crc32c": N, "content": {…}}`. The checksum covers the UTF-8 of
 /// `content`, written without blanks. Only a backup's `node.json` can have version 2.
+///
+/// # Hash cache
+///
+/// `backup-hashes` in the data directory is the magic `HELENHSH`, an i32 version (1), and these records, big-endian:
+///
+/// | field | bytes | meaning |
+/// |---|---:|---|
+/// | fingerprint | 16 | the start of a SHA-256 over the file's size, modification time, manifest checksum, and first and last 4 KiB |
+/// | hash | 32 | of the file |
+/// | checksum | 4 | CRC32C of both |
+///
+/// Records are appended without an fsync. A damaged record, or a file of another version, is ignored. The file is rewritten
+/// then, and when it has twice as many records as the cache holds. An upload checks the hash again as it reads the file.
 ///
 /// # Garbage collection
 ///

@@ -239,10 +239,19 @@ final class RestoreJob {
                             .toList();
             environment.files().createDirectories(scratch);
             int done = partsDone(parts);
-            do {
-                done = writeParts(source, parts, done);
-                commit(RestoreSource.checkpoint(parts, done), done == parts.size());
-            } while (done < parts.size());
+            try (PartReader reader =
+                    new PartReader(
+                            parts,
+                            done,
+                            location.parts().objects().store().transfers(),
+                            location.parts().rawFiles(),
+                            scratch,
+                            _ -> waiter.requireRunning())) {
+                do {
+                    done = writeParts(source, parts, done, reader);
+                    commit(RestoreSource.checkpoint(parts, done), done == parts.size());
+                } while (done < parts.size());
+            }
         }
     }
 
@@ -259,7 +268,8 @@ final class RestoreJob {
     /// Writes parts until the next checkpoint is due, and makes them durable.
     ///
     /// @return the index of the next part
-    private int writeParts(RestoreSource source, List<ArchivePart> parts, int first)
+    private int writeParts(
+            RestoreSource source, List<ArchivePart> parts, int first, PartReader reader)
             throws IOException, ReplicaSyncException {
         int nodes = environment.metadata().state().nodes().size();
         long due = environment.nanoTime() + CHECKPOINT_INTERVAL.multipliedBy(nodes).toNanos();
@@ -280,7 +290,7 @@ final class RestoreJob {
             waiter.requireRunning();
             ArchivePart part = parts.get(next++);
             try {
-                part.read(scratch, sender);
+                reader.readNext(sender);
             } catch (ObjectNotFoundException | DamagedObjectException e) {
                 if (!source.isBackup()) {
                     throw e;

@@ -16,6 +16,7 @@ import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.objectstore.ObjectStore;
 import io.helenus.engine.storage.objectstore.RetryPolicy;
 import io.helenus.engine.storage.objectstore.StoreLocation;
+import io.helenus.engine.storage.objectstore.TransferPool;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -25,15 +26,32 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param own null without `backup_location`
 /// @param encryption null if the node has no keys
+/// @param transfers shared by all buckets
 public record RestoreLocations(
-        @Nullable NodeLocation own, @Nullable EncryptionAtRest encryption, StorageEngine storage)
+        @Nullable NodeLocation own,
+        @Nullable EncryptionAtRest encryption,
+        StorageEngine storage,
+        TransferPool transfers)
         implements RestoreLocation.Opener {
+    public RestoreLocations(
+            @Nullable NodeLocation own,
+            @Nullable EncryptionAtRest encryption,
+            StorageEngine storage) {
+        this(
+                own,
+                encryption,
+                storage,
+                own != null && own.store().transfers().isParallel()
+                        ? own.store().transfers()
+                        : ObjectStores.newTransferPool());
+    }
+
     @Override
     public RestoreLocation open(@Nullable StoreLocation location, List<byte[]> keys)
             throws IOException {
         Keyring all = ownKeys().withKeys(keys, "supplied with the restore");
         if (location != null && (own == null || !location.equals(own.store().location()))) {
-            ObjectStore store = ObjectStores.open(location, RetryPolicy.BACKGROUND);
+            ObjectStore store = ObjectStores.open(location, RetryPolicy.BACKGROUND, transfers);
             return open(NodeLocation.objectsIn(store), all, store::close);
         }
         if (own == null) {

@@ -15,6 +15,7 @@ import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.objectstore.ObjectStore;
 import io.helenus.engine.storage.objectstore.RetryPolicy;
 import io.helenus.engine.storage.objectstore.StoreLocation;
+import io.helenus.engine.storage.objectstore.TransferPool;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,7 +58,10 @@ public final class ColdLayer implements AutoCloseable {
                 location == null
                         ? null
                         : ObjectStores.open(
-                                location, RetryPolicy.INTERACTIVE, markers::readerGuard);
+                                location,
+                                RetryPolicy.INTERACTIVE,
+                                TransferPool.serial(),
+                                markers::readerGuard);
         // A coordinator whose own read fails asks the replicas: both waits fit in the request's
         // timeout, so the client gets the cause.
         Waits waits = new Waits(readTimeout.toNanos() * 2 / 5);
@@ -68,7 +72,8 @@ public final class ColdLayer implements AutoCloseable {
                                 NodeLocation.objectsIn(store),
                                 cache,
                                 NodeThreads.virtualThreadPerTask("helenus-cold-fetch"),
-                                waits);
+                                waits,
+                                location instanceof StoreLocation.Bucket);
         files =
                 new ColdFiles(
                         inTurns,

@@ -79,7 +79,9 @@ public record NodeLocation(
                         : encryption.keys();
         StorageFiles rawFiles = encryption == null ? files : encryption.rawStorage();
         LocationPeers peers = new LocationPeers(location, keys);
-        ObjectStore store = ObjectStores.unguarded(location, RetryPolicy.BACKGROUND);
+        ObjectStore store =
+                ObjectStores.unguarded(
+                        location, RetryPolicy.BACKGROUND, ObjectStores.newTransferPool());
         LocationGuard guard = null;
         if (location instanceof StoreLocation.Directory directory) {
             guard =
@@ -98,7 +100,10 @@ public record NodeLocation(
         EncryptedBytes bytes = new EncryptedBytes(clusterKeys, random);
         return new NodeLocation(
                 objects,
-                new SSTableUploader(objects, rawFiles),
+                new SSTableUploader(
+                        objects,
+                        rawFiles,
+                        settings.dataDirectory().resolve(SSTableUploader.HASHES_FILE)),
                 bytes,
                 rawFiles,
                 new EncryptedStorageFiles(rawFiles, clusterKeys, random),

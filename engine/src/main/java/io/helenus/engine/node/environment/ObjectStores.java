@@ -1,5 +1,6 @@
 package io.helenus.engine.node.environment;
 
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.storage.objectstore.AwsEnvironment;
 import io.helenus.engine.storage.objectstore.DirectoryStore;
 import io.helenus.engine.storage.objectstore.GuardedStore;
@@ -8,45 +9,69 @@ import io.helenus.engine.storage.objectstore.ObjectStore;
 import io.helenus.engine.storage.objectstore.RetryPolicy;
 import io.helenus.engine.storage.objectstore.S3Store;
 import io.helenus.engine.storage.objectstore.StoreLocation;
+import io.helenus.engine.storage.objectstore.TransferPool;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /// Opens object stores with this machine's clock and environment, for nodes and tools.
 public final class ObjectStores {
+    private static final long TRANSFER_BYTES_MAX = 256 << 20;
+
     private ObjectStores() {}
+
+    /// A pool with an eighth of the heap. It has threads only while tasks run; they are platform threads, because they
+    /// hash for too long to share the carriers of requests.
+    public static TransferPool newTransferPool() {
+        ThreadFactory threads = NodeThreads.factory("helenus-transfer");
+        return new TransferPool(
+                task -> threads.newThread(task).start(),
+                Math.min(Runtime.getRuntime().maxMemory() / 8, TRANSFER_BYTES_MAX));
+    }
 
     /// Does no I/O, so a store that is down or lacks credentials fails its requests and not a node's start.
     /// A directory must already be a location: only a node makes one, of its own `backup_location`.
     public static ObjectStore open(StoreLocation location, RetryPolicy retries) {
-        return open(location, retries, LocationMarker::readerGuard);
+        return open(location, retries, newTransferPool());
+    }
+
+    /// @param transfers for a bucket
+    public static ObjectStore open(
+            StoreLocation location, RetryPolicy retries, TransferPool transfers) {
+        return open(location, retries, transfers, LocationMarker::readerGuard);
     }
 
     /// @param guard for a directory
     static ObjectStore open(
             StoreLocation location,
             RetryPolicy retries,
+            TransferPool transfers,
             Function<LocationMarker, GuardedStore.Guard> guard) {
-        ObjectStore store = unguarded(location, retries);
+        ObjectStore store = unguarded(location, retries, transfers);
         return location instanceof StoreLocation.Directory directory
                 ? new GuardedStore(store, guard.apply(new LocationMarker(directory)))
                 : store;
     }
 
-    static ObjectStore unguarded(StoreLocation location, RetryPolicy retries) {
+    static ObjectStore unguarded(
+            StoreLocation location, RetryPolicy retries, TransferPool transfers) {
         LongSupplier random = () -> ThreadLocalRandom.current().nextLong();
         return switch (location) {
             case StoreLocation.Directory directory -> new DirectoryStore(directory, random);
             case StoreLocation.Bucket bucket ->
                     new S3Store(
                             bucket,
-                            new AwsEnvironment(
-                                    System.getenv(), Path.of(System.getProperty("user.home"))),
+                            AwsEnvironment.of(
+                                    System.getenv(),
+                                    System.getProperties(),
+                                    Path.of(System.getProperty("user.home"))),
                             retries,
                             InstantSource.system(),
-                            random);
+                            random,
+                            transfers);
         };
     }
 }

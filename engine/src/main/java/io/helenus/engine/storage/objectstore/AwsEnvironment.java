@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,22 @@ public record AwsEnvironment(Map<String, String> variables, Path home) {
 
     /// @param bucketUrl ends with a slash
     record Access(String bucketUrl, String region, CredentialSource source, HttpRoute route) {}
+
+    /// Which of Amazon's endpoints to use. An explicit endpoint is used as it is.
+    record Variant(boolean isFips, boolean isDualStack) {}
+
+    /// As in the AWS SDK, keys in the system properties take precedence over those in the variables.
+    public static AwsEnvironment of(Map<String, String> variables, Properties system, Path home) {
+        Map<String, String> all = new HashMap<>(variables);
+        String id = system.getProperty("aws.accessKeyId", "");
+        String secret = system.getProperty("aws.secretAccessKey", "");
+        if (!id.isBlank() && !secret.isBlank()) {
+            all.put("AWS_ACCESS_KEY_ID", id);
+            all.put("AWS_SECRET_ACCESS_KEY", secret);
+            all.put("AWS_SESSION_TOKEN", system.getProperty("aws.sessionToken", ""));
+        }
+        return new AwsEnvironment(all, home);
+    }
 
     Access resolve(StoreLocation.Bucket bucket) throws ObjectStoreException {
         String chosen = bucket.options().get("profile");
@@ -53,36 +70,54 @@ public record AwsEnvironment(Map<String, String> variables, Path home) {
         String addressing =
                 first(bucket.options().get("addressing"), profile.get("addressing_style"));
         String bundle = first(variable("AWS_CA_BUNDLE"), profile.get("ca_bundle"));
+        Variant variant =
+                new Variant(
+                        flag("use_fips_endpoint", profile),
+                        flag("use_dualstack_endpoint", profile));
         return new Access(
-                bucketUrl(endpoint, bucket.name(), region, addressing),
+                bucketUrl(endpoint, bucket.name(), region, addressing, variant),
                 region,
-                source(name, chosen != null, region),
+                source(name, chosen != null, region, variant),
                 HttpRoute.of(variables, bundle == null ? null : Path.of(bundle)));
     }
 
-    /// The first source that is configured. If it fails, no later one is tried: that would be another identity.
-    private CredentialSource source(String profile, boolean isInLocation, String region)
+    /// A setting of the profile, or its variable.
+    private boolean flag(String name, Map<String, String> profile) throws ObjectStoreException {
+        String variable = "AWS_" + name.toUpperCase(Locale.ROOT);
+        String value = first(variable(variable), profile.get(name));
+        if (value != null && !value.matches("(?i)true|false")) {
+            throw new ObjectStoreException(
+                    "%s, or %s in the profile, is '%s'; it must be true or false"
+                            .formatted(variable, name, value));
+        }
+        return Boolean.parseBoolean(value);
+    }
+
+    /// The first source that is configured, in the order of the AWS SDK for Java.
+    /// If it fails, no later one is tried: that would be another identity.
+    private CredentialSource source(
+            String profile, boolean isInLocation, String region, Variant variant)
             throws ObjectStoreException {
         Credentials keys = credentials(variables, true);
         if (keys != null && !isInLocation) {
             return new CredentialSource.Keys(keys);
         }
-        CredentialSource ofProfile = profileSource(profile, region, new HashSet<>());
+        String role = variable("AWS_ROLE_ARN");
+        String token = variable("AWS_WEB_IDENTITY_TOKEN_FILE");
+        if (role != null && token != null && !isInLocation) {
+            return new CredentialSource.WebIdentity(
+                    role(role, variable("AWS_ROLE_SESSION_NAME"), region, variant), Path.of(token));
+        }
+        CredentialSource ofProfile = profileSource(profile, region, variant, new HashSet<>());
         if (ofProfile != null) {
             return ofProfile;
         }
         if (isInLocation || !profile.equals(DEFAULT_PROFILE) && profile(profile).isEmpty()) {
             throw noCredentials(profile);
         }
-        String role = variable("AWS_ROLE_ARN");
-        String token = variable("AWS_WEB_IDENTITY_TOKEN_FILE");
         if (token != null) {
-            if (role == null) {
-                throw new ObjectStoreException(
-                        "AWS_WEB_IDENTITY_TOKEN_FILE is set, but AWS_ROLE_ARN is not");
-            }
-            return new CredentialSource.WebIdentity(
-                    role(role, variable("AWS_ROLE_SESSION_NAME"), region), Path.of(token));
+            throw new ObjectStoreException(
+                    "AWS_WEB_IDENTITY_TOKEN_FILE is set, but AWS_ROLE_ARN is not");
         }
         boolean hasContainerRole =
                 variable("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI") != null
@@ -92,14 +127,16 @@ public record AwsEnvironment(Map<String, String> variables, Path home) {
 
     /// @param visited the profiles that have led here through `source_profile`
     private @Nullable CredentialSource profileSource(
-            String name, String region, Set<String> visited) throws ObjectStoreException {
+            String name, String region, Variant variant, Set<String> visited)
+            throws ObjectStoreException {
         Map<String, String> profile = profile(name);
         String arn = profile.get("role_arn");
         Credentials keys = credentials(profile, false);
         // A profile may be its own source. With a role but no source, it has keys that an agent has
         // obtained for the role.
         if (arn != null && visited.add(name)) {
-            CredentialSource.Role role = role(arn, profile.get("role_session_name"), region);
+            CredentialSource.Role role =
+                    role(arn, profile.get("role_session_name"), region, variant);
             String token = profile.get("web_identity_token_file");
             if (token != null) {
                 return new CredentialSource.WebIdentity(role, Path.of(token));
@@ -108,7 +145,7 @@ public record AwsEnvironment(Map<String, String> variables, Path home) {
             CredentialSource caller =
                     parent == null
                             ? namedSource(profile, name)
-                            : profileSource(parent, region, visited);
+                            : profileSource(parent, region, variant, visited);
             if (caller != null) {
                 return new CredentialSource.AssumedRole(role, profile.get("external_id"), caller);
             } else if (keys == null) {
@@ -148,12 +185,14 @@ public record AwsEnvironment(Map<String, String> variables, Path home) {
         return new CredentialSource.Instance(variable("AWS_EC2_METADATA_SERVICE_ENDPOINT"));
     }
 
-    private CredentialSource.Role role(String arn, @Nullable String sessionName, String region) {
+    private CredentialSource.Role role(
+            String arn, @Nullable String sessionName, String region, Variant variant) {
         return new CredentialSource.Role(
                 arn,
                 Objects.requireNonNullElse(sessionName, "helenus"),
                 Objects.requireNonNullElse(variable("AWS_REGION"), region),
-                first(variable("AWS_ENDPOINT_URL_STS"), variable("AWS_ENDPOINT_URL")));
+                first(variable("AWS_ENDPOINT_URL_STS"), variable("AWS_ENDPOINT_URL")),
+                variant);
     }
 
     private ObjectStoreException noCredentials(String profile) {
@@ -173,16 +212,30 @@ public record AwsEnvironment(Map<String, String> variables, Path home) {
         return file("AWS_SHARED_CREDENTIALS_FILE", "credentials");
     }
 
-    private static String bucketUrl(
-            @Nullable String endpoint, String bucket, String region, @Nullable String addressing)
+    private static String amazonEndpoint(String region, Variant variant)
             throws ObjectStoreException {
-        String base =
-                endpoint != null
-                        ? endpoint
-                        : "https://s3."
-                                + region
-                                + ".amazonaws.com"
-                                + (region.startsWith("cn-") ? ".cn" : "");
+        boolean isChina = region.startsWith("cn-");
+        if (isChina && variant.isFips()) {
+            throw new ObjectStoreException(
+                    "Amazon S3 has no FIPS endpoint in %s; unset AWS_USE_FIPS_ENDPOINT or use_fips_endpoint"
+                            .formatted(region));
+        }
+        return "https://s3%s%s.%s.amazonaws.com%s"
+                .formatted(
+                        variant.isFips() ? "-fips" : "",
+                        variant.isDualStack() ? ".dualstack" : "",
+                        region,
+                        isChina ? ".cn" : "");
+    }
+
+    private static String bucketUrl(
+            @Nullable String endpoint,
+            String bucket,
+            String region,
+            @Nullable String addressing,
+            Variant variant)
+            throws ObjectStoreException {
+        String base = endpoint != null ? endpoint : amazonEndpoint(region, variant);
         if (!StoreLocation.Bucket.isEndpoint(base)) {
             throw new ObjectStoreException(
                     endpoint == null

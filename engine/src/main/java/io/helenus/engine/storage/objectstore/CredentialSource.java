@@ -33,7 +33,12 @@ sealed interface CredentialSource {
     /// An IAM role, and the Security Token Service (STS) that issues its credentials.
     ///
     /// @param endpoint null for Amazon's in the region
-    record Role(String arn, String sessionName, String region, @Nullable String endpoint) {}
+    record Role(
+            String arn,
+            String sessionName,
+            String region,
+            @Nullable String endpoint,
+            AwsEnvironment.Variant variant) {}
 
     record WebIdentity(Role role, Path tokenFile) implements CredentialSource {
         @Override

@@ -53,6 +53,11 @@ public final class GuardedStore implements ObjectStore {
     }
 
     @Override
+    public TransferPool transfers() {
+        return store.transfers();
+    }
+
+    @Override
     public void put(String key, InputStream content, long length) throws IOException {
         guard.require();
         store.put(key, content, length);

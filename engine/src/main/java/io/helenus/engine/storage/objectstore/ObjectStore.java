@@ -13,6 +13,26 @@ import java.util.Optional;
 public interface ObjectStore extends AutoCloseable {
     StoreLocation location();
 
+    /// Runs the requests of large or many objects in parallel, if the store gains from that.
+    default TransferPool transfers() {
+        return TransferPool.serial();
+    }
+
+    /// The memory that [#put] needs for an object, besides what it takes from [#transfers].
+    static long uploadBufferBytes(long objectBytes) {
+        return Math.min(objectBytes, S3Upload.partBytes(objectBytes));
+    }
+
+    /// The same for [#open].
+    static long downloadBufferBytes(long objectBytes) {
+        return responseBufferBytes(Math.min(objectBytes, RangedObjectStream.RANGE_BYTES));
+    }
+
+    /// The memory that a `get` needs: the HTTP client collects a response, and then copies it.
+    static long responseBufferBytes(long responseBytes) {
+        return 2 * responseBytes;
+    }
+
     /// Stores exactly `length` bytes of the stream, which is read once and not closed. The object becomes
     /// visible whole and durable, or not at all; it replaces one with the same key.
     void put(String key, InputStream content, long length) throws IOException;
@@ -37,7 +57,8 @@ public interface ObjectStore extends AutoCloseable {
     /// @throws ObjectNotFoundException if there is none with this key
     byte[] get(String key, long offset, int length) throws IOException;
 
-    /// Reads an object of any size in bounded memory. The object must not be replaced meanwhile.
+    /// Reads an object of any size in bounded memory. The object must not be replaced meanwhile. The stream reads ahead
+    /// until it is closed.
     ///
     /// @throws ObjectNotFoundException if there is none with this key
     default InputStream open(String key) throws IOException {

@@ -5,12 +5,13 @@ import java.io.InputStream;
 import java.util.Objects;
 
 /// Reads an object as a series of ranges, so that a broken connection costs one range and a slow reader holds
-/// no connection.
+/// no connection. It requests as many ranges ahead as the store's [TransferPool] allows.
 final class RangedObjectStream extends InputStream {
-    private static final int RANGE_BYTES = 4 << 20;
+    static final int RANGE_BYTES = 4 << 20;
 
     private final ObjectStore store;
     private final ObjectInfo object;
+    private final TransferQueue<byte[]> ranges;
     private byte[] range = new byte[0];
     private int position;
     private long nextOffset;
@@ -18,6 +19,7 @@ final class RangedObjectStream extends InputStream {
     RangedObjectStream(ObjectStore store, ObjectInfo object) {
         this.store = store;
         this.object = object;
+        ranges = store.transfers().queue();
     }
 
     @Override
@@ -40,12 +42,29 @@ final class RangedObjectStream extends InputStream {
     }
 
     private boolean fill() throws IOException {
-        if (position == range.length && nextOffset < object.size()) {
-            int length = (int) Math.min(RANGE_BYTES, object.size() - nextOffset);
-            range = store.get(object.key(), nextOffset, length);
-            nextOffset += length;
-            position = 0;
+        if (position < range.length) {
+            return true;
         }
-        return position < range.length;
+        range = new byte[0];
+        position = 0;
+        while (nextOffset < object.size()) {
+            long offset = nextOffset;
+            int length = (int) Math.min(RANGE_BYTES, object.size() - offset);
+            if (!ranges.tryReserve(ObjectStore.responseBufferBytes(length))) {
+                break;
+            }
+            nextOffset += length;
+            ranges.startBuffered(() -> store.get(object.key(), offset, length));
+        }
+        if (ranges.size() == 0) {
+            return false;
+        }
+        range = ranges.take();
+        return true;
+    }
+
+    @Override
+    public void close() {
+        ranges.close();
     }
 }

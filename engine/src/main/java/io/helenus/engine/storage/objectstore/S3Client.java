@@ -20,6 +20,7 @@ final class S3Client implements AutoCloseable {
     private static final int SLOWEST_BYTES_PER_SECOND = 128 << 10;
     private static final int ERROR_BYTES_MAX = 64 << 10;
     private static final int RESPONSE_BYTES_MAX = 256 << 20;
+    private static final Duration BRIEF_TIMEOUT = Duration.ofSeconds(2);
 
     private final StoreLocation.Bucket bucket;
     private final AwsEnvironment environment;
@@ -81,6 +82,28 @@ final class S3Client implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure(verb, key, "interrupted", e);
+        }
+    }
+
+    /// Sends a request once, also from a thread that has been interrupted, and ignores the response.
+    void sendBriefly(S3Request request) throws IOException {
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            AwsEnvironment.Access known = access();
+            Credentials credentials =
+                    credentialCache.get(known.source(), source -> issue(source, known.route()));
+            var _ =
+                    transport.send(
+                            sign(request, known, credentials),
+                            known.route(),
+                            BRIEF_TIMEOUT,
+                            ERROR_BYTES_MAX);
+        } catch (InterruptedException _) {
+            wasInterrupted = true;
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

@@ -35,8 +35,19 @@ public final class S3Store implements ObjectStore {
     private final S3Client client;
     private final S3ObjectLock objectLock;
     private final LongSupplier random;
+    private final TransferPool transfers;
     private final AtomicBoolean hasLoggedRefusal = new AtomicBoolean();
     private volatile @Nullable Boolean conditionalWrites; // null until it has been probed
+
+    /// A store with one request in flight for each caller.
+    public S3Store(
+            StoreLocation.Bucket bucket,
+            AwsEnvironment environment,
+            RetryPolicy retries,
+            InstantSource clock,
+            LongSupplier random) {
+        this(bucket, environment, retries, clock, random, TransferPool.serial());
+    }
 
     /// @param clock for signatures, which a store refuses if they are 15 minutes off
     /// @param random thread-safe; spreads retries, and names probes and claims
@@ -45,8 +56,10 @@ public final class S3Store implements ObjectStore {
             AwsEnvironment environment,
             RetryPolicy retries,
             InstantSource clock,
-            LongSupplier random) {
+            LongSupplier random,
+            TransferPool transfers) {
         this.bucket = bucket;
+        this.transfers = transfers;
         this.random = random;
         this.client = new S3Client(bucket, environment, retries, clock, random);
         objectLock = new S3ObjectLock(client, clock);
@@ -55,6 +68,11 @@ public final class S3Store implements ObjectStore {
     @Override
     public StoreLocation location() {
         return bucket;
+    }
+
+    @Override
+    public TransferPool transfers() {
+        return transfers;
     }
 
     @Override

@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/// The upload of one object, in parts if it is large. One part is in memory at a time, and is all that a failed
-/// request repeats.
+/// The upload of one object, in parts if it is large. The caller reads the parts in order, and the store's [TransferPool]
+/// sends several at a time. A failed request repeats only its part.
 final class S3Upload {
     private static final int PART_BYTES_MIN = 8 << 20;
     private static final int PARTS_MAX = 10_000;
@@ -26,7 +26,9 @@ final class S3Upload {
 
     void run(InputStream content, long length) throws IOException {
         if (length <= PART_BYTES_MIN) {
-            var _ = client.call("write", key, put(content, (int) length), S3Store::successful);
+            var _ =
+                    client.call(
+                            "write", key, put(read(content, (int) length)), S3Store::successful);
             return;
         }
         String id =
@@ -44,40 +46,55 @@ final class S3Upload {
             complete(id, parts(id, content, length), length);
         } catch (IOException | RuntimeException e) {
             try {
-                var _ =
-                        client.call(
-                                "abort the upload of",
-                                key,
-                                request(HttpMethod.DELETE, id),
-                                response -> response);
-            } catch (ObjectStoreException notAborted) {
+                abort(id);
+            } catch (IOException notAborted) {
                 e.addSuppressed(notAborted);
             }
             throw e;
         }
     }
 
+    /// The store keeps and bills the parts of an upload until it is aborted.
+    private void abort(String id) throws IOException {
+        S3Request request = request(HttpMethod.DELETE, id);
+        if (Thread.currentThread().isInterrupted()) {
+            client.sendBriefly(request);
+        } else {
+            var _ = client.call("abort the upload of", key, request, response -> response);
+        }
+    }
+
+    static long partBytes(long objectBytes) {
+        return Math.max(PART_BYTES_MIN, Math.ceilDiv(objectBytes, PARTS_MAX));
+    }
+
     /// @return the document that lists the parts
     private String parts(String id, InputStream content, long length) throws IOException {
-        long partBytes = Math.max(PART_BYTES_MIN, Math.ceilDiv(length, PARTS_MAX));
-        StringBuilder parts = new StringBuilder("<CompleteMultipartUpload>");
-        int number = 1;
-        for (long left = length; left > 0; left -= partBytes, number++) {
-            S3Request part =
-                    put(content, Math.toIntExact(Math.min(partBytes, left)))
-                            .withQuery(
-                                    Map.of("uploadId", id, "partNumber", Integer.toString(number)));
-            String tag =
-                    client.call(
-                            "write",
-                            key,
-                            part,
-                            response -> S3Store.header(S3Store.successful(response), "ETag"));
-            parts.append(
-                    "<Part><PartNumber>%s</PartNumber><ETag>%s</ETag></Part>"
-                            .formatted(number, tag));
+        long partBytes = partBytes(length);
+        try (TransferQueue<String> parts = store.transfers().queue()) {
+            for (long offset = 0; offset < length; offset += partBytes) {
+                int bytes = Math.toIntExact(Math.min(partBytes, length - offset));
+                long number = offset / partBytes + 1;
+                parts.reserve(bytes);
+                byte[] body = read(content, bytes);
+                parts.start(() -> part(id, number, body));
+            }
+            return "<CompleteMultipartUpload>%s</CompleteMultipartUpload>"
+                    .formatted(String.join("", parts.takeAll()));
         }
-        return parts.append("</CompleteMultipartUpload>").toString();
+    }
+
+    /// @return its element of the document
+    private String part(String id, long number, byte[] body) throws IOException {
+        S3Request part =
+                put(body).withQuery(Map.of("uploadId", id, "partNumber", Long.toString(number)));
+        String tag =
+                client.call(
+                        "write",
+                        key,
+                        part,
+                        response -> S3Store.header(S3Store.successful(response), "ETag"));
+        return "<Part><PartNumber>%s</PartNumber><ETag>%s</ETag></Part>".formatted(number, tag);
     }
 
     private void complete(String id, String parts, long length) throws IOException {
@@ -110,9 +127,13 @@ final class S3Upload {
         return S3Request.of(method, path).withQuery(Map.of("uploadId", id));
     }
 
-    private S3Request put(InputStream content, int length) throws IOException {
+    private byte[] read(InputStream content, int length) throws IOException {
         byte[] bytes = new byte[length];
         ObjectContent.readFully(content, bytes, length, key);
-        return S3Request.of(HttpMethod.PUT, path).withBody(bytes);
+        return bytes;
+    }
+
+    private S3Request put(byte[] body) {
+        return S3Request.of(HttpMethod.PUT, path).withBody(body);
     }
 }

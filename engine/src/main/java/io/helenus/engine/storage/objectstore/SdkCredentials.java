@@ -141,6 +141,8 @@ final class SdkCredentials {
                 .httpClient(http)
                 .region(Region.of(role.region()))
                 .endpointOverride(endpoint == null ? null : URI.create(endpoint))
+                .fipsEnabled(endpoint == null && role.variant().isFips())
+                .dualstackEnabled(endpoint == null && role.variant().isDualStack())
                 .credentialsProvider(caller)
                 .defaultsMode(DefaultsMode.STANDARD)
                 .overrideConfiguration(settings -> settings.defaultProfileFile(noProfiles()))

@@ -13,6 +13,19 @@
 /// | `S3Client`, `S3Signer`, `HttpTransport` | retry a request; sign it; send one attempt |
 /// | `S3ObjectLock` | extends the retention of an object that is used again |
 ///
+/// # Parallel transfers
+///
+/// One connection to a bucket carries a small part of a host's bandwidth. `S3Upload` therefore sends several parts,
+/// `RangedObjectStream` requests several ranges, and callers transfer several objects, each through a `TransferQueue`.
+/// All queues of a node share one `TransferPool`, which has the threads and bounds the buffers.
+///
+/// - A queue can always run one task, and further ones only with free memory of the pool. So it never waits for another queue.
+/// - The caller reads or writes the content in order, so hashes and throttles see one stream.
+/// - Closing a queue interrupts its tasks and waits for them.
+///
+/// A directory has a serial pool, because the kernel reads ahead and writes back. It starts no thread, which keeps the
+/// simulation deterministic.
+///
 /// # The marker of a directory
 ///
 /// The file `.helenus-location` holds one word, the id of the location. `GuardedStore` fails every request while the

@@ -38,6 +38,7 @@ final class SSTableObjectsTest {
     private final StorageFiles files = new NioStorageFiles();
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicLong uploaded = new AtomicLong();
+    private final AtomicLong hashed = new AtomicLong();
     private Sleeper sleeper = time -> nanos.addAndGet(time.toNanos());
 
     @FunctionalInterface
@@ -219,6 +220,41 @@ final class SSTableObjectsTest {
         var _ = upload("b", file(1));
         assertThat(stored(object.key())).hasSameBinaryContentAs(file(1));
         assertThat(store().list("damaged/")).isEmpty();
+    }
+
+    @Test
+    void aFileIsNotHashedAgainAfterARestartUnlessItHasChanged() throws IOException {
+        Path file = file(1);
+        StoredObject object = identifyAfterRestart(file);
+        assertThat(hashed.getAndSet(0)).isEqualTo(object.bytes());
+
+        assertThat(identifyAfterRestart(Files.createLink(directory.resolve("link"), file)))
+                .isEqualTo(object);
+        assertThat(hashed).hasValue(0);
+
+        FileTime modified = Files.getLastModifiedTime(file);
+        byte[] content = Files.readAllBytes(file);
+        content[content.length / 2]++;
+        Files.setLastModifiedTime(Files.write(file, content), modified);
+        assertThat(identifyAfterRestart(file)).isNotEqualTo(object);
+    }
+
+    private StoredObject identifyAfterRestart(Path file) throws IOException {
+        TransferListener listener =
+                new TransferListener() {
+                    @Override
+                    public void transferred(long bytes) {}
+
+                    @Override
+                    public void hashed(long bytes) {
+                        hashed.addAndGet(bytes);
+                    }
+                };
+        return new SSTableUploader(objects(), files, directory.resolve("hashes"))
+                .identify(
+                        file,
+                        new SSTableUploader.Expected(files, Files.size(file), files.checksum(file)),
+                        listener);
     }
 
     @Test

@@ -65,7 +65,8 @@ final class S3StoreTest extends ObjectStoreContract {
                 new AwsEnvironment(variables, directory),
                 retries,
                 InstantSource.system(),
-                new Random(1)::nextLong);
+                new Random(1)::nextLong,
+                new TransferPool(task -> Thread.ofPlatform().start(task), 64 << 20));
     }
 
     /// Other digits, and another calendar.

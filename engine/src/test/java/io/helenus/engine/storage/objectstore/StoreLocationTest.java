@@ -9,7 +9,9 @@ import java.net.URI;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +89,80 @@ final class StoreLocationTest {
                 .isEqualTo(new CredentialSource.Keys(Credentials.of("a", "b=", "c")));
         assertThat(resolve("s3://bucket", KEYS).source())
                 .isEqualTo(new CredentialSource.Keys(Credentials.of("id", "secret")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "s3://bucket, true, false, https://bucket.s3-fips.us-east-1.amazonaws.com/",
+        "s3://bucket, false, TRUE, https://bucket.s3.dualstack.us-east-1.amazonaws.com/",
+        "s3://bucket?region=us-gov-west-1, true, true, https://bucket.s3-fips.dualstack.us-gov-west-1.amazonaws.com/",
+        "s3://bucket?region=cn-north-1, false, true, https://bucket.s3.dualstack.cn-north-1.amazonaws.com.cn/",
+        "s3://bucket?endpoint=https://store, true, true, https://store/bucket/"
+    })
+    void variablesSelectFipsAndDualStackEndpoints(
+            String location, String fips, String dualStack, String url) throws IOException {
+        Map<String, String> variables = withKeys("AWS_USE_FIPS_ENDPOINT", fips);
+        variables.put("AWS_USE_DUALSTACK_ENDPOINT", dualStack);
+        assertThat(resolve(location, variables).bucketUrl()).isEqualTo(url);
+    }
+
+    @Test
+    void aProfileSelectsFipsUnlessTheVariableIsSet() throws IOException {
+        Files.writeString(
+                Files.createDirectory(home.resolve(".aws")).resolve("config"),
+                "[default]\nuse_fips_endpoint = true\n");
+        assertThat(resolve("s3://bucket", KEYS).bucketUrl()).contains("s3-fips");
+        assertThat(resolve("s3://bucket", withKeys("AWS_USE_FIPS_ENDPOINT", "false")).bucketUrl())
+                .doesNotContain("fips");
+        assertThatThrownBy(() -> resolve("s3://bucket", withKeys("AWS_USE_FIPS_ENDPOINT", "yes")))
+                .hasMessageContaining("must be true or false");
+        assertThatThrownBy(() -> resolve("s3://bucket?region=cn-north-1", KEYS))
+                .hasMessageContaining("no FIPS endpoint");
+    }
+
+    @Test
+    void credentialsHaveTheOrderOfTheSdk() throws IOException {
+        Files.writeString(
+                Files.createDirectory(home.resolve(".aws")).resolve("credentials"),
+                "[default]\naws_access_key_id=a\naws_secret_access_key=b\n");
+        CredentialSource ofProfile = new CredentialSource.Keys(Credentials.of("a", "b"));
+        Map<String, String> variables = new HashMap<>(Map.of("AWS_EC2_METADATA_DISABLED", "true"));
+        assertThat(resolve("s3://bucket", variables).source()).isEqualTo(ofProfile);
+
+        variables.putAll(
+                Map.of(
+                        "AWS_ROLE_ARN",
+                        "arn",
+                        "AWS_WEB_IDENTITY_TOKEN_FILE",
+                        "token",
+                        "AWS_USE_FIPS_ENDPOINT",
+                        "true"));
+        assertThat(resolve("s3://bucket", variables).source())
+                .isInstanceOfSatisfying(
+                        CredentialSource.WebIdentity.class,
+                        source -> assertThat(source.role().variant().isFips()).isTrue());
+        assertThat(resolve("s3://bucket?profile=default", variables).source()).isEqualTo(ofProfile);
+
+        variables.putAll(KEYS);
+        assertThat(resolve("s3://bucket", variables).source())
+                .isEqualTo(new CredentialSource.Keys(Credentials.of("id", "secret")));
+
+        variables.put("AWS_SESSION_TOKEN", "of the variables");
+        Properties system = new Properties();
+        system.setProperty("aws.accessKeyId", "c");
+        system.setProperty("aws.secretAccessKey", "d");
+        assertThat(
+                        resolve(
+                                        "s3://bucket",
+                                        AwsEnvironment.of(variables, system, home).variables())
+                                .source())
+                .isEqualTo(new CredentialSource.Keys(Credentials.of("c", "d")));
+    }
+
+    private static Map<String, String> withKeys(String name, String value) {
+        Map<String, String> variables = new HashMap<>(KEYS);
+        variables.put(name, value);
+        return variables;
     }
 
     @Test

@@ -223,6 +223,7 @@ final class TemporaryCredentialsTest {
         useWebIdentity();
         Files.delete(home.resolve("token"));
         assertThatThrownBy(this::usedToken).hasMessageContaining("web identity token " + home);
+        variables.remove("AWS_WEB_IDENTITY_TOKEN_FILE");
         useProfile("role_arn = backup", "source_profile = default");
         assertThatThrownBy(this::usedToken).hasMessageContaining("[default] has a role_arn");
         variables.put("AWS_PROFILE", "typo");

@@ -4,7 +4,6 @@ import io.helenus.engine.Helenus;
 import io.helenus.engine.backup.BackupException;
 import io.helenus.engine.backup.objects.DamagedObjectException;
 import io.helenus.engine.backup.objects.SSTableObjects;
-import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.bulk.BulkEnvironment;
 import io.helenus.engine.bulk.SSTablePart;
 import io.helenus.engine.bulk.TokenRanges;
@@ -12,6 +11,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.objectstore.ObjectNotFoundException;
+import io.helenus.engine.storage.objectstore.ObjectStore;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.tools.lib.load.LoadSettings;
@@ -94,17 +94,28 @@ final class TableLoad {
         List<RestorePlan.Source> downloaded = new ArrayList<>();
         List<Path> files = new ArrayList<>();
         try {
+            List<Download> downloads = new ArrayList<>();
             for (RestorePlan.Source source : batch) {
-                Path file =
-                        target.work()
-                                .resolve(
-                                        downloaded.size()
-                                                + "-"
-                                                + source.object().sha256()
-                                                + ".sst");
-                if (download(table, source.object(), file)) {
-                    downloaded.add(source);
-                    trim(table, source.ranges(), target.files(), file).ifPresent(files::add);
+                String name = downloads.size() + "-" + source.object().sha256() + ".sst";
+                downloads.add(new Download(source, target.work().resolve(name)));
+            }
+            List<Optional<String>> failures =
+                    objects.store()
+                            .transfers()
+                            .map(
+                                    downloads,
+                                    each ->
+                                            ObjectStore.downloadBufferBytes(
+                                                    each.source().object().bytes()),
+                                    this::download);
+            for (int i = 0; i < downloads.size(); i++) {
+                Download each = downloads.get(i);
+                if (failures.get(i).isPresent()) {
+                    problems.add("Table %s: %s".formatted(table, failures.get(i).get()));
+                } else {
+                    downloaded.add(each.source());
+                    trim(table, each.source().ranges(), target.files(), each.file())
+                            .ifPresent(files::add);
                 }
             }
             send(target, files, bytes(batch));
@@ -116,13 +127,19 @@ final class TableLoad {
         }
     }
 
-    private boolean download(TableSchema table, StoredObject object, Path file) throws IOException {
+    private record Download(RestorePlan.Source source, Path file) {}
+
+    /// @return why the object is missing or damaged
+    private Optional<String> download(Download download) throws IOException {
         try {
-            objects.download(object, rawFiles, file, downloadedBytes::addAndGet);
-            return true;
+            objects.download(
+                    download.source().object(),
+                    rawFiles,
+                    download.file(),
+                    downloadedBytes::addAndGet);
+            return Optional.empty();
         } catch (ObjectNotFoundException | DamagedObjectException e) {
-            problems.add("Table %s: %s".formatted(table, e.getMessage()));
-            return false;
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 

@@ -153,7 +153,18 @@ public final class ArchiveStore {
     }
 
     public LogChunk chunk(TimelineId timeline, LogChunk.Name name) throws IOException {
-        return get(key(timeline, name), content -> new LogChunk(name, content));
+        return chunk(timeline, name, storedChunk(timeline, name));
+    }
+
+    /// Downloads a chunk without decrypting and decompressing it.
+    public byte[] storedChunk(TimelineId timeline, LogChunk.Name name) throws IOException {
+        return store.get(key(timeline, name));
+    }
+
+    /// @param stored from [#storedChunk]
+    public LogChunk chunk(TimelineId timeline, LogChunk.Name name, byte[] stored)
+            throws IOException {
+        return decode(key(timeline, name), stored, content -> new LogChunk(name, content));
     }
 
     public static String key(TimelineId timeline, LogChunk.Name name) {
@@ -225,8 +236,12 @@ public final class ArchiveStore {
     }
 
     private <T> T get(String key, Function<byte[], T> decoder) throws IOException {
+        return decode(key, store.get(key), decoder);
+    }
+
+    private <T> T decode(String key, byte[] stored, Function<byte[], T> decoder)
+            throws IOException {
         String name = "Object %s in %s".formatted(key, location());
-        byte[] stored = store.get(key);
         return Envelope.unwrap(encryption.decrypt(stored, key), name, decoder);
     }
 }

@@ -1,5 +1,6 @@
 package io.helenus.engine.backup.archive.read;
 
+import io.helenus.engine.backup.objects.TransferListener;
 import io.helenus.engine.maintenance.streaming.RangeSet;
 import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
@@ -14,6 +15,20 @@ public interface ArchivePart {
         void rows(RowCursor cursor) throws IOException;
 
         void mutation(byte[] array, int offset, int length) throws IOException;
+    }
+
+    /// Where [#fetch] puts the part.
+    enum Prefetch {
+        /// Nowhere: it is downloaded as it is read.
+        NONE,
+        TO_FILE,
+        TO_MEMORY
+    }
+
+    /// A part that is ready to be read, once.
+    @FunctionalInterface
+    interface Fetched {
+        void read(Sink sink) throws IOException;
     }
 
     /// Unique within its restore point, and the same when that is resolved again.
@@ -37,4 +52,20 @@ public interface ArchivePart {
     /// @param scratchDirectory exists; an SSTable is kept there during the call
     /// @throws IOException if an object is missing or damaged; the message names it
     void read(Path scratchDirectory, Sink sink) throws IOException;
+
+    default Prefetch prefetch() {
+        return Prefetch.NONE;
+    }
+
+    /// The memory that [#fetch] needs.
+    default long bufferBytes() {
+        return 0;
+    }
+
+    /// The first step of [#read], which another thread can take ahead of time.
+    ///
+    /// @param scratchFile a name in the scratch directory; reading the result deletes the file
+    default Fetched fetch(Path scratchFile, TransferListener listener) throws IOException {
+        return sink -> read(scratchFile.resolveSibling(""), sink);
+    }
 }

@@ -7,8 +7,10 @@ import io.helenus.engine.backup.archive.format.LogChunk;
 import io.helenus.engine.backup.archive.format.TimelineId;
 import io.helenus.engine.backup.objects.SSTableObjects;
 import io.helenus.engine.backup.objects.StoredObject;
+import io.helenus.engine.backup.objects.TransferListener;
 import io.helenus.engine.maintenance.streaming.RangeSet;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.objectstore.ObjectStore;
 import io.helenus.sstable.cache.BlockCache;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -87,10 +89,30 @@ public record ArchiveParts(
         }
 
         @Override
+        public Prefetch prefetch() {
+            return Prefetch.TO_MEMORY;
+        }
+
+        @Override
+        public long bufferBytes() {
+            return ObjectStore.responseBufferBytes(chunk.bytes());
+        }
+
+        @Override
+        public Fetched fetch(Path scratchFile, TransferListener listener) throws IOException {
+            TimelineId timeline = replica.timeline().id();
+            byte[] stored = store.storedChunk(timeline, chunk.name());
+            return sink -> read(store.chunk(timeline, chunk.name(), stored), sink);
+        }
+
+        @Override
         public void read(Path scratchDirectory, Sink sink) throws IOException {
+            read(store.chunk(replica.timeline().id(), chunk.name()), sink);
+        }
+
+        private void read(LogChunk log, Sink sink) throws IOException {
             TimelineId timeline = replica.timeline().id();
             FileSet base = replica.base();
-            LogChunk log = store.chunk(timeline, chunk.name());
             LogChunk.Visitor owned =
                     entry -> {
                         if (entry.position() > base.position()

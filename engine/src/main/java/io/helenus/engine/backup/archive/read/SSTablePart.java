@@ -3,6 +3,7 @@ package io.helenus.engine.backup.archive.read;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.backup.objects.TransferListener;
 import io.helenus.engine.maintenance.streaming.RangeSet;
+import io.helenus.engine.storage.objectstore.ObjectStore;
 import io.helenus.engine.storage.objectstore.ObjectStoreException;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.CorruptFileException;
@@ -56,33 +57,60 @@ record SSTablePart(
 
     /// With virtual nodes every node needs some rows of every SSTable. Ranged reads keep it from downloading the data of
     /// the whole cluster.
+    private boolean isRanged() {
+        return isFraction && object.bytes() >= RANGED_BYTES_MIN;
+    }
+
+    @Override
+    public Prefetch prefetch() {
+        return isRanged() ? Prefetch.NONE : Prefetch.TO_FILE;
+    }
+
+    @Override
+    public long bufferBytes() {
+        return isRanged() ? 0 : ObjectStore.downloadBufferBytes(object.bytes());
+    }
+
+    @Override
+    public Fetched fetch(Path scratchFile, TransferListener listener) throws IOException {
+        return isRanged()
+                ? sink -> readRanges(scratchFile, listener, sink)
+                : download(scratchFile, listener);
+    }
+
     @Override
     public void read(Path scratchDirectory, Sink sink) throws IOException {
-        if (isFraction && object.bytes() >= RANGED_BYTES_MIN) {
-            try {
-                ObjectFile stored = new ObjectFile(reader.objects().store(), object);
-                BlockFile plain = reader.store().encryption().decrypt(stored);
-                scan(SSTableReader.open(plain, reader.cache()), sink);
-                return;
-            } catch (CorruptSSTableException
-                    | CorruptFileException
-                    | UncheckedIOException
-                    | ObjectStoreException e) {
-                // Only the hash of the whole object tells damage in the store from an outage.
-                LOG.info(
-                        "Downloading all of {} after a ranged read failed: {}",
-                        object.key(),
-                        e.toString());
-            }
+        fetch(scratchDirectory.resolve(object.sha256()), TransferListener.NONE).read(sink);
+    }
+
+    private void readRanges(Path scratchFile, TransferListener listener, Sink sink)
+            throws IOException {
+        try (ObjectFile stored = new ObjectFile(reader.objects().store(), object)) {
+            BlockFile plain = reader.store().encryption().decrypt(stored);
+            scan(SSTableReader.open(plain, reader.cache()), sink);
+        } catch (CorruptSSTableException
+                | CorruptFileException
+                | UncheckedIOException
+                | ObjectStoreException e) {
+            // Only the hash of the whole object tells damage in the store from an outage.
+            LOG.info(
+                    "Downloading all of {} after a ranged read failed: {}",
+                    object.key(),
+                    e.toString());
+            download(scratchFile, listener).read(sink);
         }
-        Path path = scratchDirectory.resolve(object.sha256());
+    }
+
+    private Fetched download(Path path, TransferListener listener) throws IOException {
         reader.rawFiles().delete(path);
-        reader.objects().download(object, reader.rawFiles(), path, TransferListener.NONE);
-        try {
-            scan(SSTableReader.open(reader.files(), path, reader.cache()), sink);
-        } finally {
-            reader.rawFiles().delete(path);
-        }
+        reader.objects().download(object, reader.rawFiles(), path, listener);
+        return sink -> {
+            try {
+                scan(SSTableReader.open(reader.files(), path, reader.cache()), sink);
+            } finally {
+                reader.rawFiles().delete(path);
+            }
+        };
     }
 
     private void scan(SSTableReader opened, Sink sink) throws IOException {

@@ -54,6 +54,10 @@ public final class ChunkCache {
         return bytes;
     }
 
+    long bytesMax() {
+        return bytesMax;
+    }
+
     synchronized boolean contains(String name) {
         return sizes.containsKey(name);
     }

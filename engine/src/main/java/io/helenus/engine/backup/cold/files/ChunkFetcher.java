@@ -26,16 +26,28 @@ public final class ChunkFetcher extends ChunkSource {
     /// Bounds both the readers that wait, each of which may hold a platform thread, and the chunks on order.
     static final int WAITING_MAX = 256;
 
+    /// The most chunks of one GET.
+    static final int RUN_CHUNKS = 8;
+
+    /// The most chunks that all scans together have on order before they need them.
+    static final int AHEAD_CHUNKS_MAX = 128;
+
     private static final int GETS_MAX = 32;
+
+    /// Leaves GETs for the reads that are waiting.
+    private static final int AHEAD_GETS_MAX = GETS_MAX / 2;
 
     private final SSTableObjects objects;
     private final ObjectStore store;
     private final ChunkCache cache;
     private final Executor executor;
     private final ReaderThreads threads;
+    private final boolean prefetches;
     private final Semaphore waiting = new Semaphore(WAITING_MAX);
     private final Semaphore gets = new Semaphore(GETS_MAX);
     private final Map<String, Fetch> pending = new HashMap<>(); // guarded by itself
+    private int aheadChunks; // guarded by pending, as is aheadGets
+    private int aheadGets;
 
     /// For each object, the last chunk that arrived with a wrong checksum.
     private final Map<String, Integer> damagedChunks = new ConcurrentHashMap<>();
@@ -53,8 +65,14 @@ public final class ChunkFetcher extends ChunkSource {
     }
 
     /// @param executor gives each task a thread of its own
+    /// @param prefetches whether a scan has several GETs in flight, which pays only for a remote store
     public ChunkFetcher(
-            SSTableObjects objects, ChunkCache cache, Executor executor, ReaderThreads threads) {
+            SSTableObjects objects,
+            ChunkCache cache,
+            Executor executor,
+            ReaderThreads threads,
+            boolean prefetches) {
+        this.prefetches = prefetches;
         this.objects = objects;
         store = objects.store();
         this.cache = cache;
@@ -79,26 +97,75 @@ public final class ChunkFetcher extends ChunkSource {
     }
 
     private Fetch order(Stub stub, int first, int readAhead) throws IOException {
-        List<Fetch> run = new ArrayList<>();
+        List<Fetch> run;
         synchronized (pending) {
             Fetch running = pending.get(ChunkCache.name(stub, first));
             if (running != null) {
                 return running;
             }
-            if (pending.size() >= WAITING_MAX) {
+            if (pending.size() - aheadChunks >= WAITING_MAX) {
                 throw overloaded();
             }
-            for (int chunk = first; chunk < Math.min(first + readAhead, stub.chunks()); chunk++) {
-                String name = ChunkCache.name(stub, chunk);
-                if (chunk > first && (pending.containsKey(name) || cache.contains(name))) {
-                    break;
-                }
-                run.add(new Fetch());
-                pending.put(name, run.getLast());
-            }
+            run = addRun(stub, first, Math.min(first + readAhead, stub.chunks()));
         }
         executor.execute(() -> fetch(stub, first, run));
         return run.getFirst();
+    }
+
+    /// Puts a chunk on order, and those after it up to one that needs no GET. The caller holds the lock.
+    private List<Fetch> addRun(Stub stub, int first, int end) {
+        List<Fetch> run = new ArrayList<>();
+        for (int chunk = first; chunk < end && (chunk == first || needsGet(stub, chunk)); chunk++) {
+            run.add(new Fetch());
+            pending.put(ChunkCache.name(stub, chunk), run.getLast());
+        }
+        return run;
+    }
+
+    private boolean needsGet(Stub stub, int chunk) {
+        String name = ChunkCache.name(stub, chunk);
+        return !pending.containsKey(name) && !cache.contains(name);
+    }
+
+    @Override
+    void prefetch(Stub stub, int first, int count) {
+        if (!prefetches) {
+            return;
+        }
+        // The chunks wait in the cache, which must not evict them before they are read.
+        long fitting = cache.bytesMax() / 4 / stub.chunkStart(1);
+        int end =
+                (int)
+                        Math.min(
+                                stub.chunks(),
+                                first + Math.min(fitting, Math.min(count, AHEAD_CHUNKS_MAX)));
+        for (int chunk = first; chunk < end; chunk++) {
+            int from = chunk;
+            List<Fetch> run;
+            synchronized (pending) {
+                if (aheadGets == AHEAD_GETS_MAX) {
+                    return;
+                }
+                if (!needsGet(stub, from)) {
+                    continue;
+                }
+                run = addRun(stub, from, Math.min(from + RUN_CHUNKS, end));
+                aheadChunks += run.size();
+                aheadGets++;
+            }
+            executor.execute(() -> fetchAhead(stub, from, run));
+        }
+    }
+
+    private void fetchAhead(Stub stub, int first, List<Fetch> run) {
+        try {
+            fetch(stub, first, run);
+        } finally {
+            synchronized (pending) {
+                aheadChunks -= run.size();
+                aheadGets--;
+            }
+        }
     }
 
     private ObjectStoreException overloaded() {

@@ -28,6 +28,9 @@ public abstract sealed class ChunkSource permits ChunkFetcher, ChunkSource.Unava
     /// @param readAhead how many chunks to fetch at most if this one is not cached; at least 1
     abstract byte[] chunk(Stub stub, int chunk, int readAhead) throws IOException;
 
+    /// Starts to fetch up to `count` chunks that a scan is about to read. Does not wait.
+    void prefetch(Stub stub, int first, int count) {}
+
     /// Fails unless the object exists, has its size, and has no chunk that was found damaged.
     abstract void check(Stub stub) throws IOException;
 

@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 
 /// The stored bytes of a cold SSTable, from its stub and its object. Any number of threads.
 final class ColdFile implements ReadOnlyFile {
-    private static final int READ_AHEAD_CHUNKS_MAX = 8;
 
     private final BlockFile local;
     private final Stub stub;
@@ -62,7 +61,14 @@ final class ColdFile implements ReadOnlyFile {
         int chunk = stub.chunkAt(offset);
         byte[] content;
         try (var _ = Charge.waitFor(Delay.DISK)) {
-            content = source.chunk(stub, chunk, readAhead(chunk));
+            boolean isNext = chunk == lastChunk + 1;
+            int inOrder = countInOrder(chunk);
+            if (isNext
+                    && inOrder >= ChunkFetcher.RUN_CHUNKS
+                    && chunk % ChunkFetcher.RUN_CHUNKS == 0) {
+                source.prefetch(stub, chunk, 2 * inOrder);
+            }
+            content = source.chunk(stub, chunk, Math.clamp(inOrder, 1, ChunkFetcher.RUN_CHUNKS));
         } catch (IOException e) {
             throw ChunkSource.failure(path(), e);
         }
@@ -73,15 +79,16 @@ final class ColdFile implements ReadOnlyFile {
     }
 
     /// A block that crosses into the next chunk is not yet a scan, so read-ahead starts at the third chunk.
-    private int readAhead(int chunk) {
+    private int countInOrder(int chunk) {
         int last = lastChunk;
         int inOrder = sequence;
-        if (chunk != last) {
-            inOrder = chunk == last + 1 ? Math.min(inOrder + 1, READ_AHEAD_CHUNKS_MAX) : 0;
+        // The next page of a scan may read the last block again.
+        if (chunk != last && (chunk != last - 1 || inOrder < ChunkFetcher.RUN_CHUNKS)) {
+            inOrder = chunk == last + 1 ? Math.min(inOrder + 1, ChunkFetcher.AHEAD_CHUNKS_MAX) : 0;
             sequence = inOrder;
             lastChunk = chunk;
         }
-        return Math.max(1, inOrder);
+        return inOrder;
     }
 
     @Override

@@ -115,7 +115,7 @@ final class ColdFilesTest {
     }
 
     private ColdFiles files(ChunkCache cache, Executor executor) {
-        return new ColdFiles(disk, new ChunkFetcher(objects, cache, executor, NO_WAIT));
+        return new ColdFiles(disk, new ChunkFetcher(objects, cache, executor, NO_WAIT, false));
     }
 
     private void assertReads(BlockFile file, int offset, int length) throws IOException {
@@ -156,6 +156,32 @@ final class ColdFilesTest {
             assertThat(gets).isEmpty();
 
             assertReads(file, 0, content.length);
+            assertThat(gets).hasSizeLessThan(CHUNKS / 6);
+        }
+    }
+
+    @Test
+    void aScanOrdersSeveralGetsBeforeItNeedsThem() throws IOException {
+        List<Runnable> deferred = new ArrayList<>();
+        AtomicReference<Executor> executor = new AtomicReference<>(atOnce);
+        ChunkFetcher fetcher =
+                new ChunkFetcher(
+                        objects,
+                        cache(2 * CHUNKS),
+                        task -> Objects.requireNonNull(executor.get()).execute(task),
+                        NO_WAIT,
+                        true);
+        try (BlockFile file = new ColdFiles(disk, fetcher).open(path)) {
+            assertReads(file, 0, 40 * CHUNK_BYTES);
+            assertThat(cachedChunks()).isGreaterThan(60);
+
+            executor.set(deferred::add);
+            assertReads(file, 40 * CHUNK_BYTES, 20 * CHUNK_BYTES); // without waiting for any GET
+            assertThat(deferred).hasSizeBetween(4, 16);
+
+            deferred.forEach(Runnable::run);
+            executor.set(atOnce);
+            assertReads(file, 60 * CHUNK_BYTES, content.length);
             assertThat(gets).hasSizeLessThan(CHUNKS / 6);
         }
     }
