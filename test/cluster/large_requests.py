@@ -10,24 +10,27 @@ import argparse
 import base64
 import http.client
 import itertools
+import json
 import re
 import ssl
 import sys
 import threading
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
+import admin_grammar
 import request_grammar
 import wire
+from admin_grammar import Route
 from harness import SecureCluster, say, wait_until, workspace
 from request_grammar import Request
 
 MIB = 1 << 20
 SERVER_ERROR = 0
 LOG_LINE = re.compile(r"\d{4}-|\tat |java|Terminating")
-CONNECTIONS = 12
+CONNECTIONS = 12 + request_grammar.BESIDE_MAX
 TEXTS = itertools.count()
 USER = ("generator", "generator")
 
@@ -73,17 +76,26 @@ class Nodes:
         time.sleep(1)
         return self.cost().allocated - before.allocated < BASE_BYTES / 4
 
-    def post(self, request: Request) -> tuple[int, str]:
-        """Returns the bytes in and out, and the error."""
+    def call(self, request: Request) -> tuple[int, bytes]:
+        """Returns the status and the body of the admin port's response."""
         admin = http.client.HTTPSConnection(self.cluster.nodes[0], 7199, context=self.tls, timeout=120)
         login = base64.b64encode(":".join(self.cluster.superuser).encode()).decode()
-        admin.request("POST", request.path, request.text,
+        admin.request(request.method, request.path, request.text,
                       {"Content-Type": "application/json", "Authorization": "Basic " + login})
         response = admin.getresponse()
         body = response.read()
         admin.close()
-        assert response.status != 500 and b"SERVER_ERROR" not in body[-100:], body[:300]
-        return len(request.text) + len(body), "" if response.status == 200 else body[:300].decode()
+        return response.status, body
+
+    def post(self, request: Request) -> tuple[int, str]:
+        """Returns the bytes in and out, and the error."""
+        status, body = self.call(request)
+        assert status != 500 and b"SERVER_ERROR" not in body[-100:], (request.path, body[:300])
+        return len(request.text) + len(body), "" if status == 200 else body[:300].decode()
+
+    def routes(self) -> list[Route]:
+        _, body = self.call(Request(method="GET", path="/v1/routes"))
+        return admin_grammar.harmless(json.loads(body)["routes"])
 
 
 def message(connection: wire.Connection, request: Request) -> tuple[int, bytes]:
@@ -137,19 +149,25 @@ def measure(nodes: Nodes, connections: list[wire.Connection], request: Request) 
     for statement in request.before:
         connections[0].execute(statement)
     before = nodes.cost()
-    with ThreadPoolExecutor(CONNECTIONS) as senders:
-        results = list(senders.map(nodes.post, [request] * request.copies) if request.path
-                       else senders.map(send, connections, [request] * request.connections))
-    moved, error = sum(size for size, _ in results), results[-1][1]
+    together, unused = [request, *request.beside], iter(connections)
+    with ThreadPoolExecutor(len(connections)) as senders:
+        sent = [[senders.submit(nodes.post, each) for _ in range(each.copies)] if each.path
+                else [senders.submit(send, next(unused), each) for _ in range(each.connections)]
+                for each in together]
+    size, errors = 0, []
+    for each, futures in zip(together, sent, strict=True):
+        errors.append(futures[-1].result()[1])
+        touched = min(each.touched, REFUSED_BYTES_MAX) if errors[-1] else each.touched
+        size += sum(future.result()[0] for future in futures)
+        size += each.copies * touched * len(nodes.cluster.nodes)
     after = nodes.cost()
     for statement in request.after:
         connections[0].execute(statement)
     allocated, seconds = after.allocated - before.allocated, after.seconds - before.seconds
-    touched = min(request.touched, REFUSED_BYTES_MAX) if error else request.touched
-    size = moved + request.copies * touched * len(nodes.cluster.nodes)
-    share = max(allocated / (request.copies * BASE_BYTES + size * BYTES_PER_BYTE),
-                seconds / (request.copies * BASE_SECONDS + size * SECONDS_PER_BYTE))
-    outcome = error[:170] or "done"
+    copies = sum(each.copies for each in together)
+    share = max(allocated / (copies * BASE_BYTES + size * BYTES_PER_BYTE),
+                seconds / (copies * BASE_SECONDS + size * SECONDS_PER_BYTE))
+    outcome = errors[0][:170] or "done"
     return share, f"{allocated / MIB:.0f} MiB and {seconds:.1f} s for {size / MIB:.1f} MiB: {outcome}"
 
 
@@ -183,13 +201,18 @@ def read_until(nodes: Nodes, stop: threading.Event) -> int:
     return reads
 
 
-def requests(seeds: str) -> Iterator[tuple[object, Request]]:
+def fits(request: Request) -> bool:
+    return len(request.text) <= (MIB if request.path else REQUEST_BYTES_MAX)
+
+
+def requests(seeds: str, routes: Sequence[Route]) -> Iterator[tuple[object, Request]]:
     for part in seeds.split(","):
         if part in request_grammar.KNOWN:
-            yield part, request_grammar.known(part)
+            yield part, request_grammar.known(part, routes)
         else:
             bounds = [int(bound) for bound in part.split("-")]
-            yield from ((seed, request_grammar.generate(seed)) for seed in range(bounds[0], bounds[-1] + 1))
+            for seed in range(bounds[0], bounds[-1] + 1):
+                yield seed, request_grammar.generate(seed, routes)
 
 
 def main() -> None:
@@ -213,13 +236,14 @@ def main() -> None:
         reader = background.submit(read_until, nodes, stop)
         end = time.monotonic() + 60 * (arguments.minutes or float("inf"))
         try:
-            for seed, request in requests(arguments.seeds):
+            for seed, request in requests(arguments.seeds, nodes.routes()):
                 if time.monotonic() >= end or reader.done():
                     break
-                if len(request.text) > (MIB if request.path else REQUEST_BYTES_MAX):
+                if not fits(request):
                     continue
+                request.beside = list(filter(fits, request.beside))
                 shown = re.sub(r"(.{1,40}?)\1{5,}", r"\1…", request.text[:3000])[:200]
-                name = (f"seed {seed}, large {' and '.join(request.large)}, "
+                name = (f"seed {seed}, large {' and '.join(request.large)}, beside {len(request.beside)}, "
                         f"{request.path or request.form}: {shown}")
                 try:
                     share, cost = measure(nodes, connections[sent % len(connections)], request)

@@ -2,14 +2,17 @@
 
 Each rule of the grammar asks `size` for the extent of its places. A request is generated twice from one seed:
 first with every place small, to learn which places it has, and then with one or two of them large.
+Some requests are sent together with others.
 """
 
 import json
 import random
 import re
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
 
+import admin_grammar
+from admin_grammar import Route
 from wire import collection, int32
 
 COLUMNS = ("k int, c int, v blob, t text, n varint, d decimal, i int, l list<int>, s set<int>, "
@@ -28,6 +31,9 @@ FIRST_WRITTEN_KEY = 100
 KEY_BYTES = 60_000
 # Above this many combinations of two IN lists, a node reads whole partitions.
 LOOKUPS_MAX = 1 << 18
+
+# How many other requests are sent together with every fifth one.
+BESIDE_MAX = 3
 
 # How a statement is sent. With "prepare" each copy has its own text, and is not executed.
 FORMS = ["query", "query", "query", "execute", "execute", "traced", "unpaged", "prepare"]
@@ -56,6 +62,8 @@ def schema() -> Iterator[str]:
     yield function.format("twice(a text)", "return a + a;")
     yield function.format("joined(a text, b text)", "return a + b;")
     yield "CREATE AGGREGATE g.all_joined(text) SFUNC joined STYPE text INITCOND ''"
+    yield ("CREATE TABLE g.checked (k int PRIMARY KEY, j text CHECK JSON, r text CHECK REGEXP() = '(a|b)*c', "
+           "t text CHECK LENGTH() < 1000000 AND OCTET_LENGTH() != 3, n varint CHECK n > 0)")
     yield "CREATE TYPE g.pair (x blob, y blob)"
     yield ("CREATE TABLE g.keyed (a blob, b int, c blob, e int, z blob STATIC, v blob, s set<int>, p pair, "
            "PRIMARY KEY ((a, b), c, e))")
@@ -79,12 +87,13 @@ def stored_rows(table: str) -> Iterator[tuple[str, list[bytes]]]:
 
 @dataclass
 class Request:
-    """One of: a statement; `entries` times that statement in a BATCH message; a POST to the admin port."""
+    """One of: a statement; `entries` times that statement in a BATCH message; a request to the admin port."""
 
     text: str = ""
     named: dict[str, bytes] = field(default_factory=dict)
     entries: int = 0
     path: str = ""
+    method: str = "POST"
     copies: int = 1  # sent at once
     form: str = "query"  # see FORMS
     connections: int = 1  # over which the copies are spread
@@ -92,11 +101,12 @@ class Request:
     large: tuple[str, ...] = ()
     before: list[str] = field(default_factory=list)  # statements whose cost is not measured
     after: list[str] = field(default_factory=list)
+    beside: list["Request"] = field(default_factory=list)  # sent at the same time, on a connection each
 
 
 class Grammar:
-    def __init__(self, seed: int, large: tuple[str, ...]) -> None:
-        self.random, self.large = random.Random(seed), large
+    def __init__(self, seed: int, large: tuple[str, ...], routes: Sequence[Route]) -> None:
+        self.random, self.large, self.routes = random.Random(seed), large, routes
         self.places: set[str] = set()
         self.request = Request(large=large)
         self.table = self.random.choice(list(TABLES))
@@ -426,6 +436,67 @@ class Grammar:
         texts = "".join(f", w{i} = 'a'" for i in range(indexes))
         return f"UPDATE g.made SET v = {value}{texts} WHERE {keys} AND c = 0"
 
+    # Cassandra 6's syntax
+
+    def relations(self, *patterns: str) -> str:
+        """Many relations of one or two kinds, in which # is a number that differs each time."""
+        kinds = [self.random.choice(patterns) for _ in range(self.random.choice([1, 1, 2]))]
+        return " AND ".join(kinds[i % len(kinds)].replace("#", str(i))
+                            for i in range(self.size("relations", 2, self.random.choice([3000, 20_000]))))
+
+    def exclusions(self) -> str:
+        """Restrictions that cut many holes in the range of a partition's rows."""
+        key = self.stored_key()
+        where = self.choose(
+            lambda: self.relations("c != #", "c != #", "c NOT IN (#, -#)", "(c) != (#)"),
+            lambda: self.among("c", "rows", 0)[0].replace(" IN ", " NOT IN "),
+            lambda: f"c BETWEEN 0 AND 500 AND {self.relations('c != #')}")
+        if self.random.random() < 0.25:
+            self.request.touched += 200 * (where.count(",") + where.count("AND") + 10_000 * (":" in where))
+            self.request.touched *= TABLES[self.table]
+            return f"DELETE FROM g.{self.table} WHERE k = {FIRST_WRITTEN_KEY - 5} AND {where}"
+        order = self.random.choice(["", "ORDER BY c DESC"])
+        return f"SELECT c FROM g.{self.table} WHERE k = {key} AND {where} {order}"
+
+    def negated_filters(self) -> str:
+        relations = self.relations("i != -#", "i NOT IN (-#)", "s NOT CONTAINS -#", "l NOT CONTAINS -#",
+                                   "m NOT CONTAINS KEY #", "l[#] != -1", "m[#] != 0x01", "t LIKE '%#%'")
+        hints = self.choose(lambda: "", lambda: " WITH excluded_indexes = {"
+                            + self.repeat("hints", lambda _: "indexed_i_idx") + "}")
+        return (f"SELECT c FROM g.{self.table} WHERE k = {self.stored_key()} AND {relations} "
+                f"ALLOW FILTERING{hints if self.table == 'indexed' else ''}")
+
+    def patterns(self) -> str:
+        pattern = self.random.choice(["%#", "#%", "%#%"]).replace("#", "a" * self.size("value", 1, 100_000))
+        function = self.random.choice(["length(t)", "octet_length(v)", "format_bytes(i)", "format_time(n)"])
+        return (f"SELECT {self.repeat('selectors', lambda _: function)} FROM g.{self.table} "
+                f"WHERE k = {self.stored_key()} AND t LIKE '{pattern}' ALLOW FILTERING")
+
+    def constrained(self) -> str:
+        size = self.size("value", 2, self.random.choice([100, 200_000]))
+        assignment = self.choose(
+            lambda: f"j = '{'[' * size}{']' * size}'", lambda: f"j = '{[0] * size}'",
+            lambda: f"j = '{self.digits()}'", lambda: f"r = '{'ab' * size}{self.random.choice('cd')}'",
+            lambda: f"t = '{'x' * size}'", lambda: f"n = {self.number()}")
+        keys, rows = self.among("k", "keys", 0)
+        self.request.touched += rows * (len(assignment) + 200)
+        return f"UPDATE g.checked SET {assignment} WHERE {keys}"
+
+    def annotated(self) -> str:
+        self.request.after += ["DROP TABLE IF EXISTS g.made"]
+        text = "x" * self.size("value", 10, 1_000_000)
+        create = "CREATE TABLE IF NOT EXISTS g.made (k int PRIMARY KEY, "
+        if self.random.random() < 0.3:
+            self.request.before += [create + "v text)"]
+            kind = self.random.choice(["COMMENT", "SECURITY LABEL"])
+            return f"{kind} ON {self.random.choice(['TABLE g.made', 'COLUMN g.made.v'])} IS '{text}'"
+        return self.choose(
+            lambda: f"CREATE TABLE IF NOT EXISTS g.made LIKE g.{self.table} WITH comment = '{text}'",
+            lambda: f"{create}v int CHECK {self.relations('v != #')})",
+            lambda: f"{create}v text CHECK {self.relations('LENGTH() != #', 'OCTET_LENGTH() != #')})",
+            lambda: f"{create}v text CHECK REGEXP() = '{self.nest(text, '(#)*', '(#|y){9}')}')",
+            lambda: create + self.repeat("columns", lambda i: f"c{i} int NOT NULL CHECK c{i} > 0") + ")")
+
     def statement(self) -> str:
         return self.choose(
             self.update, self.update, self.update, self.delete, self.counters, self.insert_json,
@@ -434,7 +505,8 @@ class Grammar:
             lambda: "EXPLAIN " + self.select(),
             self.siblings, self.nearest, self.functions, self.definition, self.derived,
             self.all_columns, self.names, self.keyed_write, self.keyed_write,
-            self.keyed_read, self.keyed_read)
+            self.keyed_read, self.keyed_read, self.exclusions, self.exclusions, self.negated_filters,
+            self.negated_filters, self.patterns, self.constrained, self.annotated)
 
     def console(self) -> str:
         self.request.path = self.random.choice(["/console/split", "/console/cql", "/v1/flush"])
@@ -444,8 +516,15 @@ class Grammar:
             return '{"keyspace": [' + ",".join(["{}"] * self.size("elements", 300, 300_000)) + "]}"
         return json.dumps({"statement": self.select()})
 
+    def admin(self) -> str:
+        route = self.random.choice(self.routes)
+        self.request.method, self.request.path = route.method, route.path
+        self.request.touched += admin_grammar.TOUCHED_BYTES * (route.method != "GET")
+        return json.dumps(admin_grammar.body(route, self.random, self.size), separators=(",", ":"))
+
     def generate(self) -> Request:
-        self.request.text = self.console() if self.random.random() < 0.08 else self.statement()
+        kind = self.random.random()
+        self.request.text = (self.console if kind < 0.06 else self.admin if kind < 0.2 else self.statement)()
         is_read = self.request.text.startswith("SELECT")
         self.request.form = self.random.choice(FORMS)
         many = 1000 if self.request.form == "prepare" and not self.request.path else 60 if is_read else 12
@@ -454,13 +533,22 @@ class Grammar:
         return self.request
 
 
-def generate(seed: int) -> Request:
-    small = Grammar(seed, ())
+def generate(seed: int, routes: Sequence[Route]) -> Request:
+    request = generate_one(seed, routes)
+    if seed % 5 == 0:
+        others = [generate_one(seed * 1000 + i, routes) for i in range(1, BESIDE_MAX + 1)]
+        request.beside = [replace(other, connections=1) for other in others
+                          if not other.before and not other.after]
+    return request
+
+
+def generate_one(seed: int, routes: Sequence[Route]) -> Request:
+    small = Grammar(seed, (), routes)
     small.generate()
     places = sorted(small.places)
     chooser = random.Random(-seed)
     large = chooser.sample(places, min(len(places), chooser.choice([1, 2, 2, 2])))
-    return Grammar(seed, tuple(large)).generate()
+    return Grammar(seed, tuple(large), routes).generate()
 
 
 # Requests that ended or stalled a node: their large places, and patterns for their form and text, small and
@@ -475,15 +563,19 @@ KNOWN = {
     "long_clustering": (("key c", "rows"), r"query UPDATE g\.keyed SET z", ""),
     "prepared": (("markers", "copies"), r"prepare SELECT c AS x .*\)$", ""),
     "named_values": (("markers", "copies"), r"execute SELECT c AS x .*\)$", ""),
+    "not_equal": (("relations",), r"query SELECT c FROM g\.plain WHERE k = 1 AND c != 0 AND c != 1 ",
+                  "c != 19999 "),
+    "repeated_table": (("items",), r'\w+ \{"keyspace":"g","tables":\["plain","plain"\]\}/v1/flush', ""),
 }
 
 
-def known(name: str) -> Request:
+def known(name: str, routes: Sequence[Route]) -> Request:
     places, small_pattern, large_pattern = KNOWN[name]
+    routes = [route for route in routes if route.path in small_pattern] or routes
     for seed in range(100_000):
-        small = Grammar(seed, ()).generate()
-        if not small.entries and re.match(small_pattern, f"{small.form} {small.text}"):
-            large = Grammar(seed, places).generate()
+        small = Grammar(seed, (), routes).generate()
+        if not small.entries and re.match(small_pattern, f"{small.form} {small.text}{small.path}"):
+            large = Grammar(seed, places, routes).generate()
             if large.form == small.form and re.search(large_pattern, large.text):
                 return large
     raise AssertionError(f"the grammar no longer generates the request '{name}'")
