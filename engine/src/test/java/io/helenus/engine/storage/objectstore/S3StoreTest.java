@@ -10,7 +10,10 @@ import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.backup.objects.TransferListener;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.testing.S3Server;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -191,6 +194,24 @@ final class S3StoreTest extends ObjectStoreContract {
                     client.call("call", "", request, S3Store::successful).body(),
                     StandardCharsets.UTF_8);
         }
+    }
+
+    @Test
+    void anInterruptedUploadIsAborted() throws Exception {
+        InputStream interrupting =
+                new ByteArrayInputStream(bytes(TWO_PARTS)) {
+                    @Override
+                    public synchronized int read(byte[] into, int offset, int length) {
+                        Thread.currentThread().interrupt();
+                        return super.read(into, offset, length);
+                    }
+                };
+        var _ = server.requests();
+        assertThatThrownBy(() -> store.put("large", interrupting, TWO_PARTS))
+                .isInstanceOf(InterruptedIOException.class);
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(server.requests()).anyMatch(request -> request.matches(".*DELETE.*uploadId.*"));
+        assertThat(store.find("large")).isEmpty();
     }
 
     @Test
