@@ -185,6 +185,15 @@ def read_all(nodes: Nodes, level: int) -> None:
     assert found == SENSORS * WINDOWS * ROWS_PER_WINDOW, found
 
 
+def has_recovered(nodes: Nodes) -> bool:
+    """A read shares a GET that is in flight, so it fails as long as one from the outage hangs."""
+    try:
+        read_all(nodes, ConsistencyLevel.ALL)
+        return True
+    except ReadFailure:
+        return False
+
+
 def check_outage(nodes: Nodes, store: Store) -> None:
     newest = newest_rows(nodes, "cold")
     oldest = nodes.prepare("SELECT v FROM ks.cold WHERE sensor = ? AND at = ?", ConsistencyLevel.ONE)
@@ -201,6 +210,8 @@ def check_outage(nodes: Nodes, store: Store) -> None:
             except ReadFailure as failure:
                 assert "is in cold storage" in str(failure) and cause in str(failure), failure
     store.fault("none")
+    wait_until("every replica reads from the store again", lambda: has_recovered(nodes), 30)
+    nodes.clear_caches()
     assert not any(nodes.admin(node, "sstables/verify", {"keyspace": "ks"})["damaged"] for node in NODES)
     print("cold reads fail with the cause while the store is down, refuses or hangs; hot reads go on")
 
