@@ -18,14 +18,14 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 
 # Name, minutes and command. PEER and RESULTS stand for directories.
 tables='
-single              15  compare.sh --rounds 1 --rows 1000000 --only write,read,lone,lwt,uncached --warmup 15 --max-warmup 90 --seconds 10 --flushes 1 --peer PEER --results RESULTS
+single              15  compare.sh --rounds 1 --rows 1000000 --only write,read,lone,lwt,uncached --warmup 15 --max-warmup 70 --seconds 10 --flushes 1 --peer PEER --results RESULTS
 tail                30  tail.py --servers helenus baseline cassandra
 limited-disk        23  tail.py --iops 3000 --rate 3000 --runs 1 --seconds 1200
 large               15  compare.sh --rounds 1 --only read,scan,timeseries,latest20 --rows 6000000 --heap 1G --profiles default --warmup 10 --seconds 20 --peer PEER --results RESULTS
 large-table         35  large-table.sh --peer PEER --results RESULTS
-disk-reads           5  disk-reads.sh
+disk-reads           5  disk-reads.sh --limit 400 --seconds 8
 tls                  8  tls.sh --warmup 10 --seconds 15 --peer PEER --results RESULTS
-replicated          15  replicated.sh --warmup 10 --max-warmup 60 --seconds 10 --peer PEER --results RESULTS
+replicated          15  replicated.sh --only write,read --rate 0 --warmup 15 --max-warmup 130 --seconds 10 --peer PEER --results RESULTS
 contention          10  contention.py --servers helenus,baseline,cassandra
 round-trips          5  round_trips.py --cassandra --repetitions 5
 first-minute         3  first-minute.sh --results RESULTS

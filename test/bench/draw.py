@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Draws server-cpu.svg from the tables of README.md beside it: draw.py [--check]
 
-It uses the table that has both of Cassandra's configurations, and shows the cheaper one. With --check
+It uses the table that names Cassandra's configuration in each row. With --check
 nothing is written; the exit code is 1 if the picture does not match the table."""
 
 import html
@@ -10,7 +10,7 @@ import sys
 
 HERE = pathlib.Path(__file__).parent
 PICTURE = HERE / "server-cpu.svg"
-HEADER = ["operation", "Helenus", "Cassandra, default", "ratio", "Cassandra, latest"]
+HEADER = ["operation", "Helenus", "Cassandra", "its configuration", "ratio"]
 OURS, THEIRS, TEXT = "#1f6feb", "#8c959f", "#1f2328"
 WIDTH, LEFT, RIGHT, TOP, ROW, BAR = 880, 270, 70, 64, 46, 15
 
@@ -32,8 +32,8 @@ def operations(text: str) -> list[tuple[str, float, float]]:
         elif cells(line)[:5] == HEADER:
             inside = True
         elif inside and not line.startswith("|--"):
-            name, ours, default, _, latest = cells(line)[:5]
-            found.append((name, micros(ours), min(micros(default), micros(latest))))
+            name, ours, theirs = cells(line)[:3]
+            found.append((name, micros(ours), micros(theirs)))
     return found
 
 
@@ -59,7 +59,7 @@ def picture(rows: list[tuple[str, float, float]]) -> str:
         f'<rect x="16" y="40" width="12" height="12" fill="{OURS}"/>',
         text(34, 51, "Helenus", ' font-size="12"'),
         f'<rect x="100" y="40" width="12" height="12" fill="{THEIRS}"/>',
-        text(118, 51, "Apache Cassandra 5.0.6, the cheaper of two configurations", ' font-size="12"'),
+        text(118, 51, "Apache Cassandra 5.0.6", ' font-size="12"'),
     ]
     for at, (name, ours, theirs) in enumerate(rows):
         y = TOP + at * ROW + 6

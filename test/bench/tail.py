@@ -227,7 +227,7 @@ def main() -> None:
     option("--heap", default="8g")
     option("--set", action="append", default=[], metavar="SETTING=VALUE", help="for Helenus")
     option("--rate", type=int, default=10_000, help="requests per second, half of them reads")
-    option("--peer-rate", type=int, default=5_000, help="the same for Cassandra")
+    option("--peer-rate", type=int, default=4_000, help="the same for Cassandra")
     option("--runs", type=int, default=3, help="of this checkout, one after the other; 0 only loads")
     option("--other-runs", type=int, default=1, help="of the other servers")
     option("--seconds", type=int, default=240, help="of a run")
