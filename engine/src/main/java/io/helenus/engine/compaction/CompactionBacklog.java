@@ -1,5 +1,9 @@
 package io.helenus.engine.compaction;
 
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.lifecycle.View;
+import io.helenus.sstable.window.TimeWindows;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,7 +25,7 @@ final class CompactionBacklog {
                 continue;
             }
             UUID id = table.store.name().id();
-            int runs = table.store.isClosed() ? 0 : table.store.tracker().view().runs.count();
+            int runs = table.store.isClosed() ? 0 : mergeableRuns(table.store);
             int least = Math.min(runs, fewest.getOrDefault(id, runs));
             next.put(id, least);
             if (runs > least) {
@@ -30,5 +34,20 @@ final class CompactionBacklog {
         }
         fewest = next;
         return backlogs;
+    }
+
+    /// Each time window keeps a run of its own, so splitting a mixed SSTable adds runs that are no work.
+    private static int mergeableRuns(TableStore table) {
+        View view = table.tracker().view();
+        TimeWindows windows = table.settings().windows();
+        if (windows == null) {
+            return view.runs.count();
+        }
+        long distinct =
+                Arrays.stream(view.sstables)
+                        .mapToLong(file -> windows.of(file.file().maxTimestamp()))
+                        .distinct()
+                        .count();
+        return (int) Math.max(0, view.runs.count() - distinct);
     }
 }

@@ -7,6 +7,7 @@ import io.helenus.engine.storage.memtable.MemtableMemory;
 import io.helenus.engine.util.throttle.LatencyCounts;
 import io.helenus.engine.util.throttle.StoragePacer;
 import io.helenus.sstable.cache.BlockCache;
+import io.helenus.sstable.window.TimeWindows;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -200,6 +201,43 @@ class ForegroundFirstTest {
             }
             table.compactions().tick();
             assertThat(table.node.engine().pacer().backlog()).isZero();
+        }
+    }
+
+    @Test
+    void furtherTimeWindowsAreNoBacklog() throws IOException {
+        TableSettings plain = TableSettings.defaults();
+        TableSettings windowed =
+                new TableSettings(
+                        plain.sstable(),
+                        plain.schemaHeader(),
+                        null,
+                        true,
+                        0,
+                        plain.backup(),
+                        List.of(),
+                        false,
+                        new TimeWindows(1, 1_000));
+        try (CompactedTable table = new CompactedTable(random, windowed)) {
+            table.throughputMiB = 1;
+            table.itemsPerStep = 100;
+            table.start();
+            OneTable t = new OneTable(table.disk, table.node, windowed);
+            t.name = table.name;
+            List<Integer> backlogs = new ArrayList<>();
+            for (int window : new int[] {1, 2, 3, 4, 4}) {
+                for (int partition = 0; partition < 200; partition++) {
+                    t.put(partition, 0, window * 1_000L, incompressible());
+                }
+                table.flush();
+                if (window == 1) {
+                    var _ = table.compactions().major(table.table(), false);
+                }
+                table.node.runExecutor();
+                table.compactions().tick();
+                backlogs.add(table.node.engine().pacer().backlog());
+            }
+            assertThat(backlogs).containsExactly(0, 0, 0, 0, 1);
         }
     }
 }
