@@ -79,6 +79,7 @@
     <aws-client.version>0.1.24</aws-client.version>
     <hardwood.version>1.1.0.Beta3</hardwood.version>
     <snappy.version>1.1.10.12</snappy.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <duckdb.version>1.5.6.0</duckdb.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <uplot.version>1.6.30</uplot.version>
@@ -318,6 +319,11 @@
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
         <version>${snappy.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
       </dependency>
       <dependency>
         <groupId>org.duckdb</groupId>
