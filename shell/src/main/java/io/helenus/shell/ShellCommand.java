@@ -1,5 +1,6 @@
 package io.helenus.shell;
 
+import io.helenus.shell.text.Encodings;
 import io.helenus.shell.client.ClientFactory;
 import io.helenus.shell.client.DriverClient;
 import io.helenus.shell.client.ShellVersion;
@@ -367,8 +368,8 @@ public final class ShellCommand implements Callable<Integer> {
             return StandardCharsets.UTF_8;
         }
         try {
-            return Charset.forName(name);
-        } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
+            return Encodings.forName(name);
+        } catch (IllegalArgumentException _) {
             throw new InvalidOptionException(option + " " + name + " is unknown");
         }
     }

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.copy;
 
+import io.helenus.shell.text.Encodings;
 import io.helenus.shell.copy.CopyOption;
 import io.helenus.shell.format.TimePattern;
 import io.helenus.tools.lib.records.CsvDialect;
@@ -280,8 +281,8 @@ final class CopyOptions {
 
     private static Charset charset(String name) throws CopyFailure {
         try {
-            return name.equals("utf8") ? StandardCharsets.UTF_8 : Charset.forName(name);
-        } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
+            return  Encodings.forName(name);
+        } catch (IllegalArgumentException _) {
             throw wrong(CopyOption.ENCODING, name, "a known encoding");
         }
     }

@@ -60,6 +60,15 @@ public final class ValueReader {
         return ScalarReader.isText(type);
     }
 
+    /// Whether a CSV field is another program's word for null, in a column in which it cannot be a value.
+    public static boolean isMissing(CqlType type, String field) {
+        return field.length() <= "<nil>".length() && !isText(type) && switch (field) {
+            case "\\N", "NaT", "<NA>", "<nil>" -> true;
+            case "NULL", NULL, PYTHON_NULL -> !ScalarReader.isBlob(type); // valid Base64
+            default -> false;
+        };
+    }
+
     /// Sets the syntax of the numbers and blobs that are read next.
     public void expect(ColumnForms newForms) {
         forms = newForms;
