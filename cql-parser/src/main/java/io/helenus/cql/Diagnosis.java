@@ -92,10 +92,16 @@ final class Diagnosis extends CqlGrammar {
             return Syntax.error(found, "Bind variables cannot be used for " + named + " names");
         }
         IntervalSet possible = possible(found);
+        // Only options of other databases nest, so the message does not suggest it.
         return new CqlSyntaxException(
                 Syntax.position(found),
                 Syntax.shown(found),
-                Expectations.describe(possible, found),
+                Expectations.describe(
+                        option().isEmpty()
+                                ? possible
+                                : possible.subtract(
+                                        new IntervalSet(CqlGrammar.LBRACE, CqlGrammar.LBRACKET)),
+                        found),
                 option() + Expectations.hint(possible, found));
     }
 

@@ -234,6 +234,8 @@ final class SchemaBuilder {
                     new SchemaStatement.RenameColumns(
                             rename.ifExists() != null,
                             Syntax.each(rename.renames().rename(), this::rename));
+            case CqlGrammar.RenameTableContext rename ->
+                    new SchemaStatement.RenameTable(terms.tableName(rename.tableName()));
             case CqlGrammar.AlterPropertiesContext alter ->
                     new SchemaStatement.AlterProperties(properties(alter.properties()));
             default -> throw new AssertionError(context.getClass());
@@ -268,6 +270,13 @@ final class SchemaBuilder {
 
     SchemaStatement createIndex(CqlGrammar.CreateIndexContext context) {
         List<SchemaStatement.IndexTarget> targets = new ArrayList<>();
+        if (context.localIndexKey() != null) {
+            for (Identifier column : terms.identifiers(context.localIndexKey().identifiers())) {
+                targets.add(
+                        new SchemaStatement.IndexTarget(
+                                SchemaStatement.IndexTargetKind.PARTITION_KEY, column));
+            }
+        }
         for (CqlGrammar.IndexTargetContext target : context.indexTarget()) {
             SchemaStatement.IndexTargetKind kind =
                     target.LPAREN() == null
@@ -456,24 +465,56 @@ final class SchemaBuilder {
 
     private static Property.Value propertyValue(CqlGrammar.PropertyContext context) {
         if (context.propertyMap() != null) {
-            return new Property.MapValue(entries(context.propertyMap()));
+            return map(context.propertyMap());
         }
         return context.word() == null
                 ? new Property.Scalar(TermBuilder.literal(context.signedConstant()))
                 : new Property.Word(context.word().getText());
     }
 
+    private static Property.Value map(CqlGrammar.PropertyMapContext context) {
+        if (context.propertyEntry().stream().allMatch(entry -> entry.value != null)) {
+            return new Property.MapValue(entries(context));
+        }
+        requireDistinctKeys(context);
+        return new Property.NestedMap(
+                Syntax.each(
+                        context.propertyEntry(),
+                        entry ->
+                                new Property.Member(TermBuilder.literal(entry.key), value(entry))));
+    }
+
+    private static Property.Value value(CqlGrammar.PropertyEntryContext entry) {
+        if (entry.value != null) {
+            return new Property.Scalar(TermBuilder.literal(entry.value));
+        }
+        return entry.propertyMap() != null
+                ? map(entry.propertyMap())
+                : new Property.ListValue(
+                        Syntax.each(entry.propertyList().signedConstant(), TermBuilder::literal));
+    }
+
     static List<Property.Entry> entries(CqlGrammar.PropertyMapContext context) {
+        requireDistinctKeys(context);
         List<Property.Entry> entries = new ArrayList<>();
-        Set<String> keys = new HashSet<>();
         for (CqlGrammar.PropertyEntryContext entry : context.propertyEntry()) {
             Term.Literal key = TermBuilder.literal(entry.key);
-            if (!keys.add(key.text())) {
+            if (entry.value == null) {
                 throw Syntax.error(
-                        entry.getStart(), "Multiple definition for property " + key.text());
+                        entry.getStart(), "expected a constant for property '" + key.text() + "'");
             }
             entries.add(new Property.Entry(key, TermBuilder.literal(entry.value)));
         }
         return entries;
+    }
+
+    private static void requireDistinctKeys(CqlGrammar.PropertyMapContext context) {
+        Set<String> keys = new HashSet<>();
+        for (CqlGrammar.PropertyEntryContext entry : context.propertyEntry()) {
+            String key = TermBuilder.literal(entry.key).text();
+            if (!keys.add(key)) {
+                throw Syntax.error(entry.getStart(), "Multiple definition for property " + key);
+            }
+        }
     }
 }

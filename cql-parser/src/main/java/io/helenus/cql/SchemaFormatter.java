@@ -230,6 +230,7 @@ final class SchemaFormatter {
                 out.addIf(alter.constraints().isEmpty(), " DROP CHECK");
                 check(alter.constraints());
             }
+            case SchemaStatement.RenameTable(var to) -> out.add(" RENAME TO ").name(to);
             case SchemaStatement.DropCompactStorage _ -> out.add(" DROP COMPACT STORAGE");
             case SchemaStatement.AlterProperties(List<Property> properties) ->
                     properties(properties);
@@ -263,7 +264,10 @@ final class SchemaFormatter {
             out.name(create.name()).add(" ");
         }
         out.add("ON ").name(create.table()).add(" (");
-        out.list(create.targets(), ", ", this::target).add(")");
+        if (!create.localKey().isEmpty()) {
+            out.names(create.localKey()).add(", ");
+        }
+        out.list(create.indexed(), ", ", this::target).add(")");
         if (create.indexClass() != null) {
             out.add(" USING ").string(create.indexClass());
         }
@@ -340,10 +344,23 @@ final class SchemaFormatter {
 
     private void property(Property property) {
         out.name(property.name()).add(" = ");
-        switch (property.value()) {
+        value(property.value());
+    }
+
+    private void member(Property.Member member) {
+        out.literal(member.key()).add(": ");
+        value(member.value());
+    }
+
+    private void value(Property.Value value) {
+        switch (value) {
             case Property.Scalar(Term.Literal literal) -> out.literal(literal);
             case Property.Word(String text) -> out.add(text);
             case Property.MapValue(List<Property.Entry> entries) -> map(out, entries);
+            case Property.NestedMap(var members) ->
+                    out.add("{").list(members, ", ", this::member).add("}");
+            case Property.ListValue(var items) ->
+                    out.add("[").list(items, ", ", out::literal).add("]");
         }
     }
 

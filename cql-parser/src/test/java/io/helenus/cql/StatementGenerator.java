@@ -429,11 +429,17 @@ final class StatementGenerator extends TermGenerator {
     }
 
     private SchemaStatement.IndexTarget indexTarget() {
-        return new SchemaStatement.IndexTarget(one(SchemaStatement.IndexTargetKind.class), name());
+        return new SchemaStatement.IndexTarget(
+                one(
+                        List.copyOf(
+                                EnumSet.range(
+                                        SchemaStatement.IndexTargetKind.SIMPLE,
+                                        SchemaStatement.IndexTargetKind.FULL))),
+                name());
     }
 
     private SchemaStatement.TableChange tableChange() {
-        return switch (random.nextInt(7)) {
+        return switch (random.nextInt(8)) {
             case 0 -> new SchemaStatement.AddColumns(chance(30), some(1, 3, this::column));
             case 1 ->
                     new SchemaStatement.DropColumns(
@@ -443,6 +449,7 @@ final class StatementGenerator extends TermGenerator {
             case 4 ->
                     new SchemaStatement.AlterColumnMask(chance(30), name(), maybe(70, this::mask));
             case 5 -> new SchemaStatement.DropCompactStorage();
+            case 6 -> new SchemaStatement.RenameTable(qualified());
             default -> new SchemaStatement.AlterProperties(properties(1));
         };
     }

@@ -431,6 +431,7 @@ tableChange
       (USING TIMESTAMP MINUS? INTEGER_VALUE)?                                   # dropColumns
     | DROP COMPACT STORAGE                                                      # dropCompactStorage
     | RENAME ifExists? renames                                                  # renameColumns
+    | RENAME TO tableName                                                       # renameTable
     | WITH properties                                                           # alterProperties
     ;
 
@@ -448,9 +449,14 @@ dropTable
 
 createIndex
     : CREATE CUSTOM? INDEX ifNotExists? identifier? ON tableName
-      LPAREN (indexTarget (COMMA indexTarget)*)? RPAREN
+      LPAREN (localIndexKey? indexTarget (COMMA indexTarget)*)? RPAREN
       (USING STRING_VALUE)?
       (WITH properties)?
+    ;
+
+// An extension of ScyllaDB.
+localIndexKey
+    : LPAREN identifiers RPAREN COMMA
     ;
 
 indexTarget
@@ -567,8 +573,13 @@ propertyMap
     : LBRACE (propertyEntry (COMMA propertyEntry)*)? RBRACE
     ;
 
+// Schemas of Amazon Keyspaces have maps in maps, and those of ScyllaDB have lists of racks.
 propertyEntry
-    : key=signedConstant COLON value=signedConstant
+    : key=signedConstant COLON (value=signedConstant | propertyMap | propertyList)
+    ;
+
+propertyList
+    : LBRACKET (signedConstant (COMMA signedConstant)*)? RBRACKET
     ;
 
 // Roles and permissions

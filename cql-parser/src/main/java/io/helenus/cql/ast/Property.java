@@ -23,4 +23,21 @@ public record Property(Identifier name, Value value) {
 
     /// One entry of a map.
     public record Entry(Term.Literal key, Term.Literal value) {}
+
+    /// A map of which at least one value is a map or a list.
+    public record NestedMap(List<Member> members) implements Value {
+        public NestedMap {
+            members = List.copyOf(members);
+        }
+    }
+
+    /// One entry of a [NestedMap].
+    public record Member(Term.Literal key, Value value) {}
+
+    /// `['a', …]`, which occurs only in a [NestedMap].
+    public record ListValue(List<Term.Literal> items) implements Value {
+        public ListValue {
+            items = List.copyOf(items);
+        }
+    }
 }

@@ -105,6 +105,9 @@ public sealed interface SchemaStatement extends CqlStatement {
     /// `DROP COMPACT STORAGE`
     record DropCompactStorage() implements TableChange {}
 
+    /// `RENAME TO name`
+    record RenameTable(QualifiedName to) implements TableChange {}
+
     /// `WITH properties`
     record AlterProperties(List<Property> properties) implements TableChange {
         public AlterProperties {
@@ -129,6 +132,21 @@ public sealed interface SchemaStatement extends CqlStatement {
             targets = List.copyOf(targets);
             properties = List.copyOf(properties);
         }
+
+        /// The partition key of a local index in ScyllaDB's syntax; otherwise empty.
+        public List<Identifier> localKey() {
+            return targets.stream()
+                    .filter(each -> each.kind() == IndexTargetKind.PARTITION_KEY)
+                    .map(IndexTarget::column)
+                    .toList();
+        }
+
+        /// The targets without the [#localKey].
+        public List<IndexTarget> indexed() {
+            return targets.stream()
+                    .filter(each -> each.kind() != IndexTargetKind.PARTITION_KEY)
+                    .toList();
+        }
     }
 
     /// `column`, `VALUES(column)`, `KEYS(column)`, `ENTRIES(column)`, `FULL(column)`
@@ -140,7 +158,9 @@ public sealed interface SchemaStatement extends CqlStatement {
         VALUES,
         KEYS,
         ENTRIES,
-        FULL
+        FULL,
+        /// A column of the leading parentheses in ScyllaDB's `((key, …), target)`.
+        PARTITION_KEY
     }
 
     /// `DROP INDEX name`

@@ -74,6 +74,8 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
             case AddColumns add -> add(keyspace, table, add);
             case DropColumns drop -> drop(keyspace, table, drop);
             case RenameColumns rename -> rename(table, rename);
+            case SchemaStatement.RenameTable _ ->
+                    throw CqlException.invalid("Renaming tables is not supported");
             case SchemaStatement.AlterProperties(List<Property> properties) ->
                     options(keyspace, table, Properties.of(properties));
             case SchemaStatement.AlterColumnType _ ->

@@ -66,6 +66,7 @@ record IndexDdl(Schema schema, Consumer<String> warnings) {
             throw CqlException.invalid("Secondary indexes on counter tables aren't supported");
         }
         SiblingTableRules.refuse(table, "secondary indexes");
+        checkLocalKey(table, create.localKey());
         List<IndexTarget> targets = targets(table, create, custom);
         String name = said == null ? freeName(keyspace, table, targets) : said.text();
         IndexSchema made = index(table, name, targets, custom ? indexClass : null, options);
@@ -87,6 +88,20 @@ record IndexDdl(Schema schema, Consumer<String> warnings) {
             new StorageAttachedOptions(table, targets).check(made, indexClass, warnings);
         }
         return new SchemaTransformation.CreateIndex(keyspaceName, tableName, made);
+    }
+
+    private void checkLocalKey(TableSchema table, List<Identifier> key) {
+        if (key.isEmpty()) {
+            return;
+        }
+        List<String> expected = table.partitionKey().stream().map(ColumnSchema::name).toList();
+        if (!key.stream().map(Identifier::text).toList().equals(expected)) {
+            throw CqlException.invalid(
+                    "A local index on %s must name its partition key (%s)"
+                            .formatted(table, String.join(", ", expected)));
+        }
+        warnings.accept(
+                "The partition key in an index definition has no effect: every index is local.");
     }
 
     private static Map<String, String> options(CreateIndex create) {
@@ -162,7 +177,7 @@ record IndexDdl(Schema schema, Consumer<String> warnings) {
     private static List<IndexTarget> targets(
             TableSchema table, CreateIndex create, boolean custom) {
         List<IndexTarget> targets = new ArrayList<>();
-        for (SchemaStatement.IndexTarget target : create.targets()) {
+        for (SchemaStatement.IndexTarget target : create.indexed()) {
             ColumnSchema column = table.seenColumn(target.column().text());
             if (column == null) {
                 throw CqlException.invalid(

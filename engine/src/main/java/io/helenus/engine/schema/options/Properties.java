@@ -29,6 +29,10 @@ public final class Properties {
                         case Property.Scalar(var literal) -> new Text(literal.text());
                         case Property.Word(String word) -> new Text(word);
                         case Property.MapValue(var entries) -> new Entries(toMap(entries));
+                        case Property.NestedMap _, Property.ListValue _ ->
+                                throw CqlException.syntax(
+                                        "Invalid value for property '%s'. The values of its map should be constants"
+                                                .formatted(name));
                     };
             if (result.values.putIfAbsent(name, value) != null) {
                 throw CqlException.syntax("Multiple definitions for property '" + name + "'");
