@@ -32,7 +32,10 @@ public final class CsvRows implements Rows {
 
     private final String file;
     private final Reader in;
-    private final CsvDialect dialect;
+    private CsvDialect dialect;
+    private boolean hasSeenEnd;
+    private boolean hasEscapedLineBreak;
+    private boolean hadReturn; // the last line break
     private final int fieldCharsMax;
     private final int recordCharsMax;
     private final Names names;
@@ -106,7 +109,9 @@ public final class CsvRows implements Rows {
                 continue;
             }
             RawRow record = record();
-            if (isDelimiterLine(record)) {
+            boolean isEndMarker =
+                    dialect.escaping() == Escaping.SEQUENCES && record.text().equals("\\.");
+            if (isEndMarker || isDelimiterLine(record)) {
                 continue;
             }
             hasDelimiters |= record.fieldCount() > 1;
@@ -142,14 +147,70 @@ public final class CsvRows implements Rows {
         return line;
     }
 
+    String file() {
+        return file;
+    }
+
+    CsvDialect dialect() {
+        return dialect;
+    }
+
+    /// Sets the dialect of the following records.
+    void use(CsvDialect other) {
+        dialect = other;
+    }
+
+    /// Whether splitting has reached the end of the input, perhaps in search of a closing quote.
+    boolean hasSeenEnd() {
+        return hasSeenEnd;
+    }
+
+    /// Whether a carriage return ends the record that was just returned.
+    boolean isAtReturn() {
+        return at < end ? buffer[at] == '\r' : hadReturn;
+    }
+
+    /// Whether an unquoted field of the last record has an escape character before a line break.
+    boolean hasEscapedLineBreak() {
+        return hasEscapedLineBreak;
+    }
+
+    /// The next characters, which are not consumed.
+    CsvSample upcoming(int chars) throws IOException {
+        int wanted = Math.min(chars, recordCharsMax);
+        boolean hasMore = true;
+        while (hasMore && end - at < wanted) {
+            hasMore = fill();
+        }
+        return new CsvSample(new String(buffer, at, Math.min(wanted, end - at)), hasMore);
+    }
+
+    /// Steps back before the record that was just returned, which is still in the buffer.
+    void unread(RawRow last) {
+        at -= last.text().length();
+        line = last.line();
+    }
+
+    /// Splits the record that was just returned again, in another dialect.
+    RawRow reread(RawRow last, CsvDialect other) throws IOException {
+        unread(last);
+        CsvDialect own = dialect;
+        dialect = other;
+        RawRow record = record();
+        dialect = own;
+        return record;
+    }
+
+    /// Leaves the line break after the record unread.
     private RawRow record() throws IOException {
         recordLine = line;
+        hasEscapedLineBreak = false;
         fields.clear();
         recordStart = at;
         String problem = null;
         boolean more = true;
         while (more) {
-            boolean isQuoted = peek() == dialect.quote();
+            boolean isQuoted = isQuote(peek());
             field.setLength(0);
             escapedQuotes = 0;
             escapesSeparator = false;
@@ -158,7 +219,11 @@ public final class CsvRows implements Rows {
                 String wrong = quotedField();
                 problem = problem == null ? wrong : problem;
             } else {
+                int start = at - recordStart;
                 plainField();
+                isQuoted =
+                        at - recordStart - start != field.length()
+                                && CsvDialect.SEQUENCE_NULL.contentEquals(field);
             }
             if (fields.size() == quoted.length) {
                 quoted = Arrays.copyOf(quoted, 2 * quoted.length);
@@ -168,19 +233,20 @@ public final class CsvRows implements Rows {
             more = peek() == dialect.delimiter();
             if (more) {
                 at++;
+                while (dialect.skipsSpaces() && dialect.delimiter() != ' ' && peek() == ' ') {
+                    at++;
+                }
             }
         }
         String raw = new String(buffer, recordStart, at - recordStart);
         recordStart = -1;
-        if (peek() != END) {
-            endLine(take());
-        }
         return new RawRow(
                 file,
                 recordLine,
                 raw,
                 fields.toArray(String[]::new),
                 Arrays.copyOf(quoted, fields.size()),
+                dialect.nullMarker(),
                 problem);
     }
 
@@ -193,11 +259,14 @@ public final class CsvRows implements Rows {
                 c = peek();
                 noteEscaped(c);
                 if (c == END) {
+                    field.append(dialect.escape());
                     break;
                 }
                 at++;
                 countLine(c);
-            } else if (escapes && c == dialect.quote() && isUndecided()) {
+                hasEscapedLineBreak |= c == '\n' || c == '\r';
+                c = unescape(c);
+            } else if (escapes && isQuote(c) && isUndecided()) {
                 escapes = false;
                 keepBackslashes(start, at - 1);
             }
@@ -209,7 +278,23 @@ public final class CsvRows implements Rows {
     }
 
     private boolean isEscape(int c) {
-        return c == dialect.escape() && dialect.escape() != dialect.quote();
+        return c == dialect.escape() && dialect.hasEscape();
+    }
+
+    private boolean isQuote(int c) {
+        return c == dialect.quote() && c != CsvDialect.NONE;
+    }
+
+    /// The character that an escaped one stands for. The null marker keeps its backslash.
+    private int unescape(int c) {
+        if (dialect.escaping() != Escaping.SEQUENCES) {
+            return c;
+        }
+        if (c == 'N') {
+            field.append(dialect.escape());
+        }
+        int index = "bfnrtv0Z".indexOf(c);
+        return index < 0 ? c : "\b\f\n\r\t\013\0\032".charAt(index);
     }
 
     private void noteEscaped(int c) {
@@ -276,6 +361,7 @@ public final class CsvRows implements Rows {
                 endWithLine(opened, lineEnd);
                 return "the quote that opens in line %s is not closed".formatted(opened);
             }
+            boolean isEscaped = false;
             at++;
             if (escapes && isEscape(c)) {
                 c = peek();
@@ -286,6 +372,7 @@ public final class CsvRows implements Rows {
                 escapesSeparator = false; // between quotes a separator needs no escape
                 escapesOther |= isFieldEnd(c);
                 at++;
+                isEscaped = true;
             } else if (c == dialect.quote()) {
                 if (escapes && isUndecided() && (escapesOther || peek() == dialect.quote())) {
                     escapes = false;
@@ -307,6 +394,7 @@ public final class CsvRows implements Rows {
                         .formatted(opened, fieldCharsMax, names.fieldCharsMax());
             }
             countLine(c);
+            c = isEscaped ? unescape(c) : c;
             field.append((char) c);
         }
     }
@@ -362,6 +450,7 @@ public final class CsvRows implements Rows {
     }
 
     private void endLine(int c) throws IOException {
+        hadReturn = c == '\r';
         line++;
         if (c == '\r' && peek() == '\n') {
             at++;
@@ -394,6 +483,7 @@ public final class CsvRows implements Rows {
         }
         int read = in.read(buffer, end, buffer.length - end);
         if (read <= 0) {
+            hasSeenEnd = true;
             return false;
         }
         end += read;

@@ -14,11 +14,13 @@ import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 
 /// Opens text files, and counts the bytes read from them.
 public final class Inputs {
@@ -26,9 +28,8 @@ public final class Inputs {
     public static final String STANDARD = "-";
 
     private static final int BUFFER_BYTES = 1 << 18;
-    private static final int GZIP_MAGIC = 0x1f8b;
-    private static final int ZSTD_MAGIC = 0x28b5;
-    private static final byte[] ZIP_MAGIC = {'P', 'K', 3};
+    private static final int MAGIC_BYTES = 10;
+    private static final Pattern BZIP2_MAGIC = Pattern.compile("BZh[1-9](1AY&SY|\\x17rE8P\\x90)");
 
     private final Charset charset;
     private final AtomicLong bytesRead = new AtomicLong();
@@ -59,12 +60,10 @@ public final class Inputs {
                 name.equals(STANDARD) ? standardInput : Files.newInputStream(Path.of(name));
         boolean opened = false;
         try {
-            PushbackInputStream in = new PushbackInputStream(plain(raw), MarkedText.HEAD_BYTES);
+            PushbackInputStream in =
+                    new PushbackInputStream(plain(name, raw), MarkedText.HEAD_BYTES);
             byte[] head = in.readNBytes(MarkedText.HEAD_BYTES);
-            if (Arrays.equals(head, ZIP_MAGIC)) {
-                throw new IOException(
-                        "it is a ZIP archive or an Excel workbook; unpack it, or save it as CSV");
-            }
+
             MarkedText text = MarkedText.of(head, charset);
             in.unread(head, text.markBytes(), head.length - text.markBytes());
             lastCharset = text.charset();
@@ -86,18 +85,32 @@ public final class Inputs {
         }
     }
 
-    private InputStream plain(InputStream raw) throws IOException {
+    private InputStream plain(String name, InputStream raw) throws IOException {
         InputStream in = new BufferedInputStream(new Counted(raw, bytesRead), BUFFER_BYTES);
-        in.mark(2);
-        int magic = in.read() << Byte.SIZE | in.read();
+        in.mark(MAGIC_BYTES);
+        String magic = new String(in.readNBytes(MAGIC_BYTES), StandardCharsets.ISO_8859_1);
         in.reset();
-        return switch (magic) {
-            case GZIP_MAGIC -> new WholeGzip(new Ahead(in));
-            case ZSTD_MAGIC ->
-                    new BufferedInputStream(
-                            new ZstdInputStream(in).setContinuous(false), BUFFER_BYTES);
-            default -> in;
-        };
+        if (magic.startsWith("\037\213")) {
+            return new WholeGzip(new Ahead(in));
+        }
+        if (magic.startsWith("(\265")) {
+            return new BufferedInputStream(
+                    new ZstdInputStream(in).setContinuous(false), BUFFER_BYTES);
+        }
+        if (BZIP2_MAGIC.matcher(magic).matches()) {
+            return new BZip2CompressorInputStream(in, true);
+        }
+        if (magic.startsWith("\3757zXZ")) {
+            throw new IOException("it is compressed with xz; unpack it with 'xz -d'");
+        }
+        if (magic.startsWith("PK\3") || magic.startsWith("PK\5")) {
+            ZippedFile file = new ZippedFile(in);
+            if (!name.equals(STANDARD) && Files.isRegularFile(Path.of(name))) {
+                ZippedFile.requireOneFile(Path.of(name));
+            }
+            return file;
+        }
+        return in;
     }
 
     private static UnreadableException unreadable(IOException e, Charset charset) {

@@ -1,5 +1,6 @@
 package io.helenus.tools.lib.records;
 
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ public final class RawRow {
     private final String[] fields;
     private final boolean[] quoted;
     private final @Nullable String problem;
+    private final String nullMarker;
 
     /// @param text all of it, for the file of rejects
     /// @param fields of CSV
@@ -25,7 +27,9 @@ public final class RawRow {
             String text,
             String[] fields,
             boolean[] quoted,
+            String nullMarker,
             @Nullable String problem) {
+        this.nullMarker = nullMarker;
         this.file = file;
         this.line = line;
         this.text = text;
@@ -36,14 +40,14 @@ public final class RawRow {
 
     /// An object of JSON.
     RawRow(String file, long line, String text) {
-        this(file, line, text, NO_FIELDS, NO_QUOTES, null);
+        this(file, line, text, NO_FIELDS, NO_QUOTES, "", null);
     }
 
     /// A record of a binary input, converted to a JSON object.
     ///
     /// @param problem why it cannot be a row, or null
     public static RawRow ofJson(String file, long number, String text, @Nullable String problem) {
-        return new RawRow(file, number, text, NO_FIELDS, NO_QUOTES, problem);
+        return new RawRow(file, number, text, NO_FIELDS, NO_QUOTES, "", problem);
     }
 
     public String place() {
@@ -67,6 +71,47 @@ public final class RawRow {
         return fields[index];
     }
 
+    public List<String> fields() {
+        return List.of(fields);
+    }
+
+    /// The unquoted field that means null in this record's file.
+    public String nullMarker() {
+        return nullMarker;
+    }
+
+    RawRow withProblem(String other) {
+        return new RawRow(file, line, text, fields, quoted, nullMarker, other);
+    }
+
+    RawRow withText(String object) {
+        return new RawRow(file, line, object);
+    }
+
+    /// Whether it is well-formed and has a number of fields, where 0 means any.
+    boolean fits(int expectedFields) {
+        return problem == null && (expectedFields == 0 || fields.length == expectedFields);
+    }
+
+    boolean hasQuotedField() {
+        for (boolean isQuoted : quoted) {
+            if (isQuoted) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean hasEmptyField() {
+        for (String field : fields) {
+            if (field.isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Also true for a field that equals the null marker only after its escapes are removed.
     public boolean isQuoted(int index) {
         return quoted[index];
     }

@@ -3,7 +3,10 @@
 ///
 /// | class                | job                                                                    |
 /// |----------------------|------------------------------------------------------------------------|
-/// | [Inputs]             | opens a file: gzip, Zstandard, byte order marks, strict decoding       |
+/// | [Inputs]             | opens a file: decompression, byte order marks, strict decoding         |
+/// | [CsvFile]            | reads the header, detects the dialect, and flags ambiguous records     |
+/// | [DynamoRows]         | converts DynamoDB's typed JSON to plain objects                        |
+/// | [FileFormat], [Compression] | what a file's name stands for, also for exports                 |
 /// | [CsvRows]            | splits CSV in a [CsvDialect]; a malformed record carries its problem   |
 /// | [JsonRows]           | finds JSON objects, one a line or in an array                          |
 /// | [ReplayedRows]       | lets the first records be inspected before they are read               |

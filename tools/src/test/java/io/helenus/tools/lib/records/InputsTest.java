@@ -7,14 +7,20 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What is not whole is an error: rows would be missing without a word.
@@ -84,6 +90,43 @@ class InputsTest {
                 .hasMessage(
                         "its gzip data ends at byte %d, and is followed by other data"
                                 .formatted(first.length));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    void compressedTextIsReadWholeOrRefused(Compression compression) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        String text =
+                IntStream.range(0, 2000).mapToObj(i -> i + ",x\n").collect(Collectors.joining());
+        try (OutputStream out = compression.compress(bytes)) {
+            out.write(text.getBytes(StandardCharsets.UTF_8));
+        }
+        byte[] all = bytes.toByteArray();
+        assertThat(read(all, 7)).isEqualTo(text);
+        assertThatThrownBy(() -> read(Arrays.copyOf(all, all.length / 2), 7))
+                .isInstanceOf(UnreadableException.class);
+        all[all.length / 2] ^= 1;
+        assertThatThrownBy(() -> read(all, 7)).isInstanceOf(UnreadableException.class);
+    }
+
+    @Test
+    void anArchiveMustHaveOneFile() throws IOException {
+        assertThat(read(zip("d/", "d/a.csv", "__MACOSX/d/._a.csv"), 7)).isEqualTo(FIRST);
+        assertThatThrownBy(() -> read(zip("a.csv", "b.csv"), 7))
+                .hasMessageContaining("a.csv and b.csv");
+        assertThatThrownBy(() -> read(zip("[Content_Types].xml"), 7))
+                .hasMessageContaining("save it as CSV");
+    }
+
+    private static byte[] zip(String... names) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream out = new ZipOutputStream(bytes)) {
+            for (String name : names) {
+                out.putNextEntry(new ZipEntry(name));
+                out.write(FIRST.getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return bytes.toByteArray();
     }
 
     @Test

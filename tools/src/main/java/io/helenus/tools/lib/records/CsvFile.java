@@ -1,0 +1,281 @@
+package io.helenus.tools.lib.records;
+
+import io.helenus.tools.lib.records.CsvDialect.Escaping;
+import io.helenus.tools.lib.records.QuotingDetector.Backslashes;
+import java.io.IOException;
+import java.io.Reader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Reads one CSV file, and detects the parts of its dialect that the user has not set. One thread.
+///
+/// The layout is detected at the start. The meanings of quotes and of backslashes are detected where the first of each occurs,
+/// however late. A record that has two plausible readings carries a problem that names the options for both.
+public final class CsvFile implements Rows {
+    private static final int SAMPLE_CHARS = 1 << 18;
+
+    /// The settings that are detected unless they are given.
+    public enum Setting {
+        DELIMITER,
+        QUOTE,
+        ESCAPE,
+        NULL,
+        SPACES,
+        TITLE
+    }
+
+    /// What is known about the columns.
+    ///
+    /// @param isColumn recognizes the names in a header
+    /// @param fields the number of fields unless a header has another; 0 if the columns are unknown
+    public record Expected(boolean hasHeader, Predicate<String> isColumn, int fields) {}
+
+    /// See [CsvRows].
+    public record Limits(int fieldCharsMax, int recordCharsMax) {}
+
+    private final CsvRows rows;
+    private final Set<Setting> given;
+    private final OptionNames options;
+    private final int sampleChars;
+    private final @Nullable RawRow header;
+    private final int fields;
+    private final List<String> detected = new ArrayList<>();
+    private Backslashes backslashes = Backslashes.USUAL;
+    private boolean awaitsBackslash;
+    private boolean awaitsQuote;
+    private boolean hadEmptyField;
+
+    /// Reads up to the end of the header.
+    ///
+    /// @param usual the given settings, and the defaults of the others
+    public CsvFile(
+            String file,
+            Reader in,
+            CsvDialect usual,
+            Set<Setting> given,
+            Expected expected,
+            Limits limits,
+            OptionNames options)
+            throws IOException {
+        this.given = Set.copyOf(given);
+        this.options = options;
+        sampleChars = Math.min(SAMPLE_CHARS, limits.recordCharsMax() / 2);
+        rows =
+                new CsvRows(
+                        file,
+                        in,
+                        usual,
+                        limits.fieldCharsMax(),
+                        limits.recordCharsMax(),
+                        options.forSplitting());
+        detectLayout(expected);
+        header = expected.hasHeader() ? rows.next() : null;
+        fields = header == null ? expected.fields() : header.fieldCount();
+        awaitsBackslash = !given.contains(Setting.ESCAPE);
+        awaitsQuote = !given.contains(Setting.QUOTE) && dialect().delimiter() == '\t';
+        detectQuoting(0);
+    }
+
+    private void detectLayout(Expected expected) throws IOException {
+        LayoutDetector layout =
+                new LayoutDetector(
+                        rows.upcoming(sampleChars), expected, !given.contains(Setting.TITLE));
+        if (!given.contains(Setting.DELIMITER)) {
+            CsvDialect best = layout.withDelimiter(dialect());
+            adopt(best, (best.delimiter() == '\t' ? "tab" : best.delimiter()) + " between fields");
+        }
+        int titles = layout.titleRecords(dialect());
+        for (int i = 0; i < titles; i++) {
+            RawRow _ = rows.next();
+        }
+        if (titles > 0) {
+            detected.add("a title up to line " + rows.line());
+            layout = new LayoutDetector(rows.upcoming(sampleChars), expected, false);
+        }
+        if (!given.contains(Setting.SPACES) && layout.hasSpaces(dialect())) {
+            adopt(dialect().withSkippedSpaces(true), "spaces after delimiters");
+        }
+    }
+
+    /// @param firstChars the length of the next record, which the sample must include
+    private void detectQuoting(int firstChars) throws IOException {
+        CsvSample sample = rows.upcoming(Math.max(sampleChars, firstChars + 2));
+        QuotingDetector quoting = new QuotingDetector(sample, fields);
+        if (firstChars == 0 && !given.contains(Setting.NULL) && quoting.hasWordNull(dialect())) {
+            adopt(dialect().withNullMarker("NULL"), "NULL for null");
+        }
+        if (awaitsBackslash && isEarly(sample, '\\', firstChars)) {
+            awaitsBackslash = false;
+            detectBackslashes(quoting);
+        }
+        boolean isTextFormat = dialect().escaping() == Escaping.SEQUENCES;
+        if (awaitsQuote && isTextFormat) {
+            awaitsQuote = false;
+            rows.use(dialect().withoutQuote());
+        } else if (awaitsQuote && isEarly(sample, dialect().quote(), firstChars)) {
+            if (quoting.lacksQuoting(dialect())) {
+                adopt(dialect().withoutQuote(), "no quoting");
+            }
+        }
+    }
+
+    /// A character near the end of a sample is left to a later sample, which has its whole record.
+    private static boolean isEarly(CsvSample sample, char c, int firstChars) {
+        int at = sample.text().indexOf(c);
+        return at >= 0
+                && (!sample.isCut() || at < Math.max(firstChars, sample.text().length() / 2));
+    }
+
+    private void detectBackslashes(QuotingDetector quoting) throws IOException {
+        backslashes = quoting.backslashes(dialect());
+        boolean hasNulls = quoting.hasSequenceNull(dialect());
+        switch (backslashes) {
+            case COPY ->
+                    adopt(
+                            dialect().withEscape('\\', Escaping.EVERYWHERE),
+                            "the backslash escapes of COPY TO");
+            case DSBULK -> adopt(dialect().withEscapeInQuotes('\\'), "backslashes before quotes");
+            case SEQUENCES ->
+                    adopt(
+                            dialect().withEscape('\\', Escaping.SEQUENCES),
+                            "the backslash escapes of PostgreSQL and MySQL");
+            case USUAL, PERHAPS_COPY, PERHAPS_SEQUENCES -> {}
+        }
+        if ((hasNulls || backslashes == Backslashes.SEQUENCES)
+                && !given.contains(Setting.NULL)
+                && dialect().nullMarker().isEmpty()) {
+            if (hadEmptyField) {
+                throw new IOException(
+                        "%s:%s: the file writes null as \\N, but earlier empty fields were read as null; specify %s"
+                                .formatted(
+                                        rows.file(),
+                                        line(),
+                                        options.nullMarker(CsvDialect.SEQUENCE_NULL)));
+            }
+            adopt(dialect().withNullMarker(CsvDialect.SEQUENCE_NULL), "\\N for null");
+        }
+    }
+
+    private void adopt(CsvDialect dialect, String description) {
+        if (!dialect.equals(dialect())) {
+            rows.use(dialect);
+            detected.add(description);
+        }
+    }
+
+    /// Null if none is expected, or the file is empty.
+    public @Nullable RawRow header() {
+        return header;
+    }
+
+    /// The dialect as detected so far.
+    public CsvDialect dialect() {
+        return rows.dialect();
+    }
+
+    /// Describes each detected setting that is not the default.
+    public List<String> detected() {
+        return List.copyOf(detected);
+    }
+
+    @Override
+    public @Nullable RawRow next() throws IOException {
+        RawRow row = rows.next();
+        if (row == null) {
+            return null;
+        }
+        boolean isFirstQuoted = awaitsQuote && row.hasQuotedField();
+        if (isFirstQuoted || awaitsBackslash && row.text().contains("\\")) {
+            rows.unread(row);
+            detectQuoting(row.text().length());
+            awaitsQuote &= !isFirstQuoted;
+            return next();
+        }
+        hadEmptyField = hadEmptyField || awaitsBackslash && row.hasEmptyField();
+        if (!awaitsBackslash && row.text().contains("\\")) {
+            row = checkBackslashes(row);
+        }
+        return rows.line() > row.line() || row.problem() != null ? checkQuotes(row) : row;
+    }
+
+    private RawRow checkBackslashes(RawRow row) throws IOException {
+        CsvDialect dialect = dialect();
+        boolean isCopy = backslashes == Backslashes.COPY || backslashes == Backslashes.PERHAPS_COPY;
+        if (backslashes == Backslashes.PERHAPS_COPY
+                || backslashes == Backslashes.PERHAPS_SEQUENCES) {
+            return row.withProblem(
+                    "its backslashes may be escapes or ordinary characters: "
+                            + escapeChoice(isCopy));
+        }
+        if (isCopy || backslashes == Backslashes.SEQUENCES) {
+            if (!QuotingDetector.escapesOnly(
+                    row.text(),
+                    isCopy
+                            ? QuotingDetector.COPY_ESCAPES
+                            : QuotingDetector.sequenceEscapes(dialect))) {
+                throw new IOException(
+                        "%s: a backslash is no escape here, but earlier ones were read as escapes: %s"
+                                .formatted(row.place(), escapeChoice(isCopy)));
+            }
+        } else if (dialect.escaping() == Escaping.DETECTED && mayEndWithBackslash(row)) {
+            // A path such as C:\logs\ would escape the delimiter, quote or line break after it.
+            RawRow literal = rows.reread(row, dialect.withoutEscape());
+            return literal.fits(fields) ? literal : rows.reread(literal, dialect);
+        }
+        return row;
+    }
+
+    private boolean mayEndWithBackslash(RawRow row) {
+        return !row.fits(fields)
+                || rows.hasEscapedLineBreak()
+                || rows.line() > row.line() && JoinedLines.looksLikeRecords(row, dialect(), fields);
+    }
+
+    private String escapeChoice(boolean isCopy) {
+        return "specify %s for a file of %s, or %s to keep them"
+                .formatted(
+                        options.escape(isCopy ? "\\" : "text"),
+                        isCopy ? "COPY TO" : "PostgreSQL or MySQL",
+                        options.escape(""));
+    }
+
+    private RawRow checkQuotes(RawRow row) {
+        CsvDialect dialect = dialect();
+        if (given.contains(Setting.QUOTE)
+                || dialect.quote() == CsvDialect.NONE
+                || !row.hasQuotedField()) {
+            return row;
+        }
+        if (row.problem() != null) {
+            return dialect.delimiter() == '\t'
+                    ? row.withProblem(
+                            "%s; %s turns quoting off".formatted(row.problem(), options.quote("")))
+                    : row;
+        }
+        // Line breaks that differ from the one after the record are data.
+        if (rows.isAtReturn() != row.text().contains("\r")
+                || !JoinedLines.looksLikeRecords(row, dialect, fields)) {
+            return row;
+        }
+        return row.withProblem(
+                "quotes join lines %s to %s, which look like separate records: specify %s if they are, or %s if they are one"
+                        .formatted(
+                                row.line(),
+                                rows.line(),
+                                options.quote(""),
+                                options.quote(String.valueOf(dialect.quote()))));
+    }
+
+    @Override
+    public long line() {
+        return rows.line();
+    }
+
+    @Override
+    public void close() throws IOException {
+        rows.close();
+    }
+}

@@ -1,0 +1,132 @@
+package io.helenus.tools.lib.records;
+
+import java.io.IOException;
+import java.util.List;
+
+/// Detects the delimiter, a title above the header, and spaces after delimiters from the start of a file. Immutable.
+
+record LayoutDetector(CsvSample sample, CsvFile.Expected expected, boolean mayHaveTitle) {
+    private static final int RECORDS = 200;
+    private static final int TITLE_RECORDS_MAX = 30;
+
+    /// Keeps the delimiter unless another one fits better.
+    CsvDialect withDelimiter(CsvDialect usual) throws IOException {
+        CsvDialect best = usual;
+        long bestScore = score(usual);
+        for (char delimiter : CsvDialect.USUAL_DELIMITERS) {
+            boolean isFree =
+                    delimiter != usual.delimiter()
+                            && delimiter != usual.quote()
+                            && delimiter != usual.escape()
+                            && delimiter != usual.comment();
+            long score = isFree ? score(usual.withDelimiter(delimiter)) : 0;
+            if (score > bestScore) {
+                best = usual.withDelimiter(delimiter);
+                bestScore = score;
+            }
+        }
+        return best;
+    }
+
+    private long score(CsvDialect dialect) throws IOException {
+        List<RawRow> records = records(dialect);
+        if (records.isEmpty()) {
+            return 0;
+        }
+        RawRow first = records.get(titleRecords(records));
+        if (expected.fields() == 0) {
+            long alike = count(records, first.fieldCount());
+            return first.fieldCount() < 2 ? 0 : (alike << Integer.SIZE) + first.fieldCount();
+        }
+        if (expected.hasHeader() && knownNames(first) > 0) {
+            return RECORDS + knownNames(first);
+        }
+        return expected.fields() < 2 ? 0 : count(records, expected.fields());
+    }
+
+    private List<RawRow> records(CsvDialect dialect) throws IOException {
+        return sample.records(dialect.withSkippedSpaces(true), RECORDS);
+    }
+
+    private static long count(List<RawRow> records, int fields) {
+        return records.stream().filter(row -> row.fieldCount() == fields).count();
+    }
+
+    private long knownNames(RawRow row) {
+        return row.fields().stream().map(String::strip).filter(expected.isColumn()).count();
+    }
+
+    private static long filled(RawRow row) {
+        return row.fields().stream().filter(field -> !field.isBlank()).count();
+    }
+
+    /// The number of records above the header.
+    int titleRecords(CsvDialect dialect) throws IOException {
+        return titleRecords(records(dialect));
+    }
+
+    private int titleRecords(List<RawRow> records) {
+        if (!mayHaveTitle || !expected.hasHeader()) {
+            return 0;
+        }
+        long widest = 0;
+        for (int i = 0; i < Math.min(records.size(), TITLE_RECORDS_MAX); i++) {
+            RawRow row = records.get(i);
+            List<RawRow> rest = records.subList(i, records.size());
+            boolean isTable =
+                    2 * count(rest, row.fieldCount()) > rest.size()
+                            && 2 * filled(row) > row.fieldCount();
+            if (expected.fields() > 0) {
+                if (knownNames(row) >= Math.min(2, expected.fields())
+                        || isTable && knownNames(row) > 0) {
+                    return widest < filled(row)
+                                    || 2 * knownNames(row) > filled(row) && filled(row) > 1
+                            ? i
+                            : 0;
+                }
+            } else if (isTable && row.fieldCount() > 1) {
+                // Without names to recognize, only a much narrower line above words is a title.
+                boolean hasWords =
+                        !CsvSample.isNumeric(row.field(0))
+                                && row.fields().stream()
+                                        .noneMatch(field ->
+                                                field.matches("-?(\\d{1,3}|\\d*[.,]\\d+)"));
+                return 2 * widest <= filled(row) && hasWords && rest.size() > 1 ? i : 0;
+            } else if (isTable
+                    || row.fieldCount() > 1
+                            && row.field(0).isBlank()
+                            && filled(row) == row.fieldCount() - 1) {
+                return 0;
+            }
+            widest = Math.max(widest, filled(row));
+        }
+        return 0;
+    }
+
+    /// Whether a space follows every delimiter. Text may begin with a space, so it takes a name, a number or a quote after
+    /// one as evidence.
+    boolean hasSpaces(CsvDialect dialect) throws IOException {
+        boolean hasEvidence = expected.hasHeader();
+        boolean hasDelimiter = false;
+        for (RawRow row : records(dialect)) {
+            String text = row.text();
+            boolean inQuotes = false;
+            for (int i = 0; i + 1 < text.length(); i++) {
+                inQuotes ^= text.charAt(i) == dialect.quote();
+                char next = text.charAt(i + 1);
+                if (!inQuotes
+                        && text.charAt(i) == dialect.delimiter()
+                        && next != dialect.delimiter()) {
+                    if (next != ' ') {
+                        return false;
+                    }
+                    hasDelimiter = true;
+                }
+            }
+            for (int i = 1; i < row.fieldCount(); i++) {
+                hasEvidence |= row.isQuoted(i) || CsvSample.isNumeric(row.field(i));
+            }
+        }
+        return hasDelimiter && hasEvidence;
+    }
+}
