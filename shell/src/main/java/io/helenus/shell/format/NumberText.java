@@ -47,6 +47,11 @@ final class NumberText {
         int digits = Math.max(1, precision);
         BigDecimal rounded =
                 new BigDecimal(value).round(new MathContext(digits, RoundingMode.HALF_EVEN));
+        return notation(rounded, digits);
+    }
+
+    /// Fixed notation for up to `digits` digits before the point, otherwise scientific notation.
+    static String notation(BigDecimal rounded, int digits) {
         int exponent = rounded.precision() - rounded.scale() - 1;
         if (exponent >= FIXED_EXPONENT_MIN && exponent < digits) {
             return rounded.stripTrailingZeros().toPlainString();

@@ -1,5 +1,14 @@
 package io.helenus.shell.format;
 
+import java.time.DayOfWeek;
+import java.time.format.SignStyle;
+import java.time.temporal.IsoFields;
+import java.time.temporal.TemporalField;
+import java.time.temporal.WeekFields;
+import java.util.Map;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.regex.MatchResult;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -13,11 +22,19 @@ import java.time.temporal.ChronoField;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Formats timestamps by a pattern in the syntax of `strftime` in C and Python, such as `%Y-%m-%d %H:%M`. Immutable.
+/// Formats and parses timestamps by a pattern in the syntax of `strftime` in C and Python, such as `%Y-%m-%d %H:%M`. Immutable.
 public final class TimePattern {
     /// As `cqlsh` shows them.
     public static final String DEFAULT = "%Y-%m-%d %H:%M:%S.%f%z";
 
+    /// The week numbers of `%U`.
+    public static final TemporalField SUNDAY_WEEK = WeekFields.of(DayOfWeek.SUNDAY, 7).weekOfYear();
+
+    /// The week numbers of `%W`.
+    public static final TemporalField MONDAY_WEEK = WeekFields.of(DayOfWeek.MONDAY, 7).weekOfYear();
+
+    private static final Pattern TOKEN = Pattern.compile("(?s)%-?.?|.");
+    private static final String NUMERIC = "YymdejHIMSfUWGVuw";
     private static final int YEAR_MIN = 1;
     private static final int YEAR_MAX = 9999;
     private static final int CENTURY_BASE = 1969; // of a year with two digits
@@ -43,61 +60,114 @@ public final class TimePattern {
         return made;
     }
 
-    /// Formats and parses the pattern.
-    public DateTimeFormatter formatter() {
+    private DateTimeFormatter formatter() {
         DateTimeFormatter known = formatter;
         if (known == null) {
-            known = build();
+            known = build(pattern, false);
             formatter = known;
         }
         return known;
     }
 
-    private DateTimeFormatter build() {
+    /// Parses as `strptime` does: leading zeros are optional, except between adjacent numbers. The caller replaces each
+    /// run of white space in the text with one space.
+    public DateTimeFormatter parser() {
+        return build(pattern.strip().replaceAll("\\h+", " "), true);
+    }
+
+    private DateTimeFormatter build(String text, boolean parses) {
+        List<String> tokens = tokens(text).stream().flatMap(token -> tokens(expand(token)).stream()).toList();
         DateTimeFormatterBuilder builder = new DateTimeFormatterBuilder().parseCaseInsensitive();
-        int at = 0;
-        while (at < pattern.length()) {
-            char c = pattern.charAt(at++);
-            if (c != '%') {
-                builder.appendLiteral(c);
-                continue;
+        for (int i = 0; i < tokens.size(); i++) {
+            String token = tokens.get(i);
+            if (token.equals("%%") || !token.startsWith("%")) {
+                builder.appendLiteral(token.replace("%%", "%"));
+            } else if (token.equals("%f")) {
+                int digits = i > 0 && tokens.get(i - 1).equals(".") ? fractionDigits : MICRO_DIGITS;
+                builder.appendFraction(ChronoField.NANO_OF_SECOND, parses ? 1 : digits, 9, false);
+            } else if (isNumeric(tokens, i)) {
+                boolean isPadded = parses ? isNumeric(tokens, i - 1) || isNumeric(tokens, i + 1) : !token.startsWith("%-");
+                if (token.equals("%e") && !parses) {
+                    builder.padNext(2).appendValue(ChronoField.DAY_OF_MONTH);
+                } else {
+                    appendNumber(builder, token.charAt(token.length() - 1), isPadded);
+                }
+            } else {
+                appendText(builder, token, parses);
             }
-            boolean isAfterPoint = at > 1 && pattern.charAt(at - 2) == '.';
-            char directive = at < pattern.length() ? pattern.charAt(at++) : 0;
-            append(builder, directive, isAfterPoint ? fractionDigits : MICRO_DIGITS);
         }
         return builder.toFormatter(Locale.ENGLISH);
     }
 
-    private static void append(
-            DateTimeFormatterBuilder builder, char directive, int fractionDigits) {
+    private static List<String> tokens(String text) {
+        return TOKEN.matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    /// The abbreviations of the C locale.
+    private static String expand(String token) {
+        return switch (token) {
+            case "%c" -> "%a %b %e %H:%M:%S %Y";
+            case "%x", "%D" -> "%m/%d/%y";
+            case "%X", "%T" -> "%H:%M:%S";
+            case "%F" -> "%Y-%m-%d";
+            case "%R" -> "%H:%M";
+            default -> token;
+        };
+    }
+
+    private static boolean isNumeric(List<String> tokens, int index) {
+        String token = index < 0 || index == tokens.size() ? "" : tokens.get(index);
+        return token.startsWith("%") && NUMERIC.indexOf(token.charAt(token.length() - 1)) >= 0;
+    }
+
+    private static void appendNumber(DateTimeFormatterBuilder builder, char directive, boolean isPadded) {
         switch (directive) {
             case 'Y' -> builder.appendValue(ChronoField.YEAR, 4);
-            case 'y' ->
-                    builder.appendValueReduced(
-                            ChronoField.YEAR, 2, 2, LocalDate.of(CENTURY_BASE, 1, 1));
-            case 'm' -> builder.appendPattern("MM");
-            case 'd' -> builder.appendPattern("dd");
-            case 'j' -> builder.appendPattern("DDD");
-            case 'H' -> builder.appendPattern("HH");
-            case 'I' -> builder.appendPattern("hh");
-            case 'M' -> builder.appendPattern("mm");
-            case 'S' -> builder.appendPattern("ss");
-            case 'f' ->
-                    // A fraction without its point, from one digit on.
-                    builder.appendFraction(ChronoField.NANO_OF_SECOND, fractionDigits, 9, false);
-            case 'p' -> builder.appendText(ChronoField.AMPM_OF_DAY, TextStyle.SHORT);
-            case 'b' -> builder.appendText(ChronoField.MONTH_OF_YEAR, TextStyle.SHORT);
-            case 'B' -> builder.appendText(ChronoField.MONTH_OF_YEAR, TextStyle.FULL);
-            case 'a' -> builder.appendText(ChronoField.DAY_OF_WEEK, TextStyle.SHORT);
-            case 'A' -> builder.appendText(ChronoField.DAY_OF_WEEK, TextStyle.FULL);
-            case 'z' -> builder.appendOffset("+HHMM", "+0000");
-            case 'Z' -> builder.appendZoneText(TextStyle.SHORT);
-            case '%' -> builder.appendLiteral('%');
-            default ->
-                    throw new IllegalArgumentException(
-                            "unsupported directive %%%s in a time format".formatted(directive));
+            case 'G' -> builder.appendValue(IsoFields.WEEK_BASED_YEAR, 4);
+            case 'y' -> builder.appendValueReduced(ChronoField.YEAR, 2, 2, LocalDate.of(CENTURY_BASE, 1, 1));
+            case 'j' -> builder.appendValue(ChronoField.DAY_OF_YEAR, isPadded ? 3 : 1, 3, SignStyle.NOT_NEGATIVE);
+            case 'u' -> builder.appendValue(ChronoField.DAY_OF_WEEK, 1);
+            case 'w' -> builder.appendText(ChronoField.DAY_OF_WEEK, Map.of(1L, "1", 2L, "2", 3L, "3", 4L, "4", 5L, "5", 6L, "6", 7L, "0"));
+            default -> builder.appendValue(twoDigitField(directive), isPadded ? 2 : 1, 2, SignStyle.NOT_NEGATIVE);
         }
+    }
+
+    private static TemporalField twoDigitField(char directive) {
+        return switch (directive) {
+            case 'm' -> ChronoField.MONTH_OF_YEAR;
+            case 'd', 'e' -> ChronoField.DAY_OF_MONTH;
+            case 'H' -> ChronoField.HOUR_OF_DAY;
+            case 'I' -> ChronoField.CLOCK_HOUR_OF_AMPM;
+            case 'M' -> ChronoField.MINUTE_OF_HOUR;
+            case 'S' -> ChronoField.SECOND_OF_MINUTE;
+            case 'U' -> SUNDAY_WEEK;
+            case 'W' -> MONDAY_WEEK;
+            case 'V' -> IsoFields.WEEK_OF_WEEK_BASED_YEAR;
+            default -> throw unsupported("%-" + directive);
+        };
+    }
+
+    private static void appendText(DateTimeFormatterBuilder builder, String token, boolean parses) {
+        switch (token) {
+            case "%p" -> builder.appendText(ChronoField.AMPM_OF_DAY, TextStyle.SHORT);
+            case "%b" -> builder.appendText(ChronoField.MONTH_OF_YEAR, TextStyle.SHORT);
+            case "%B" -> builder.appendText(ChronoField.MONTH_OF_YEAR, TextStyle.FULL);
+            case "%a" -> builder.appendText(ChronoField.DAY_OF_WEEK, TextStyle.SHORT);
+            case "%A" -> builder.appendText(ChronoField.DAY_OF_WEEK, TextStyle.FULL);
+            case "%z" -> {
+                if (parses) {
+                    builder.parseLenient().appendOffset("+HH", "Z").parseStrict();
+                } else {
+                    builder.appendOffset("+HHMM", "+0000");
+                }
+            }
+            case "%Z" -> builder.appendZoneText(TextStyle.SHORT);
+            default -> throw unsupported(token);
+        }
+    }
+
+    private static IllegalArgumentException unsupported(String token) {
+        return new IllegalArgumentException("unsupported directive %s in a time format".formatted(token));
     }
 
     /// The bare number where the year has no four digits.

@@ -1,5 +1,7 @@
 package io.helenus.tools.command.bulk;
 
+import io.helenus.tools.lib.values.Notation;
+import io.helenus.tools.lib.values.NameMatcher;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.cli.Usage;
@@ -41,7 +43,12 @@ final class FormOptions {
                             + " and their opposites).")
     private Optional<String> booleans = Optional.empty();
 
-    void check(Usage usage) {
+    @Option(names = "--notation", split = ",", paramLabel = "[COLUMN=]NAME",
+            description = "The notation of collections, tuples and user types in CSV: cql, postgresql, mysql, python, java or go "
+              + "(default: auto, which tries CQL and JSON first).")
+    private List<String> notations = new ArrayList<>();
+
+    void check(Usage usage) { requireOneOf("--notation", notations, Notation.NAMES, usage);
         requireOneOf("--decimal", decimals, List.of("point", "comma"), usage);
         requireOneOf("--blob", blobs, List.of("hex", "base64"), usage);
         BooleanWords _ = booleans(usage);
@@ -65,7 +72,7 @@ final class FormOptions {
     /// @throws BulkFailure if an option names a column that is not read
     void requireColumns(RowPlan plan) throws BulkFailure {
         List<String> all = new ArrayList<>(decimals);
-        all.addAll(blobs);
+        all.addAll(blobs); all.addAll(notations);
         for (String choice : all) {
             int end = choice.lastIndexOf('=');
             if (end >= 0 && plan.index(choice.substring(0, end)) < 0) {
@@ -106,18 +113,20 @@ final class FormOptions {
         return chosen.equals("hex") ? BlobForm.HEX_CHOSEN : BlobForm.BASE64;
     }
 
+    Notation notation(ColumnSchema column) {
+        String chosen = choice(notations, column);
+        return chosen == null ? Notation.AUTO : Notation.valueOf(chosen.toUpperCase(Locale.ROOT));
+    }
+
     /// What is said of a column goes before what is said of all.
     private static @Nullable String choice(List<String> choices, ColumnSchema column) {
-        String ofAll = null;
+        String ofAll = null; String ofSimilar = null; NameMatcher name = new NameMatcher(List.of(column.name()));
         for (String choice : choices) {
             int end = choice.lastIndexOf('=');
             if (end < 0) {
                 ofAll = value(choice);
-            } else if (column.name().equals(choice.substring(0, end))
-                    || column.name().equals(TableOption.stored(choice.substring(0, end)))) {
-                return value(choice);
-            }
-        }
-        return ofAll;
+            } else if (name.isStrict(choice.substring(0, end))) { return value(choice);
+ } else if (name.index(choice.substring(0, end)) == 0) { ofSimilar = value(choice); } }
+ return ofSimilar == null ? ofAll : ofSimilar;
     }
 }

@@ -170,7 +170,7 @@ final class CopyOptions {
                 new ValueReader(
                         ValueDialect.COPY,
                         new TimeFormats(
-                                times.isDefault() ? null : times.formatter(),
+                                times.isDefault() ? null : times.parser(),
                                 null,
                                 null,
                                 zone,
@@ -209,8 +209,8 @@ final class CopyOptions {
                 new NumberMarks(decimal, thousands),
                 words.get(0),
                 words.get(1),
-                (int) number(CopyOption.FLOATPRECISION, 5, 0, 1000),
-                (int) number(CopyOption.DOUBLEPRECISION, 12, 0, 1000),
+                (int) number(CopyOption.FLOATPRECISION, CqlshStyle.LOSSLESS, 0, 1000),
+                (int) number(CopyOption.DOUBLEPRECISION, CqlshStyle.LOSSLESS, 0, 1000),
                 TimePattern.of(text(CopyOption.DATETIMEFORMAT, TimePattern.DEFAULT), true),
                 nullMarker);
     }

@@ -1,5 +1,6 @@
 package io.helenus.tools.lib.values;
 
+import java.util.regex.Pattern;
 import java.util.Base64;
 import java.util.HexFormat;
 
@@ -17,9 +18,23 @@ public enum BlobForm {
 
     private static final String PREFIX = "0x";
     private static final int BASE64_GROUP = 4;
+    private static final String POSTGRESQL_PREFIX = "\\x";
+
+    /// A byte array as Java and Go print it.
+    private static final Pattern NUMBERS = Pattern.compile("\\[(?:-?\\d{1,3}(?:(?:, ?| )-?\\d{1,3})*+)?]");
 
     /// @throws BadRowException if it is none
-    public byte[] read(String text) throws BadRowException {
+    byte[] read(String given, ValueDialect dialect) throws BadRowException {
+        if (given.isEmpty() || given.equals("[]")) {
+            return new byte[0];
+        }
+        if (given.startsWith("[") && NUMBERS.matcher(given).matches()) {
+            return numbers(given);
+        }
+        if (given.startsWith(POSTGRESQL_PREFIX) && isHexFrom(given, 2)) {
+            return HexFormat.of().parseHex(given, 2, given.length());
+        }
+        String text = given.startsWith(PREFIX) ? given.replace(" ", "") : given;
         if (PythonBytes.isOne(text)) {
             return PythonBytes.read(text);
         }
@@ -27,19 +42,19 @@ public enum BlobForm {
         return switch (this) {
             case HEX_CHOSEN -> {
                 if (!isHex && !isBareHex(text)) {
-                    throw none(text, "hexadecimal");
+                    throw none(text, "hexadecimal", dialect);
                 }
                 yield hex(text);
             }
             case HEX, CQL -> {
                 if (!isHex) {
-                    throw none(text, "0x");
+                    throw none(text, "0x", dialect);
                 }
                 yield hex(text);
             }
             case BASE64 -> {
                 if (!isBase64(text)) {
-                    throw none(text, "Base64");
+                    throw none(text, "Base64", dialect);
                 }
                 yield Base64.getDecoder().decode(text);
             }
@@ -49,17 +64,32 @@ public enum BlobForm {
                 }
                 if (isBareHex(text) && isBase64(text)) {
                     throw new BadRowException(
-                            "'%s' may be Base64 or hexadecimal without 0x: specify --blob base64 or --blob hex"
-                                    .formatted(shortened(text)));
+                            "'%s' may be Base64 or hexadecimal without 0x: specify %s".formatted(shortened(text), choices(dialect)));
                 }
                 if (isBase64(text)) {
                     throw BadRowException.endingAll(
-                            "'%s' looks like Base64, but the first records do not: specify --blob base64 or --blob hex"
-                                    .formatted(shortened(text)));
+                            "'%s' looks like Base64, but the first records do not: specify %s".formatted(shortened(text), choices(dialect)));
                 }
-                throw none(text, "0x");
+                throw none(text, "0x", dialect);
             }
         };
+    }
+
+    private static String choices(ValueDialect dialect) {
+        return dialect.setting(dialect.blobOption, "base64") + " or " + dialect.setting(dialect.blobOption, "hex");
+    }
+
+    private static byte[] numbers(String text) throws BadRowException {
+        String[] numbers = text.substring(1, text.length() - 1).split("[, ]+", -1);
+        byte[] bytes = new byte[numbers.length];
+        for (int i = 0; i < bytes.length; i++) {
+            int number = Integer.parseInt(numbers[i]);
+            if (number < Byte.MIN_VALUE || number > 0xff) {
+                throw new BadRowException("%s in a blob is not a byte, from -128 to 255".formatted(number));
+            }
+            bytes[i] = (byte) number;
+        }
+        return bytes;
     }
 
     private static byte[] hex(String text) {
@@ -67,14 +97,14 @@ public enum BlobForm {
         return HexFormat.of().parseHex(text, start, text.length());
     }
 
-    private BadRowException none(String text, String expected) {
+    private BadRowException none(String text, String expected, ValueDialect dialect) {
         String form =
                 expected.equals(PREFIX)
                         ? "it must begin with 0x and have two hexadecimal digits a byte"
-                                + (this == CQL ? "" : " (--blob base64 reads Base64)")
+                                + (this == CQL ? "" : " (%s reads Base64)".formatted(dialect.setting(dialect.blobOption, "base64")))
                         : "it must be in "
                                 + expected
-                                + ", the encoding that was detected or set with --blob";
+                                + ", the encoding that was detected or set with " + dialect.blobOption;
         return new BadRowException("'%s' is not a valid blob: %s".formatted(shortened(text), form));
     }
 

@@ -12,11 +12,11 @@ public record BooleanWords(Set<String> yes, Set<String> no) {
     private static final String TRUE = "true";
     private static final String FALSE = "false";
 
-    /// Those of CQL, DSBulk, pandas and PostgreSQL.
+    /// Those of CQL, DSBulk, pandas and PostgreSQL, and MySQL's `BIT(1)`.
     public static final BooleanWords USUAL =
             new BooleanWords(
-                    Set.of(TRUE, "t", "yes", "y", "on", "1", "1.0"),
-                    Set.of(FALSE, "f", "no", "n", "off", "0", "0.0"));
+                    Set.of(TRUE, "t", "yes", "y", "on", "1", "1.0", "\1"),
+                    Set.of(FALSE, "f", "no", "n", "off", "0", "0.0", "\0"));
 
     public static BooleanWords of(String yes, String no) {
         return new BooleanWords(

@@ -1,5 +1,6 @@
 package io.helenus.tools.lib.values;
 
+import io.helenus.engine.util.json.Json;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.shell.format.DecimalText;
@@ -18,6 +19,7 @@ import java.util.UUID;
 ///
 /// @param yes the word for true
 /// @param no the word for false
+/// @param floatDigits the precision, or [#LOSSLESS]; likewise `doubleDigits`
 /// @param nullField the text of null in a user type
 public record CqlshStyle(
         NumberMarks numbers,
@@ -28,6 +30,9 @@ public record CqlshStyle(
         TimePattern times,
         String nullField)
         implements ValueStyle {
+/// The fewest digits that read back as the same number.
+public static final int LOSSLESS = -1;
+
 
     @Override
     public void scalar(
@@ -42,7 +47,7 @@ public record CqlshStyle(
         } else if (ScalarReader.isText(known)) {
             String text = new String(value, offset, length, StandardCharsets.UTF_8);
             out.append(isNested ? "'" + text.replace("'", "''") + "'" : text);
-        } else if (length > 0) {
+        } else if (length == 0) { out.append("0x"); } else {
             // The colons of these must not be taken for those of a map.
             boolean hasColons =
                     known == NativeType.TIMESTAMP
@@ -62,13 +67,8 @@ public record CqlshStyle(
             case SMALLINT, TINYINT, VARINT, DECIMAL ->
                     numbers.write(type.format(value, offset, length), out);
             case BOOLEAN -> out.append(value[offset] == 0 ? no : yes);
-            case FLOAT ->
-                    real(Float.intBitsToFloat(ByteWriter.getInt(value, offset)), floatDigits, out);
-            case DOUBLE ->
-                    real(
-                            Double.longBitsToDouble(ByteWriter.getLong(value, offset)),
-                            doubleDigits,
-                            out);
+            case FLOAT -> real(Float.intBitsToFloat(ByteWriter.getInt(value, offset)), true, out);
+case DOUBLE -> real(Double.longBitsToDouble(ByteWriter.getLong(value, offset)), false, out);
             case UUID, TIMEUUID ->
                     out.append(
                             new UUID(
@@ -97,8 +97,9 @@ public record CqlshStyle(
     }
 
     /// With grouping, `cqlsh` counts the digits after the decimal mark, not the significant ones.
-    private void real(double number, int digits, StringBuilder out) {
-        if (numbers.isGrouped() && Double.isFinite(number)) {
+    private void real(double number, boolean isFloat, StringBuilder out) {
+ int digits = isFloat ? floatDigits : doubleDigits;
+ if (digits == LOSSLESS) { numbers.write(DecimalText.exact(isFloat ? Float.toString((float) number) : Double.toString(number)), out); } else if (numbers.isGrouped() && Double.isFinite(number)) {
             BigDecimal rounded = new BigDecimal(number).setScale(digits, RoundingMode.HALF_EVEN);
             numbers.write(rounded.stripTrailingZeros().toPlainString(), out);
         } else {
@@ -108,7 +109,7 @@ public record CqlshStyle(
 
     @Override
     public void fieldName(String name, StringBuilder out) {
-        out.append(name);
+        if (name.equals(name.strip()) && name.chars().noneMatch(c -> ",:'\"()[]{}".indexOf(c) >= 0)) { out.append(name); } else { Json.quote(out, name); }
     }
 
     @Override

@@ -23,4 +23,9 @@ public enum EpochUnit {
                 .setScale(0, RoundingMode.FLOOR)
                 .longValueExact();
     }
+
+    /// @throws ArithmeticException if the result is not a whole number that fits into a long
+    long toNanos(String number) {
+        return new BigDecimal(number).movePointRight(exponent - NS.exponent).longValueExact();
+    }
 }

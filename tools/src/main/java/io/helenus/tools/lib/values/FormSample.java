@@ -1,5 +1,7 @@
 package io.helenus.tools.lib.values;
 
+import java.util.EnumSet;
+import java.util.Set;
 import io.helenus.tools.lib.values.NumberForm.Evidence;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +10,8 @@ public final class FormSample {
     /// So many times as many blobs in hexadecimals make the others wrong ones.
     private static final int HEX_TO_BASE64 = 10;
 
-    private boolean hasNumbers;
+    private final Set<DateOrder> orders = EnumSet.noneOf(DateOrder.class);
+private boolean hasNumbers;
     private int withPoint;
     private int withComma;
     private int groups;
@@ -42,6 +45,18 @@ public final class FormSample {
         hex += isHex ? 1 : 0;
         base64 += isBase64 ? 1 : 0;
         base64Alone += isBase64 && !isHex && !BlobForm.isBareHex(text) ? 1 : 0;
+    }
+
+    void date(String text) {
+        DateOrder order = OrdinaryDates.order(text);
+        if (order != DateOrder.UNKNOWN) {
+            orders.add(order);
+        }
+    }
+
+    /// The order that some date proves and none contradicts.
+    public DateOrder dateOrder() {
+        return orders.size() == 1 ? orders.iterator().next() : DateOrder.UNKNOWN;
     }
 
     public boolean hasNumbers() {

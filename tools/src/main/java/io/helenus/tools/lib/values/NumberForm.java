@@ -151,9 +151,9 @@ public final class NumberForm implements NumberSyntax {
     /// As pandas and others write it.
     private static String infinite(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
-            case "inf", "+inf", "∞" -> "Infinity";
-            case "-inf", "-∞" -> "-Infinity";
-            case "nan" -> "NaN";
+            case "inf", "+inf", "infinity", "+infinity", "∞" -> "Infinity";
+            case "-inf", "-infinity", "-∞" -> "-Infinity";
+            case "nan", "+nan", "-nan" -> "NaN";
             default -> text;
         };
     }

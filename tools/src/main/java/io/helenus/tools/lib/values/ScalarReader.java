@@ -1,5 +1,6 @@
 package io.helenus.tools.lib.values;
 
+import java.util.regex.Matcher;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.CustomType;
 import io.helenus.engine.types.InvalidValueException;
@@ -17,12 +18,26 @@ final class ScalarReader {
     /// Four parts, or the address as one number. The JDK also reads `10.1` as 10.0.0.1.
     private static final Pattern WHOLE_IPV4 = Pattern.compile("\\d+(\\.\\d+){3}|\\d{8,10}");
 
+    /// Java prints `host/10.0.0.1`, and PostgreSQL may add the prefix length of a single address.
+    private static final Pattern DECORATED_ADDRESS =
+            Pattern.compile("[\\w.-]*/(\\d+\\.[\\d.]+|\\p{XDigit}*:[\\p{XDigit}:.]+)|([\\d.]+)/32|(\\p{XDigit}*:[\\p{XDigit}:.]+)/128");
+
+    private static final int UUID_CHARS = 36;
+    private static final Pattern OTHER_UUID =
+            Pattern.compile("(?i)(?:urn:)?(?:uuid:|0x)?\\{?(\\p{XDigit}{8})" + "-?(\\p{XDigit}{4})".repeat(3) + "-?(\\p{XDigit}{12})}?");
+
+    /// PostgreSQL's `money`.
+    private static final Pattern DOLLARS = Pattern.compile("-?\\$\\d{1,3}(?:,\\d{3})*+\\.\\d\\d");
+
+    private static final Pattern UNDERSCORE = Pattern.compile("(?<=\\d)_(?=\\d{3}(?!\\d))");
+
     private final ValueDialect dialect;
+    private final TimeFormats formats;
     private final TimeReader times;
     private final BooleanWords booleans;
 
     ScalarReader(ValueDialect dialect, TimeFormats formats, BooleanWords booleans) {
-        this.dialect = dialect;
+        this.dialect = dialect; this.formats = formats;
         this.booleans = booleans;
         times = new TimeReader(dialect, formats);
     }
@@ -55,7 +70,7 @@ final class ScalarReader {
     }
 
     /// Appends the serialized value.
-    void read(CqlType type, String given, NumberSyntax numbers, BlobForm blobs, ByteWriter out)
+    void read(CqlType type, String given, NumberSyntax numbers, ColumnForms forms, ByteWriter out)
             throws BadRowException {
         if (type == NativeType.TEXT) {
             out.writeBytes(given.getBytes(StandardCharsets.UTF_8));
@@ -67,33 +82,33 @@ final class ScalarReader {
                 return;
             }
             String text = given.strip();
-            if (text.isEmpty()) {
+            if (text.isEmpty() && !isBlob(type)) {
                 throw new BadRowException("an empty text is not a valid " + type.cqlName());
             }
             if (isBlob(type)) {
-                out.writeBytes(blobs.read(text));
+                out.writeBytes(forms.blobs().read(text, dialect));
             } else if (!text.equalsIgnoreCase(EMPTY) || !type.isEmptyAllowed()) {
-                parse((NativeType) type, text, numbers, out);
+                parse((NativeType) type, text, numbers, forms.dates(), out);
             }
         } catch (InvalidValueException e) {
             throw new BadRowException(shortened(String.valueOf(e.getMessage())) + advice(type));
         }
     }
 
-    private void parse(NativeType type, String text, NumberSyntax numbers, ByteWriter out)
+    private void parse(NativeType type, String text, NumberSyntax numbers, DateOrder order, ByteWriter out)
             throws BadRowException {
         switch (type) {
-            case TIMESTAMP -> out.writeLong(times.timestamp(text));
-            case DATE -> times.date(text, out);
+            case TIMESTAMP -> out.writeLong(times.timestamp(text, order));
+            case DATE -> times.date(text, order, out);
             case TIME -> times.time(text, out);
-            case FLOAT, DOUBLE, DECIMAL -> out.writeBytes(real(type, numbers.real(text)));
+            case FLOAT, DOUBLE, DECIMAL -> out.writeBytes(real(type, standardReal(text, numbers)));
             case BOOLEAN ->
                     out.writeBytes(type.parseLiteral(LiteralKind.BOOLEAN, booleans.literal(text)));
-            case UUID, TIMEUUID -> out.writeBytes(type.parseLiteral(LiteralKind.UUID, text));
-            case DURATION -> out.writeBytes(type.parseLiteral(LiteralKind.DURATION, text));
-            case INET -> out.writeBytes(inet(text));
+            case UUID, TIMEUUID -> out.writeBytes(type.parseLiteral(LiteralKind.UUID, standardUuid(text)));
+            case DURATION -> DurationReader.read(text, formats.epochUnit(), dialect).write(out);
+            case INET -> out.writeBytes(inet(bareAddress(text)));
             default ->
-                    out.writeBytes(type.parseLiteral(LiteralKind.INTEGER, numbers.integer(text)));
+                    out.writeBytes(type.parseLiteral(LiteralKind.INTEGER, numbers.integer(withoutUnderscores(text, numbers))));
         }
     }
 
@@ -113,7 +128,39 @@ final class ScalarReader {
                     "Unable to make float from '%s': it is beyond %s"
                             .formatted(text, Float.MAX_VALUE));
         }
+        if (type == NativeType.DOUBLE && last != 'y' && Double.isInfinite(Double.longBitsToDouble(ByteWriter.getLong(value, 0)))) {
+            throw new InvalidValueException("Unable to make double from '%s': it is beyond %s".formatted(text, Double.MAX_VALUE));
+        }
         return value;
+    }
+
+    private static String standardReal(String text, NumberSyntax numbers) throws BadRowException {
+        return text.indexOf('$') >= 0 && DOLLARS.matcher(text).matches()
+                ? text.replace("$", "").replace(",", "")
+                : numbers.real(withoutUnderscores(text, numbers));
+    }
+
+    private static String withoutUnderscores(String text, NumberSyntax numbers) {
+        return text.indexOf('_') < 0 || numbers.groupsWith('_') ? text : UNDERSCORE.matcher(text).replaceAll("");
+    }
+
+    private static String standardUuid(String text) {
+        if (text.length() == UUID_CHARS) {
+            return text;
+        }
+        Matcher groups = OTHER_UUID.matcher(text);
+        return groups.matches() ? groups.replaceFirst("$1-$2-$3-$4-$5") : text;
+    }
+
+    private static String bareAddress(String text) {
+        if (text.indexOf('/') < 0) {
+            return text;
+        }
+        Matcher address = DECORATED_ADDRESS.matcher(text);
+        if (!address.matches()) {
+            throw new InvalidValueException("Unable to make inet address from '%s': it must be one address, not a network".formatted(text));
+        }
+        return address.replaceFirst("$1$2$3");
     }
 
     private static byte[] inet(String text) {
@@ -126,9 +173,7 @@ final class ScalarReader {
     }
 
     private String advice(CqlType type) {
-        if (type == NativeType.DATE) {
-            return " (%s)".formatted(dialect.dateAdvice);
-        }
+        
         return type == NativeType.BOOLEAN
                 ? " (set the words with %s)".formatted(dialect.booleanOption)
                 : "";

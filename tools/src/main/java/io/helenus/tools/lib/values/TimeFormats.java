@@ -1,5 +1,8 @@
 package io.helenus.tools.lib.values;
 
+import io.helenus.shell.format.TimePattern;
+import java.time.format.DateTimeFormatterBuilder;
+import java.util.regex.Pattern;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -20,8 +23,16 @@ public record TimeFormats(
 
     public static final TimeFormats CQL = new TimeFormats(null, null, null, ZoneOffset.UTC, null);
 
+    /// Quoted text, or a two-digit field that no other number touches.
+    private static final Pattern PADDED = Pattern.compile("('[^']*')|(?<![A-Za-z]\\[?|])([MdHh])\\2(?![\\[\\]]*[A-Za-z])");
+
+    /// Compiles a pattern of Java, or of `strptime` if it has a percent sign. Leading zeros are optional.
+    ///
     /// @throws IllegalArgumentException if the pattern is invalid
     public static DateTimeFormatter of(String pattern) {
-        return DateTimeFormatter.ofPattern(pattern, Locale.ROOT);
+        if (pattern.replaceAll("'[^']*'", "").contains("%")) {
+            return TimePattern.of(pattern, true).parser();
+        }
+        return new DateTimeFormatterBuilder().parseCaseInsensitive().appendPattern(PADDED.matcher(OrdinaryDates.singleSpaced(pattern)).replaceAll("$1$2")).toFormatter(Locale.ENGLISH);
     }
 }

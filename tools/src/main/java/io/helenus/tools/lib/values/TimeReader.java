@@ -1,5 +1,9 @@
 package io.helenus.tools.lib.values;
 
+import io.helenus.shell.format.TimePattern;
+import java.time.temporal.IsoFields;
+import java.time.temporal.TemporalField;
+import java.time.temporal.WeekFields;
 import io.helenus.engine.types.LiteralKind;
 import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
@@ -27,7 +31,7 @@ final class TimeReader {
     private static final int SHORTEST_MONTH = 28;
     private static final int NANO_DIGITS = 9;
     private static final int HOURS_PER_DAY = 24;
-    private static final int ISO_DATE_CHARS = "2024-05-31".length();
+    private static final int OFFSET_CHARS_MAX = "+01:00".length();
 
     private static final Pattern ISO =
             Pattern.compile(
@@ -36,9 +40,11 @@ final class TimeReader {
                             + "\\s*([A-Za-z+-].*)?");
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d{1,30}(\\.\\d{1,30})?");
 
-    /// What pandas and other databases write after a date.
-    private static final Pattern MIDNIGHT =
-            Pattern.compile("[ T]00:00(:00([.]0+)?)?( ?(Z|[+-]\\d\\d:?\\d\\d))?$");
+    /// PostgreSQL's `timetz` has an offset, which only in UTC can be dropped.
+    private static final Pattern CLOCK = Pattern.compile("(\\d\\d?:\\d\\d)(:\\d\\d(?:[.,]\\d+)?)?(?:Z|\\+00(?::?00)?)?");
+
+    private static final List<TemporalField> DAY_FIELDS =
+            List.of(ChronoField.DAY_OF_MONTH, ChronoField.DAY_OF_WEEK,  IsoFields.WEEK_OF_WEEK_BASED_YEAR, WeekFields.SUNDAY_START.weekOfWeekBasedYear(), TimePattern.SUNDAY_WEEK, TimePattern.MONDAY_WEEK);
 
     private static final List<ChronoField> TIME_FIELDS =
             List.of(
@@ -57,14 +63,14 @@ final class TimeReader {
     }
 
     /// Returns milliseconds since 1970.
-    long timestamp(String text) throws BadRowException {
+    long timestamp(String text, DateOrder order) throws BadRowException {
         try {
             DateTimeFormatter format = formats.timestamp();
             // The format of COPY may come from the cqlshrc, and cqlsh falls back to ISO 8601.
-            if (format != null && (dialect == ValueDialect.BULK || matches(format, text))) {
-                return formatted(format, text).toEpochMilli();
+            if (format != null && (dialect == ValueDialect.BULK || matches(format, spaced(text)))) { return formatted(format, spaced(text)).toEpochMilli();
             }
-            if (iso.reset(text).matches()) {
+            // A value in another form contradicts a given format.
+            if (format == null ? matchOrdinary(text, order, dialect.timestampOption) : iso.reset(text).matches()) {
                 return matched().toEpochMilli();
             }
             EpochUnit unit = formats.epochUnit();
@@ -84,6 +90,22 @@ final class TimeReader {
             throw new BadRowException(
                     "'%s' is not a valid timestamp: %s".formatted(text, e.getMessage()));
         }
+    }
+
+    /// Whether the text is a date, perhaps with a time; if so, [#iso] has its parts.
+    private boolean matchOrdinary(String text, DateOrder order, String option) throws BadRowException {
+        if (iso.reset(text).matches()) {
+            int zone = iso.start(8);
+            if (zone < 0 || text.endsWith("Z") && zone == text.length() - 1 || !Character.isLetter(text.charAt(zone)) && Character.isDigit(text.charAt(text.length() - 1)) && text.length() - zone <= OFFSET_CHARS_MAX) {
+                return true;
+            }
+        }
+        return !DigitDates.isDigits(text) && iso.reset(OrdinaryDates.toIso(text, order, option)).matches();
+    }
+
+    /// As in `strptime`, a space in a format matches any white space.
+    private static String spaced(String text) {
+        return OrdinaryDates.singleSpaced(text);
     }
 
     private BadRowException badTimestamp(String text, String reason) {
@@ -124,6 +146,11 @@ final class TimeReader {
     /// not, but it rejects patterns with `yyyy` and no era, which is what everybody writes.
     private static LocalDate day(DateTimeFormatter format, String text, TemporalAccessor parsed) {
         LocalDate day = parsed.query(TemporalQueries.localDate());
+        if (day == null && parsed.isSupported(ChronoField.YEAR) && DAY_FIELDS.stream().noneMatch(parsed::isSupported)) {
+            LocalDate first = LocalDate.of(parsed.get(ChronoField.YEAR), 1, 1);
+ TemporalField part = parsed.isSupported(ChronoField.MONTH_OF_YEAR) ? ChronoField.MONTH_OF_YEAR : IsoFields.QUARTER_OF_YEAR;
+ return parsed.isSupported(part) ? first.with(part, parsed.getLong(part)) : first;
+        }
         if (day == null) {
             throw new DateTimeException("the format does not determine year, month and day");
         }
@@ -169,19 +196,10 @@ final class TimeReader {
         return iso.start(index) == iso.end(index) ? 0 : Integer.parseInt(iso.group(index));
     }
 
-    void date(String text, ByteWriter out) throws BadRowException {
+    void date(String text, DateOrder order, ByteWriter out) throws BadRowException {
         DateTimeFormatter format = formats.date();
-        if (format == null && !DigitDates.isDigits(text)) {
-            String day =
-                    text.length() > ISO_DATE_CHARS ? MIDNIGHT.matcher(text).replaceFirst("") : text;
-            out.writeBytes(NativeType.DATE.parseLiteral(LiteralKind.STRING, day));
-            return;
-        }
         try {
-            LocalDate day =
-                    format == null
-                            ? DigitDates.date(text, dialect)
-                            : day(format, text, format.parse(text));
+            LocalDate day = format == null ? unformattedDate(text, order) : day(format, spaced(text), format.parse(spaced(text)));
             out.writeInt((int) (Math.toIntExact(day.toEpochDay()) + EPOCH_DAY));
         } catch (DateTimeException | ArithmeticException e) {
             throw new BadRowException(
@@ -190,15 +208,48 @@ final class TimeReader {
         }
     }
 
+    private LocalDate unformattedDate(String text, DateOrder order) throws BadRowException {
+        // COPY TO writes dates in ISO 8601 whatever DATETIMEFORMAT is.
+        DateTimeFormatter format = formats.timestamp();
+        if (format != null && !iso.reset(text).matches() && matches(format, spaced(text))) {
+            TemporalAccessor parsed = format.parse(spaced(text));
+            requireMidnight(!parsed.isSupported(ChronoField.NANO_OF_DAY) || parsed.getLong(ChronoField.NANO_OF_DAY) == 0);
+            return day(format, spaced(text), parsed);
+        }
+        if (matchOrdinary(text, order, dialect.dateOption)) {
+            requireMidnight(group(4) + group(5) + group(6) + group(7) == 0);
+            if (iso.start(8) >= 0) {
+                Instant _ = matched(); // rejects a suffix that is no zone
+            }
+            return LocalDate.of(group(1), group(2), group(3));
+        }
+        LocalDate midnight = NUMBER.matcher(text).matches() ? DigitDates.midnight(text, formats.epochUnit()) : null;
+        if (midnight != null) {
+            return midnight;
+        }
+        if (!DigitDates.isDigits(text)) {
+            throw new DateTimeException("it is not written as in 2024-05-31");
+        }
+        return DigitDates.date(text, dialect);
+    }
+
+    private static void requireMidnight(boolean isMidnight) {
+        if (!isMidnight) {
+            throw new DateTimeException("its time of day would be lost");
+        }
+    }
+
     void time(String text, ByteWriter out) throws BadRowException {
         DateTimeFormatter format = formats.time();
-        if (format == null) {
-            DigitDates.requireNanos(text, dialect);
-            out.writeBytes(NativeType.TIME.parseLiteral(LiteralKind.STRING, text));
-            return;
-        }
         try {
-            out.writeLong(LocalTime.parse(text, format).toNanoOfDay());
+            if (format != null) {
+                out.writeLong(LocalTime.parse(spaced(text), format).toNanoOfDay());
+                return;
+            }
+            DigitDates.requireNanos(text, dialect);
+            Matcher clock = CLOCK.matcher(OrdinaryDates.to24Hours(text));
+            String literal = clock.matches() ? clock.group(1) + (clock.group(2) == null ? ":00" : clock.group(2).replace(',', '.')) : text;
+            out.writeBytes(NativeType.TIME.parseLiteral(LiteralKind.STRING, literal));
         } catch (DateTimeException e) {
             throw new BadRowException(
                     "'%s' is not a valid time: %s".formatted(text, e.getMessage()));

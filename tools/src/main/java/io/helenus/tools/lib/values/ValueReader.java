@@ -1,5 +1,9 @@
 package io.helenus.tools.lib.values;
 
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.CustomType;
 import io.helenus.engine.types.ElementWriter;
@@ -22,6 +26,9 @@ public final class ValueReader {
     private static final String PYTHON_NULL = "None";
     private static final char NO_TERMINATOR = ',';
 
+    private static final Pattern JSON_SCALAR = Pattern.compile("true|false|-?\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?");
+
+    private final Map<UserType, NameMatcher> fieldNames = new IdentityHashMap<>();
     private final ValueDialect dialect;
     private final ScalarReader scalars;
     private final String nullComponent;
@@ -69,12 +76,12 @@ public final class ValueReader {
         };
     }
 
-    /// Sets the syntax of the numbers and blobs that are read next.
+    /// Sets the syntax of the values that are read next.
     public void expect(ColumnForms newForms) {
         forms = newForms;
     }
 
-    /// From now on adds numbers and blobs to a sample instead of parsing them.
+    /// From now on adds numbers, dates and blobs to a sample instead of parsing them.
     public void sampleInto(FormSample newSample) {
         sample = newSample;
     }
@@ -85,13 +92,51 @@ public final class ValueReader {
     public void read(CqlType type, String field, ByteWriter out) throws BadRowException {
         isJson = false;
         if (!ScalarReader.isScalar(type)) {
-            whole(type, field, out);
+            composite(type, field.strip(), out);
             return;
         }
         String text = isText(type) ? field : field.strip();
         boolean isLiteral =
                 !isText(type) && text.length() > 1 && text.startsWith("'") && text.endsWith("'");
         scalar(type, isLiteral ? text.substring(1, text.length() - 1) : text, forms.numbers(), out);
+    }
+
+    private void composite(CqlType type, String text, ByteWriter out) throws BadRowException {
+        Notation notation = forms.notation();
+        String translated = notation.translate(type, text);
+        if (translated == null) {
+            throw new BadRowException("it is not a valid %s with %s".formatted(type.cqlName(), dialect.setting(dialect.notationOption, notation.name().toLowerCase(Locale.ROOT))));
+        }
+        int start = out.length();
+        try {
+            whole(type, translated, out);
+        } catch (BadRowException e) {
+            if (notation != Notation.AUTO || e.endsAll()) {
+                throw e;
+            }
+            for (Notation other : Notation.values()) {
+                if (other.resembles(text) && tryRead(type, other.translate(type, text), out.setLength(start))) {
+                    return;
+                }
+            }
+            throw e;
+        }
+    }
+
+    private boolean tryRead(CqlType type, @Nullable String text, ByteWriter out) {
+        if (text == null) {
+            return false;
+        }
+        try {
+            whole(type, text, out);
+            return true;
+        } catch (BadRowException _) {
+            return false;
+        }
+    }
+
+    private BadRowException otherNotation(String problem) {
+        return new BadRowException(isJson ? problem : "%s (%s selects another program's notation)".formatted(problem, dialect.notationOption));
     }
 
     /// Appends the values of a JSON object's members.
@@ -149,6 +194,12 @@ public final class ValueReader {
         if (!ValueScanner.isOpening(c) || c == '(' && isText(type)) {
             return unquoted(type, terminator, isComponent, out);
         }
+        if (isJson && (isText(type) || ScalarReader.isBlob(type))) {
+            int start = in.position();
+            in.skipValue();
+            scalar(type, in.text().substring(start, in.position()), forms.numbers(), out);
+            return true;
+        }
         switch (type) {
             case ListType list -> elements(list.element(), out);
             case SetType set -> elements(set.element(), out);
@@ -185,8 +236,11 @@ public final class ValueReader {
         if (token.isEmpty()) {
             throw in.expected("a value");
         }
-        if (!ScalarReader.isScalar(type) || isJson && isText(type)) {
-            throw new BadRowException(
+        // These would be valid unquoted text: NumPy's strings, and the start of Java's `{url=http://a}`.
+        if (token.startsWith("np.str_(") || terminator == ':' && token.contains("=") && !in.text().startsWith(": ", in.position())) {
+            throw otherNotation(token + " must be in quotes");
+        }
+        if (!ScalarReader.isScalar(type) || isJson && isText(type) && !JSON_SCALAR.matcher(token).matches()) { throw otherNotation(
                     "%s is not a valid %s: it must be in %s"
                             .formatted(
                                     token, type.cqlName(), isText(type) ? "quotes" : "brackets"));
@@ -199,12 +253,11 @@ public final class ValueReader {
     }
 
     /// NumPy prints `[100 200 300]`, which is not one number with grouped digits.
-    private static void requireOneNumber(String token, NumberSyntax numbers)
+    private void requireOneNumber(String token, NumberSyntax numbers)
             throws BadRowException {
         int space = token.indexOf(' ');
         if (space >= 0 && !numbers.groupsWith(' ')) {
-            throw new BadRowException(
-                    "a comma is expected after '%s'".formatted(token.substring(0, space)));
+            throw otherNotation("a comma is expected after '%s'".formatted(token.substring(0, space)));
         }
     }
 
@@ -230,8 +283,7 @@ public final class ValueReader {
         char close = in.open();
         int begin = ElementWriter.beginCollection(out);
         int count = 0;
-        for (boolean more = !in.accept(close); more; more = in.next(close)) {
-            element(type, close, out);
+        for (boolean more = !in.accept(close); more; more = in.nextElement(close)) { element(type, close, out);
             count++;
         }
         ElementWriter.endCollection(out, begin, count);
@@ -241,8 +293,7 @@ public final class ValueReader {
         char close = in.open();
         int begin = ElementWriter.beginCollection(out);
         int count = 0;
-        for (boolean more = !in.accept(close); more; more = in.next(close)) {
-            if (in.text().indexOf(':', in.position()) < 0) {
+        for (boolean more = !in.accept(close); more; more = in.nextElement(close)) { if (in.text().indexOf(':', in.position()) < 0) {
                 throw new BadRowException("':' is expected between a key and its value");
             }
             element(map.key(), ':', out);
@@ -257,7 +308,7 @@ public final class ValueReader {
         char close = in.open();
         int count = 0;
         for (boolean more = !in.accept(close); more; more = in.next(close)) {
-            if (count == tuple.components().size()) {
+            if (count == tuple.components().size()) { if (in.accept(close)) { return; }
                 throw new BadRowException(
                         "%s has %s components, but the value has more"
                                 .formatted(tuple.cqlName(), count));
@@ -268,13 +319,13 @@ public final class ValueReader {
 
     private void fields(UserType user, ByteWriter out) throws BadRowException {
         char close = in.open();
-        List<CqlType> types = user.fieldTypes();
+        List<CqlType> types = user.fieldTypes(); NameMatcher names = fieldNames.computeIfAbsent(user, type -> new NameMatcher(type.fieldNames()));
         @Nullable ByteWriter[] values = new @Nullable ByteWriter[types.size()];
         int last = dialect == ValueDialect.COPY ? types.size() - 1 : -1;
         for (boolean more = !in.accept(close); more; more = in.next(close)) {
             String name = in.isAtString() ? in.string() : in.token(':', _ -> false);
             in.expect(':');
-            int index = user.fieldIndex(name);
+            int index = names.unambiguousIndex(name);
             if (index < 0) {
                 throw new BadRowException("%s has no field %s".formatted(user.cqlName(), name));
             }
@@ -321,7 +372,7 @@ public final class ValueReader {
             throws BadRowException {
         FormSample into = sample;
         if (into == null) {
-            scalars.read(type, text, numbers, forms.blobs(), out);
+            scalars.read(type, text, numbers, forms, out); } else if (type == NativeType.DATE || type == NativeType.TIMESTAMP) { into.date(text.strip());
         } else if (ScalarReader.isBlob(type) && !text.isBlank()) {
             into.blob(text.strip());
         } else if (ScalarReader.isNumber(type) && numbers != NumberForm.STANDARD) {

@@ -95,6 +95,11 @@ final class ValueScanner {
         return false;
     }
 
+    /// As [#next], but a comma directly before the closing bracket ends the value, as in Python's `(1,)`.
+    boolean nextElement(char close) throws BadRowException {
+        return next(close) && !(charAt(at) == close && accept(close));
+    }
+
     /// Whether a quoted string comes next. Python 2 writes a `u` before it.
     boolean isAtString() {
         int c = peek();

@@ -27,6 +27,6 @@ public interface ValueStyle {
     /// The text of null in a user type.
     String nullField();
 
-    /// Whether components that are absent at the end of a tuple or user type are written as null.
+    /// Whether fields that are absent at the end of a user type are written as null.
     boolean writesAbsent();
 }

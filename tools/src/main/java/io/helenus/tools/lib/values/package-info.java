@@ -2,12 +2,12 @@
 /// `helenus bulk`. A reader belongs to one worker thread; writers and options are immutable.
 ///
 /// A value is read correctly or refused with a [BadRowException] that names the cause and the option that
-/// helps. The reader never picks one of two plausible meanings.
+/// helps. The reader never picks one of two plausible meanings, except that valid CQL is read as CQL.
 ///
 /// | type              | read                                                  | `bulk export`          | `COPY TO`           |
 /// |-------------------|-------------------------------------------------------|------------------------|---------------------|
 /// | text, ascii       | as it is                                              | as it is               | as it is            |
-/// | numbers           | as in CQL, or as a [NumberSyntax] says                | as in CQL              | [NumberMarks]; floats rounded |
+/// | numbers           | as in CQL, or as a [NumberSyntax] says                | as in CQL              | [NumberMarks]; shortest exact floats |
 /// | boolean           | true, false, and the [BooleanWords]                   | `true`                 | BOOLSTYLE           |
 /// | timestamp         | ISO 8601, a format, or a number ([DigitDates])        | `2024-05-01 10:00:00.000+0000`; ISO 8601 in JSON | DATETIMEFORMAT |
 /// | date, time        | ISO 8601, a format, or a number ([DigitDates])        | ISO 8601               | ISO 8601            |
@@ -16,10 +16,14 @@
 /// | map               | `{'a': 1}`, `{"a": 1}`, `{a: 1}`                      | `{'a': 1}`             | the same            |
 /// | tuple             | `(1, 'a')`, `[1, "a"]`; null is `null`, `None` or nothing | `(1, null)`        | `(1, None)`         |
 /// | user type         | `{a: 1}`, `{"a": 1}`; null as in tuples               | `{a: 1, b: null}`      | `{a: 1, b: }`       |
-/// | empty value       | `0x`                                                  | `0x`                   | nothing             |
+/// | empty value       | `0x`                                                  | `0x`                   | `0x`                |
 ///
 /// Between brackets a string has single quotes as in CQL, double quotes with JSON's escapes, or, outside
 /// JSON, no quotes. JSON exports write sets and tuples as arrays, and map keys as strings.
+///
+/// The syntax of other programs is translated to this one: composite values by a [Notation], dates by
+/// [OrdinaryDates]. What one value cannot show is detected for its column by a [FormSample]. [NameMatcher]
+/// matches the names of columns and of fields.
 ///
 /// [ValueDialect#COPY] keeps three conventions of `cqlsh`: a timestamp that does not have the given format
 /// may be ISO 8601; milliseconds after the year 9999 are accepted, because `COPY TO` writes them; and the

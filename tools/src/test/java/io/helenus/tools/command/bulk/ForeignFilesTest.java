@@ -224,7 +224,7 @@ class ForeignFilesTest {
                         "column amt: '1.234' may be 1234 or 1.234: specify --decimal"),
                 new Unclear("pic\n1,cafe\n", "column pic: 'cafe' may be Base64 or hexadecimal"),
                 new Unclear("big\n1,1.2345678901234568e+18\n", "its last digits were rounded away"),
-                new Unclear("day\n1,13.05.2024\n", "set the format with --date-format"),
+                new Unclear("day\n1,12.05.2024\n", "set the format with --date-format"),
                 new Unclear("day\n1,2024-05-01 10:00:00\n", "set the format with --date-format"),
                 new Unclear("day\n1,45443\n", "'45443' is the number of a day, as spreadsheets"),
                 new Unclear("ok\n1,ja\n", "set the words with --boolean"));

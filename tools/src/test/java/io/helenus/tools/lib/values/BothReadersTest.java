@@ -3,6 +3,7 @@ package io.helenus.tools.lib.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.CsvFileSource;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.UserType;
@@ -100,7 +101,7 @@ class BothReadersTest {
                     """
                     list<text>      | ["a", null]             | null is not supported
                     list<text>      | ['a', ]                 | a value is expected
-                    list<text>      | ['a' 'b']               | ']' is expected
+                    list<text>      | ['a', 'b' 'c']               | ']' is expected
                     list<text>      | [["a"]]                 | a value of type text
                     list<text>      | ["\\ud83d"]             | half of a surrogate pair
                     list<int>       | [100 200 300]           | a comma is expected after '100'
@@ -123,7 +124,7 @@ class BothReadersTest {
                     timestamp       | 24-01-05 10:15          | not a valid timestamp
                     timestamp       | 2023-04-31 10:00:00     | APRIL 31
                     set<timestamp>  | {'2023-02-29'}          | not a leap year
-                    timestamp       | 2024-01-05 10:15:00 PM  | not a valid timestamp
+                    timestamp       | 2024-01-05 13:15:00 PM  | not a valid timestamp
                     timestamp       | 2024-01-05 10:15+2500   | not in valid range
                     timestamp       | 2024-01-05 10:15 IST    | IST is ambiguous
                     timestamp       | 2024-03-31 02:30        | does not exist in Europe/Berlin
@@ -137,6 +138,52 @@ class BothReadersTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvFileSource(resources = "other-programs.txt", delimiter = '|', quoteCharacter = '`')
+    void valuesOfOtherProgramsAreRead(String type, String text, String expected) throws BadRowException {
+        if (expected.startsWith("!")) {
+            bothRefuse(type, text, expected.substring(1));
+        } else {
+            bothRead(type, text, expected);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+                    PYTHON     | ['a\\\\b', '\\xe9'] | ['a\\b', 'é']
+                    POSTGRESQL | {'a',f(b,c)}       | ['''a''', 'f(b', 'c)']
+                    GO         | [a b]              | ['a', 'b']
+                    JAVA       | [a,b, c]           | ['a,b', 'c']
+                    MYSQL      | a,b c              | ['a', 'b c']
+                    """)
+    void aChosenNotationOverridesCql(Notation notation, String text, String expected) throws BadRowException {
+        ValueReader reader = reader(ValueDialect.BULK, ISO);
+        reader.expect(new ColumnForms(NumberForm.STANDARD, BlobForm.CQL, DateOrder.UNKNOWN, notation));
+        assertThat(read(reader, "list<text>", text)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    %m/%d/%Y          | 3/4/2021                   | 2021-03-03 23:00Z
+                    MM/dd/yyyy HH:mm  | 3/4/2021 1:05              | 2021-03-04 00:05Z
+                    dd MMMM yyyy      | 4 MARCH 2021               | 2021-03-03 23:00Z
+                    %B %d %Y %I%p     | march  4 2021 1pm          | 2021-03-04 12:00Z
+                    %Y-%m             | 2021-03                    | 2021-02-28 23:00Z
+                    %Y                | 2021                       | 2020-12-31 23:00Z
+                    %Y%m%d%H%M%S%f    | 202103040506005            | 2021-03-04 04:06:00.500+0000
+                    %d.%m.%y %R%z     | 4.3.21 5:6+05:30           | 2021-03-03 23:36Z
+                    %d.%m.%y %R%z     | 4.3.21 5:6-0130            | 2021-03-04 06:36Z
+                    %c                | Thu Mar  4 05:06:00 2021   | 2021-03-04 04:06Z
+                    %G-W%V-%u         | 2021-W9-4                  | 2021-03-03 23:00Z
+                    %Y %U %w          | 2021 9 0                   | 2021-02-27 23:00Z
+                    %Y %j             | 2021 63                    | 2021-03-03 23:00Z
+                    """)
+    void formatsAreAsTolerantAsStrptime(String format, String text, String expected) throws BadRowException {
+        for (ValueDialect dialect : ValueDialect.values()) {
+            assertThat(read(with(dialect, TimeFormats.of(format), null), "timestamp", text)).isEqualTo(expected);
+        }
+    }
+
     private static ValueReader with(
             ValueDialect dialect, @Nullable DateTimeFormatter format, @Nullable EpochUnit unit) {
         return reader(dialect, new TimeFormats(format, format, null, BERLIN, unit));
@@ -146,7 +193,7 @@ class BothReadersTest {
     void formatsRefuseDaysThatDoNotExist() throws BadRowException {
         ValueReader bulk = with(ValueDialect.BULK, TimeFormats.of("dd.MM.yyyy[ HH:mm]"), null);
         ValueReader copy =
-                with(ValueDialect.COPY, TimePattern.of("%d.%m.%Y %H:%M", true).formatter(), null);
+                with(ValueDialect.COPY, TimePattern.of("%d.%m.%Y %H:%M", true).parser(), null);
         for (ValueReader reader : List.of(bulk, copy)) {
             assertThat(read(reader, "timestamp", "29.02.2024 10:00"))
                     .isEqualTo("2024-02-29 09:00Z");

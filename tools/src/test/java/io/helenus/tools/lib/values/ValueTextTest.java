@@ -156,6 +156,12 @@ class ValueTextTest {
                 .hasMessageContaining("JUNE 31");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"1776", "1.50", "true", "{\"a\": [1, \"}\"]}"})
+    void anyJsonValueFitsText(String json) throws BadRowException {
+        assertThat(readJson("text", json)).isEqualTo(read("text", json));
+    }
+
     @Test
     void timesMayBeWrittenOtherwise() throws BadRowException {
         TimeFormats formats =
