@@ -7,10 +7,12 @@ import java.util.Locale;
 /// The options of COPY, as given after WITH or in the COPY sections of configuration files.
 public enum CopyOption {
     BEGINTOKEN(Use.EXPORT),
+    BLOBFORMAT(Use.IMPORT),
     BOOLSTYLE(Use.BOTH),
     CHILDTIMEOUT(Use.NONE),
     CHUNKSIZE(Use.IMPORT),
     CONFIGFILE(Use.BOTH), // the shell's own affair: a copier is not told
+    DATEFORMAT(Use.IMPORT),
     DATETIMEFORMAT(Use.BOTH),
     DECIMALSEP(Use.BOTH),
     DELIMITER(Use.BOTH),
@@ -22,6 +24,7 @@ public enum CopyOption {
     ESCAPE(Use.BOTH),
     ESCAPEFORMULAS(Use.BOTH),
     FLOATPRECISION(Use.EXPORT),
+    FORMAT(Use.BOTH),
     HEADER(Use.BOTH),
     INGESTRATE(Use.IMPORT),
     MAXATTEMPTS(Use.BOTH),
@@ -35,6 +38,7 @@ public enum CopyOption {
     MAXREQUESTS(Use.EXPORT),
     MAXROWS(Use.IMPORT),
     MINBATCHSIZE(Use.NONE),
+    NOTATION(Use.IMPORT),
     NULL(Use.BOTH),
     NUMPROCESSES(Use.BOTH),
     PAGESIZE(Use.EXPORT),

@@ -1,7 +1,9 @@
 package io.helenus.shell.format;
 
 import java.math.BigDecimal;
+
 /// Floating-point numbers rounded as `cqlsh` rounds them, see [NumberText].
+
 public final class DecimalText {
     /// A number with so many digits is the same in decimal and as a double.
     private static final int EXACT_DIGITS = 15;
@@ -18,7 +20,9 @@ public final class DecimalText {
 
     /// Rewrites the result of `Float.toString` or `Double.toString` in the notation of `cqlsh`, with all its digits.
     public static String exact(String shortest) {
-        return shortest.indexOf('E') < 0 ? withoutZero(shortest) : NumberText.notation(new BigDecimal(shortest), EXACT_DIGITS);
+        return shortest.indexOf('E') < 0
+                ? withoutZero(shortest)
+                : NumberText.notation(new BigDecimal(shortest), EXACT_DIGITS);
     }
 
     /// Whether rounding changes nothing: most numbers have fewer digits than are asked for.

@@ -1,14 +1,6 @@
 package io.helenus.shell.format;
 
 import java.time.DayOfWeek;
-import java.time.format.SignStyle;
-import java.time.temporal.IsoFields;
-import java.time.temporal.TemporalField;
-import java.time.temporal.WeekFields;
-import java.util.Map;
-import java.util.List;
-import java.util.regex.Pattern;
-import java.util.regex.MatchResult;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -17,9 +9,17 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.SignStyle;
 import java.time.format.TextStyle;
 import java.time.temporal.ChronoField;
+import java.time.temporal.IsoFields;
+import java.time.temporal.TemporalField;
+import java.time.temporal.WeekFields;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Formats and parses timestamps by a pattern in the syntax of `strftime` in C and Python, such as `%Y-%m-%d %H:%M`. Immutable.
@@ -76,7 +76,8 @@ public final class TimePattern {
     }
 
     private DateTimeFormatter build(String text, boolean parses) {
-        List<String> tokens = tokens(text).stream().flatMap(token -> tokens(expand(token)).stream()).toList();
+        List<String> tokens =
+                tokens(text).stream().flatMap(token -> tokens(expand(token)).stream()).toList();
         DateTimeFormatterBuilder builder = new DateTimeFormatterBuilder().parseCaseInsensitive();
         for (int i = 0; i < tokens.size(); i++) {
             String token = tokens.get(i);
@@ -86,7 +87,10 @@ public final class TimePattern {
                 int digits = i > 0 && tokens.get(i - 1).equals(".") ? fractionDigits : MICRO_DIGITS;
                 builder.appendFraction(ChronoField.NANO_OF_SECOND, parses ? 1 : digits, 9, false);
             } else if (isNumeric(tokens, i)) {
-                boolean isPadded = parses ? isNumeric(tokens, i - 1) || isNumeric(tokens, i + 1) : !token.startsWith("%-");
+                boolean isPadded =
+                        parses
+                                ? isNumeric(tokens, i - 1) || isNumeric(tokens, i + 1)
+                                : !token.startsWith("%-");
                 if (token.equals("%e") && !parses) {
                     builder.padNext(2).appendValue(ChronoField.DAY_OF_MONTH);
                 } else {
@@ -120,15 +124,25 @@ public final class TimePattern {
         return token.startsWith("%") && NUMERIC.indexOf(token.charAt(token.length() - 1)) >= 0;
     }
 
-    private static void appendNumber(DateTimeFormatterBuilder builder, char directive, boolean isPadded) {
+    private static void appendNumber(
+            DateTimeFormatterBuilder builder, char directive, boolean isPadded) {
         switch (directive) {
             case 'Y' -> builder.appendValue(ChronoField.YEAR, 4);
             case 'G' -> builder.appendValue(IsoFields.WEEK_BASED_YEAR, 4);
-            case 'y' -> builder.appendValueReduced(ChronoField.YEAR, 2, 2, LocalDate.of(CENTURY_BASE, 1, 1));
-            case 'j' -> builder.appendValue(ChronoField.DAY_OF_YEAR, isPadded ? 3 : 1, 3, SignStyle.NOT_NEGATIVE);
+            case 'y' ->
+                    builder.appendValueReduced(
+                            ChronoField.YEAR, 2, 2, LocalDate.of(CENTURY_BASE, 1, 1));
+            case 'j' ->
+                    builder.appendValue(
+                            ChronoField.DAY_OF_YEAR, isPadded ? 3 : 1, 3, SignStyle.NOT_NEGATIVE);
             case 'u' -> builder.appendValue(ChronoField.DAY_OF_WEEK, 1);
-            case 'w' -> builder.appendText(ChronoField.DAY_OF_WEEK, Map.of(1L, "1", 2L, "2", 3L, "3", 4L, "4", 5L, "5", 6L, "6", 7L, "0"));
-            default -> builder.appendValue(twoDigitField(directive), isPadded ? 2 : 1, 2, SignStyle.NOT_NEGATIVE);
+            case 'w' ->
+                    builder.appendText(
+                            ChronoField.DAY_OF_WEEK,
+                            Map.of(1L, "1", 2L, "2", 3L, "3", 4L, "4", 5L, "5", 6L, "6", 7L, "0"));
+            default ->
+                    builder.appendValue(
+                            twoDigitField(directive), isPadded ? 2 : 1, 2, SignStyle.NOT_NEGATIVE);
         }
     }
 
@@ -167,7 +181,8 @@ public final class TimePattern {
     }
 
     private static IllegalArgumentException unsupported(String token) {
-        return new IllegalArgumentException("unsupported directive %s in a time format".formatted(token));
+        return new IllegalArgumentException(
+                "unsupported directive %s in a time format".formatted(token));
     }
 
     /// The bare number where the year has no four digits.

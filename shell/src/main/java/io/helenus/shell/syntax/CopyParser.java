@@ -50,7 +50,7 @@ final class CopyParser {
         List<String> columns = new ArrayList<>();
         if (accept("(")) {
             do {
-                columns.add(name("the name of a column"));
+                columns.add(column());
             } while (accept(","));
             expect(")");
         }
@@ -60,6 +60,16 @@ final class CopyParser {
         }
         String file = file(isImport ? "STDIN" : "STDOUT");
         return new Copy(isImport, keyspace, table, columns, file, options());
+    }
+
+    /// A column, or `ttl(column)` or `writetime(column)`.
+    private String column() throws CommandException {
+        String name = name("the name of a column");
+        if ((name.equals("ttl") || name.equals("writetime")) && accept("(")) {
+            name += "(" + (accept("*") ? "*" : name("the name of a column")) + ")";
+            expect(")");
+        }
+        return name;
     }
 
     private @Nullable String file(String standard) throws CommandException {

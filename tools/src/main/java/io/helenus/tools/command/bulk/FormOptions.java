@@ -1,12 +1,11 @@
 package io.helenus.tools.command.bulk;
 
-import io.helenus.tools.lib.values.Notation;
-import io.helenus.tools.lib.values.NameMatcher;
 import io.helenus.engine.schema.ColumnSchema;
-import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.cli.Usage;
 import io.helenus.tools.lib.values.BlobForm;
 import io.helenus.tools.lib.values.BooleanWords;
+import io.helenus.tools.lib.values.NameMatcher;
+import io.helenus.tools.lib.values.Notation;
 import io.helenus.tools.lib.values.NumberForm;
 import io.helenus.tools.lib.values.NumberForm.Evidence;
 import java.util.ArrayList;
@@ -43,12 +42,17 @@ final class FormOptions {
                             + " and their opposites).")
     private Optional<String> booleans = Optional.empty();
 
-    @Option(names = "--notation", split = ",", paramLabel = "[COLUMN=]NAME",
-            description = "The notation of collections, tuples and user types in CSV: cql, postgresql, mysql, python, java or go "
-              + "(default: auto, which tries CQL and JSON first).")
+    @Option(
+            names = "--notation",
+            split = ",",
+            paramLabel = "[COLUMN=]NAME",
+            description =
+                    "The notation of collections, tuples and user types in CSV: cql, postgresql, mysql, python, java or go "
+                            + "(default: auto, which tries CQL and JSON first).")
     private List<String> notations = new ArrayList<>();
 
-    void check(Usage usage) { requireOneOf("--notation", notations, Notation.NAMES, usage);
+    void check(Usage usage) {
+        requireOneOf("--notation", notations, Notation.NAMES, usage);
         requireOneOf("--decimal", decimals, List.of("point", "comma"), usage);
         requireOneOf("--blob", blobs, List.of("hex", "base64"), usage);
         BooleanWords _ = booleans(usage);
@@ -72,7 +76,8 @@ final class FormOptions {
     /// @throws BulkFailure if an option names a column that is not read
     void requireColumns(RowPlan plan) throws BulkFailure {
         List<String> all = new ArrayList<>(decimals);
-        all.addAll(blobs); all.addAll(notations);
+        all.addAll(blobs);
+        all.addAll(notations);
         for (String choice : all) {
             int end = choice.lastIndexOf('=');
             if (end >= 0 && plan.index(choice.substring(0, end)) < 0) {
@@ -120,13 +125,19 @@ final class FormOptions {
 
     /// What is said of a column goes before what is said of all.
     private static @Nullable String choice(List<String> choices, ColumnSchema column) {
-        String ofAll = null; String ofSimilar = null; NameMatcher name = new NameMatcher(List.of(column.name()));
+        String ofAll = null;
+        String ofSimilar = null;
+        NameMatcher name = new NameMatcher(List.of(column.name()));
         for (String choice : choices) {
             int end = choice.lastIndexOf('=');
             if (end < 0) {
                 ofAll = value(choice);
-            } else if (name.isStrict(choice.substring(0, end))) { return value(choice);
- } else if (name.index(choice.substring(0, end)) == 0) { ofSimilar = value(choice); } }
- return ofSimilar == null ? ofAll : ofSimilar;
+            } else if (name.isStrict(choice.substring(0, end))) {
+                return value(choice);
+            } else if (name.index(choice.substring(0, end)) == 0) {
+                ofSimilar = value(choice);
+            }
+        }
+        return ofSimilar == null ? ofAll : ofSimilar;
     }
 }

@@ -57,7 +57,9 @@ record InputForms(List<ColumnForms> columns, List<String> inComma, List<String> 
                     inBase64.add(column.name());
                 }
             }
-            forms.add(new ColumnForms(numbers, blobs, samples.get(i).dateOrder(), options.notation(column)));
+            forms.add(
+                    new ColumnForms(
+                            numbers, blobs, samples.get(i).dateOrder(), options.notation(column)));
         }
         return new InputForms(List.copyOf(forms), List.copyOf(inComma), List.copyOf(inBase64));
     }

@@ -1,17 +1,27 @@
 package io.helenus.tools.command.copy;
 
 import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.NativeType;
+import io.helenus.tools.lib.values.CellTimeField;
+import io.helenus.tools.lib.values.NameMatcher;
+import java.util.List;
 
-/// A column of the table.
+/// A field of a file: a column of the table, or one that is not stored.
 ///
 /// @param name its exact name
 record CopyColumn(String name, CqlType type, Kind kind) {
+    /// Stands for every column in `ttl(*)` and `writetime(*)`.
+    static final String ALL = "*";
+
     /// What a column is for; in the order in which COPY has them.
     enum Kind {
         PARTITION_KEY,
         CLUSTERING,
         STATIC,
-        REGULAR;
+        REGULAR,
+        /// `ttl(v)` or `writetime(v)`.
+        CELL_TIME,
+        SKIPPED;
 
         /// As the tables of the schema call it.
         static Kind of(String name) {
@@ -26,5 +36,34 @@ record CopyColumn(String name, CqlType type, Kind kind) {
 
     boolean isPrimaryKey() {
         return kind == Kind.PARTITION_KEY || kind == Kind.CLUSTERING;
+    }
+
+    boolean isStored() {
+        return kind != Kind.CELL_TIME && kind != Kind.SKIPPED;
+    }
+
+    /// The expression that selects it.
+    String selector(CopyTable table) throws CopyFailure {
+        CellTimeField time = isStored() ? null : CellTimeField.parse(name);
+        if (time == null) {
+            return CopyTable.quoted(name);
+        }
+        if (time.column().equals(ALL)
+                || table.columns().stream()
+                        .anyMatch(each ->
+                                each.name.equals(time.column()) && each.type.isMultiCell())) {
+            throw new CopyFailure(
+                    "Can't export %s: it must name one column that is not a non-frozen collection or user type"
+                            .formatted(name));
+        }
+        return (time.isTtl() ? "ttl(" : "writetime(") + CopyTable.quoted(time.column()) + ")";
+    }
+
+    static CopyColumn skipped(String name) {
+        return new CopyColumn(name, NativeType.TEXT, Kind.SKIPPED);
+    }
+
+    static NameMatcher matcher(List<CopyColumn> columns) {
+        return new NameMatcher(columns.stream().map(CopyColumn::name).toList());
     }
 }

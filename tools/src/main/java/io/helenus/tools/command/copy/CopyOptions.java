@@ -1,25 +1,28 @@
 package io.helenus.tools.command.copy;
 
-import io.helenus.shell.text.Encodings;
 import io.helenus.shell.copy.CopyOption;
 import io.helenus.shell.format.TimePattern;
+import io.helenus.shell.text.Encodings;
 import io.helenus.tools.lib.records.CsvDialect;
 import io.helenus.tools.lib.records.CsvDialect.Escaping;
+import io.helenus.tools.lib.records.CsvFile.Setting;
+import io.helenus.tools.lib.records.FileFormat;
 import io.helenus.tools.lib.values.BlobForm;
 import io.helenus.tools.lib.values.BooleanWords;
 import io.helenus.tools.lib.values.ColumnForms;
 import io.helenus.tools.lib.values.CqlshStyle;
 import io.helenus.tools.lib.values.EpochUnit;
+import io.helenus.tools.lib.values.FormSample;
+import io.helenus.tools.lib.values.Notation;
 import io.helenus.tools.lib.values.NumberMarks;
 import io.helenus.tools.lib.values.TimeFormats;
 import io.helenus.tools.lib.values.ValueDialect;
 import io.helenus.tools.lib.values.ValueReader;
 import java.nio.charset.Charset;
-import java.nio.charset.IllegalCharsetNameException;
-import java.nio.charset.StandardCharsets;
-import java.nio.charset.UnsupportedCharsetException;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,8 +41,23 @@ final class CopyOptions {
 
     private final Map<String, String> rest;
 
-    final CsvDialect dialect;
-    final boolean doublesQuotes;
+    private final CsvDialect dialect;
+    private final @Nullable FileFormat format;
+    private final @Nullable BlobFormat blobFormat;
+    private final @Nullable Notation notation;
+    private final @Nullable DateTimeFormatter dateFormat;
+    private final @Nullable DateTimeFormatter timestampFormat;
+    private final BooleanWords booleans;
+
+    private enum BlobFormat {
+        HEX,
+        BASE64
+    }
+
+    /// The settings that COPY FROM does not detect.
+    final Set<Setting> fixed = EnumSet.noneOf(Setting.class);
+
+    final boolean writesByteOrderMark;
     final boolean hasHeader;
     final String nullMarker;
     final Charset encoding;
@@ -75,24 +93,41 @@ final class CopyOptions {
     /// @throws CopyFailure that names a wrong one
     CopyOptions(Map<String, String> given, boolean isImport) throws CopyFailure {
         rest = new HashMap<>(given);
-        char quote = character(CopyOption.QUOTE, "\"");
+        Map.of(
+                        CopyOption.DELIMITER,
+                        Setting.DELIMITER,
+                        CopyOption.QUOTE,
+                        Setting.QUOTE,
+                        CopyOption.ESCAPE,
+                        Setting.ESCAPE,
+                        CopyOption.NULL,
+                        Setting.NULL,
+                        CopyOption.SKIPROWS,
+                        Setting.TITLE)
+                .forEach((option, setting) -> {
+                    if (given.containsKey(option.key())) {
+                        fixed.add(setting);
+                    }
+                });
         escapesFormulas = isTrue(CopyOption.ESCAPEFORMULAS, false);
-        Escaping escaping =
-                rest.containsKey(CopyOption.ESCAPE.key()) ? Escaping.EVERYWHERE : Escaping.DETECTED;
-        char escape = character(CopyOption.ESCAPE, escapesFormulas ? String.valueOf(quote) : "\\");
-        if (escapesFormulas && !isImport && (quote != '"' || escape != '"')) {
-            throw new CopyFailure(
-                    "ESCAPEFORMULAS needs QUOTE and ESCAPE to be '\"': a spreadsheet would split fields that are quoted in another way");
-        }
-        char delimiter = character(CopyOption.DELIMITER, ",");
-        doublesQuotes = quote == escape;
         nullMarker = text(CopyOption.NULL, "");
-        // What is null is decided by value, as COPY does not tell a text in quotes.
-        dialect = new CsvDialect(delimiter, quote, escape, escaping, '\0', nullMarker);
+        dialect = parseDialect(isImport);
         hasHeader = isTrue(CopyOption.HEADER, false);
-        encoding = charset(text(CopyOption.ENCODING, "utf8"));
+        String encodingName = text(CopyOption.ENCODING, "utf8");
+        encoding = charset(encodingName);
+        writesByteOrderMark = Encodings.needsMark(encodingName);
         style = style();
-        epochUnit = epochUnit();
+        booleans =
+                given.containsKey(CopyOption.BOOLSTYLE.key())
+                        ? BooleanWords.of(style.yes(), style.no())
+                        : BooleanWords.USUAL;
+        timestampFormat = style.times().isDefault() ? null : style.times().parser();
+        String datePattern = text(CopyOption.DATEFORMAT, "");
+        dateFormat = datePattern.isEmpty() ? null : TimeFormats.of(datePattern);
+        epochUnit = choice(CopyOption.EPOCHUNIT, EpochUnit.values());
+        format = choice(CopyOption.FORMAT, FileFormat.values());
+        blobFormat = choice(CopyOption.BLOBFORMAT, BlobFormat.values());
+        notation = choice(CopyOption.NOTATION, Notation.values());
         attemptsMax = (int) number(CopyOption.MAXATTEMPTS, 5, 1, Integer.MAX_VALUE);
         reportSeconds = seconds();
         rateFile = text(CopyOption.RATEFILE, "");
@@ -112,7 +147,11 @@ final class CopyOptions {
         inFlightMax = (int) number(CopyOption.MAXINFLIGHTMESSAGES, 512, 1, Integer.MAX_VALUE);
         rowsMax = number(CopyOption.MAXROWS, -1, -1, Long.MAX_VALUE);
         rowsSkipped = number(CopyOption.SKIPROWS, 0, 0, Long.MAX_VALUE);
-        columnsSkipped = Set.copyOf(names(text(CopyOption.SKIPCOLS, "")));
+        columnsSkipped =
+                Set.copyOf(
+                        names(text(CopyOption.SKIPCOLS, "")).stream()
+                                .filter(name -> !name.isEmpty())
+                                .toList());
         parseErrorsMax = number(CopyOption.MAXPARSEERRORS, -1, -1, Long.MAX_VALUE);
         insertErrorsMax = number(CopyOption.MAXINSERTERRORS, 1000, -1, Long.MAX_VALUE);
         errorFile = rest.remove(CopyOption.ERRFILE.key());
@@ -141,6 +180,52 @@ final class CopyOptions {
         checkRest(isImport);
     }
 
+    private CsvDialect parseDialect(boolean isImport) throws CopyFailure {
+        char quote = character(CopyOption.QUOTE, "\"");
+        boolean hasSequences = isImport && rest.remove(CopyOption.ESCAPE.key(), "text");
+        char escape = character(CopyOption.ESCAPE, escapesFormulas ? String.valueOf(quote) : "\\");
+        if (escapesFormulas && !isImport && (quote != '"' || escape != '"')) {
+            throw new CopyFailure(
+                    "ESCAPEFORMULAS needs QUOTE and ESCAPE to be '\"': a spreadsheet would split fields that are quoted in another way");
+        }
+        if (escapesFormulas) {
+            fixed.add(Setting.ESCAPE);
+        }
+        Escaping escaping =
+                fixed.contains(Setting.ESCAPE) ? Escaping.EVERYWHERE : Escaping.DETECTED;
+        CsvDialect parsed =
+                new CsvDialect(
+                        character(CopyOption.DELIMITER, ","),
+                        quote,
+                        escape,
+                        escaping,
+                        CsvDialect.NONE,
+                        nullMarker);
+        return hasSequences ? parsed.withSequences() : parsed;
+    }
+
+    /// @param file null for standard input or output
+    FileFormat format(@Nullable String file) throws CopyFailure {
+        String name = file == null ? "" : OrderedOutput.withoutNumber(file);
+        FileFormat chosen =
+                format == null ? FileFormat.ofName(name).orElse(FileFormat.CSV) : format;
+        if (chosen == FileFormat.PARQUET) {
+            throw new CopyFailure("COPY does not support Parquet: use helenus bulk");
+        }
+        if (format == null && name.matches("(?is).*\\.(xlsx|xz|lz4|7z)")) {
+            throw new CopyFailure(
+                    "COPY does not support the format of '%s': use .csv, .tsv or .ndjson, optionally with .gz, .bz2, .zst or .zip"
+                            .formatted(file));
+        }
+        return chosen;
+    }
+
+    CsvDialect dialect(FileFormat fileFormat) {
+        return fileFormat == FileFormat.TSV && !fixed.contains(Setting.DELIMITER)
+                ? dialect.withDelimiter('\t')
+                : dialect;
+    }
+
     private void checkRest(boolean isImport) throws CopyFailure {
         for (CopyOption option : CopyOption.values()) {
             if (!option.hasEffect()) {
@@ -165,29 +250,42 @@ final class CopyOptions {
     ///
     /// @param zone of timestamps without one
     ValueReader newReader(ZoneId zone) {
-        TimePattern times = style.times();
-        ValueReader reader =
-                new ValueReader(
-                        ValueDialect.COPY,
-                        new TimeFormats(
-                                times.isDefault() ? null : times.parser(),
-                                null,
-                                null,
-                                zone,
-                                epochUnit),
-                        BooleanWords.of(style.yes(), style.no()),
-                        nullMarker);
-        reader.expect(new ColumnForms(style.numbers(), BlobForm.CQL));
-        return reader;
+        return new ValueReader(
+                ValueDialect.COPY,
+                new TimeFormats(timestampFormat, dateFormat, null, zone, epochUnit),
+                booleans,
+                nullMarker);
     }
 
-    private @Nullable EpochUnit epochUnit() throws CopyFailure {
-        String given = text(CopyOption.EPOCHUNIT, "");
-        try {
-            return given.isEmpty() ? null : EpochUnit.valueOf(given.toUpperCase(Locale.ROOT));
-        } catch (IllegalArgumentException _) {
-            throw wrong(CopyOption.EPOCHUNIT, given, "s, ms, us or ns");
+    /// The formats of a column: those that options set, and otherwise those that its first values show.
+    ColumnForms forms(FormSample sample) {
+        BlobForm blobs =
+                switch (blobFormat) {
+                    case null -> sample.blobForm();
+                    case HEX -> BlobForm.HEX_CHOSEN;
+                    case BASE64 -> BlobForm.BASE64;
+                };
+        return new ColumnForms(
+                style.numbers(),
+                blobs,
+                sample.dateOrder(),
+                notation == null ? Notation.AUTO : notation);
+    }
+
+    private <E extends Enum<E>> @Nullable E choice(CopyOption option, E[] values)
+            throws CopyFailure {
+        String given = text(option, "");
+        if (given.isEmpty()) {
+            return null;
         }
+        return Arrays.stream(values)
+                .filter(value -> value.name().equalsIgnoreCase(given))
+                .findFirst()
+                .orElseThrow(() ->
+                        wrong(
+                                option,
+                                given,
+                                "one of " + Arrays.toString(values).toLowerCase(Locale.ROOT)));
     }
 
     private CqlshStyle style() throws CopyFailure {
@@ -226,16 +324,20 @@ final class CopyOptions {
 
     private boolean isTrue(CopyOption option, boolean otherwise) throws CopyFailure {
         String given = text(option, String.valueOf(otherwise)).toLowerCase(Locale.ROOT);
-        if (!given.equals("true") && !given.equals("false")) {
-            throw wrong(option, given, "true or false");
-        }
-        return given.equals("true");
+        return switch (given) {
+            case "true", "1", "yes", "on" -> true;
+            case "false", "0", "no", "off" -> false;
+            default -> throw wrong(option, given, "true or false");
+        };
     }
 
     private char character(CopyOption option, String otherwise) throws CopyFailure {
         String given = text(option, otherwise);
         if (given.equals("\\t")) {
             return '\t';
+        }
+        if (given.isEmpty() && option != CopyOption.DELIMITER) {
+            return CsvDialect.NONE;
         }
         if (given.length() != 1 || given.equals("\n") || given.equals("\r")) {
             throw wrong(option, given, "one character");
@@ -281,7 +383,7 @@ final class CopyOptions {
 
     private static Charset charset(String name) throws CopyFailure {
         try {
-            return  Encodings.forName(name);
+            return Encodings.forName(name);
         } catch (IllegalArgumentException _) {
             throw wrong(CopyOption.ENCODING, name, "a known encoding");
         }

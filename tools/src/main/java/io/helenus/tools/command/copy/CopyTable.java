@@ -9,9 +9,11 @@ import io.helenus.cql.StatementSplitter;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
+import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.definition.TypeParser;
 import io.helenus.tools.command.copy.CopyColumn.Kind;
+import io.helenus.tools.lib.values.CellTimeField;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -107,19 +109,44 @@ record CopyTable(String keyspace, String name, List<CopyColumn> columns) {
     /// Those of a command, or all.
     ///
     /// @throws CopyFailure if one is unknown
-    List<CopyColumn> columns(List<String> names) throws CopyFailure {
-        if (names.isEmpty()) {
-            return columns;
-        }
+    List<CopyColumn> columns(List<String> names, Set<String> skipped) throws CopyFailure {
+        List<String> all = columns.stream().map(CopyColumn::name).toList();
         List<CopyColumn> chosen = new ArrayList<>();
-        for (String column : names) {
-            chosen.add(
-                    columns.stream()
-                            .filter(each -> each.name().equals(column))
-                            .findFirst()
-                            .orElseThrow(() -> new CopyFailure("Invalid column name " + column)));
+        for (String name : names.isEmpty() ? all : names) {
+            CopyColumn column =
+                    all.contains(name) ? columns.get(all.indexOf(name)) : timeField(name);
+            if (skipped.contains(name)) {
+                column = CopyColumn.skipped(name);
+            }
+            if (column == null) {
+                throw new CopyFailure("Invalid column name " + name);
+            }
+            chosen.add(column);
         }
         return chosen;
+    }
+
+    /// The field for a name such as `ttl(v)`; null if it names no cell that has a TTL and a write time.
+    @Nullable CopyColumn timeField(String written) {
+        CellTimeField field = CellTimeField.parse(written);
+        if (field == null || hasCounters()) {
+            return null;
+        }
+        String column = field.column();
+        if (!column.equals(CopyColumn.ALL)) {
+            int index = CopyColumn.matcher(columns).index(column);
+            if (index < 0 || columns.get(index).isPrimaryKey()) {
+                return null;
+            }
+            column = columns.get(index).name();
+        }
+        return field.isTtl()
+                ? new CopyColumn("ttl(" + column + ")", NativeType.INT, Kind.CELL_TIME)
+                : new CopyColumn("writetime(" + column + ")", NativeType.BIGINT, Kind.CELL_TIME);
+    }
+
+    boolean hasCounters() {
+        return columns.stream().anyMatch(column -> column.type().isCounter());
     }
 
     /// Whether it is a Helenus table with `conflict_resolution = 'siblings'`.

@@ -7,6 +7,7 @@ import io.helenus.shell.copy.TableCopier;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The implementation of COPY, which the shell loads as a service.
@@ -17,7 +18,10 @@ public final class CsvCopier implements TableCopier {
             CopyOptions options = new CopyOptions(request.options(), request.isImport());
             CopyTable table =
                     CopyTable.load(request.session(), request.keyspace(), request.table());
-            List<CopyColumn> columns = table.columns(request.columns());
+            List<CopyColumn> columns =
+                    table.columns(
+                            request.columns(),
+                            request.isImport() ? options.columnsSkipped : Set.of());
             if (request.isImport()) {
                 new ImportTask(request, console, options, table, columns).run();
             } else {

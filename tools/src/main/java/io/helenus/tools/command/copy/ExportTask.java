@@ -15,7 +15,6 @@ import io.helenus.tools.lib.scan.Partitioner;
 import io.helenus.tools.lib.scan.RangeScan;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,12 +67,18 @@ final class ExportTask {
                         .filter(column -> column.kind() == Kind.PARTITION_KEY)
                         .map(column -> CopyTable.quoted(column.name()))
                         .collect(Collectors.joining(", ", "token(", ")"));
-        select =
-                columns.stream()
-                        .map(column -> CopyTable.quoted(column.name()))
-                        .collect(Collectors.joining(", ", "SELECT ", ""));
+        List<String> selectors = new ArrayList<>();
+        for (CopyColumn column : columns) {
+            selectors.add(column.selector(table));
+        }
+        select = "SELECT " + String.join(", ", selectors);
         meter = new RateMeter(console, options, request.file() == null);
-        writer = new FieldWriter(options, request.file() == null && console.isTerminal());
+        writer =
+                new FieldWriter(
+                        options,
+                        options.format(request.file()),
+                        columns,
+                        request.file() == null && console.isTerminal());
     }
 
     void run() throws CopyFailure, IOException, InterruptedException {
@@ -91,6 +96,7 @@ final class ExportTask {
                             file,
                             console.standardOutput(),
                             options.encoding,
+                            options.writesByteOrderMark,
                             options.fileRowsMax == 0 ? -1 : options.fileRowsMax);
         } catch (IOException e) {
             throw new CopyFailure("Can't open '%s' for writing: %s".formatted(name, e), e);
@@ -99,11 +105,7 @@ final class ExportTask {
             if (name != null) {
                 CsvCopier.greet(console, table, columns);
             }
-            if (options.hasHeader) {
-                StringBuilder header = new StringBuilder();
-                writer.header(columns, header);
-                out.header(header.toString());
-            }
+            out.header(writer.header());
             export(out);
         } finally {
             meter.end();
@@ -201,33 +203,15 @@ final class ExportTask {
         return "Error for (%s, %s): %s".formatted(range.from, range.to, console.explain(cause));
     }
 
-    private Rows text(AsyncResultSet page) {
+    private Rows text(AsyncResultSet page) throws IOException {
         StringBuilder text = new StringBuilder(page.remaining() * 64);
         int[] ends = new int[page.remaining()];
         int row = 0;
         for (Row values : page.currentPage()) {
-            for (int i = 0; i < columns.size(); i++) {
-                int start = writer.begin(i, text);
-                ByteBuffer value = values.getBytesUnsafe(i);
-                if (value == null) {
-                    text.append(options.nullMarker);
-                } else {
-                    byte[] bytes = value.hasArray() ? value.array() : copy(value);
-                    int offset = value.hasArray() ? value.arrayOffset() + value.position() : 0;
-                    writer.value(columns.get(i).type(), bytes, offset, value.remaining(), text);
-                }
-                writer.end(start, columns.size(), text);
-            }
-            writer.endRow(text);
+            writer.row(values, text);
             ends[row++] = text.length();
         }
         return new Rows(text.toString(), row == ends.length ? ends : Arrays.copyOf(ends, row));
-    }
-
-    private static byte[] copy(ByteBuffer value) {
-        byte[] bytes = new byte[value.remaining()];
-        value.get(value.position(), bytes);
-        return bytes;
     }
 
     // ---- Ranges

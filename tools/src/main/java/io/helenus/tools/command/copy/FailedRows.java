@@ -23,6 +23,7 @@ final class FailedRows implements AutoCloseable {
     private final CopyOptions options;
     private final Path file;
     private @Nullable BufferedWriter writer; // guarded by this, as all below
+    private @Nullable String header;
     private long parseErrors;
     private long insertErrors;
 
@@ -38,25 +39,26 @@ final class FailedRows implements AutoCloseable {
     }
 
     /// Records that are no rows.
-    synchronized void addUnread(List<RawRow> rows, String reason) throws IOException {
+    synchronized void addUnread(FileLayout layout, List<RawRow> rows, String reason)
+            throws IOException {
         parseErrors += rows.size();
-        add(rows);
+        add(layout, rows);
         console.error(
                 "Failed to import %s rows: ParseError - %s,  given up without retries"
                         .formatted(rows.size(), reason));
     }
 
     /// Rows that the server did not take.
-    synchronized void addRefused(List<RawRow> rows, String reason, int attempts)
+    synchronized void addRefused(FileLayout layout, List<RawRow> rows, String reason, int attempts)
             throws IOException {
         insertErrors += rows.size();
-        add(rows);
+        add(layout, rows);
         console.error(
                 "Failed to import %s rows: %s,  given up after %s attempts"
                         .formatted(rows.size(), reason, attempts));
     }
 
-    private void add(List<RawRow> rows) throws IOException {
+    private void add(FileLayout layout, List<RawRow> rows) throws IOException {
         BufferedWriter open = writer;
         if (open == null) {
             if (Files.isRegularFile(file)) {
@@ -68,6 +70,10 @@ final class FailedRows implements AutoCloseable {
                     new BufferedWriter(
                             new OutputStreamWriter(Files.newOutputStream(file), options.encoding));
             writer = open;
+        }
+        if (layout.header() != null && !layout.header().equals(header)) {
+            header = layout.header();
+            open.write(header + "\n");
         }
         for (RawRow row : rows) {
             open.write(row.text());

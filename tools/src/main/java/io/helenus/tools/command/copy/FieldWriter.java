@@ -1,69 +1,130 @@
 package io.helenus.tools.command.copy;
 
+import com.datastax.oss.driver.api.core.cql.Row;
 import io.helenus.engine.types.CqlType;
+import io.helenus.engine.util.json.Json;
 import io.helenus.shell.format.ControlCharacters;
+import io.helenus.tools.lib.records.CsvDialect;
+import io.helenus.tools.lib.records.FileFormat;
 import io.helenus.tools.lib.values.FormulaEscaping;
+import io.helenus.tools.lib.values.LiteralStyle;
 import io.helenus.tools.lib.values.ValueReader;
 import io.helenus.tools.lib.values.ValueWriter;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 
-/// Writes CSV as `cqlsh` does: a field with a delimiter or line break is quoted, and the escape character
-/// precedes itself and the quote. Immutable.
+/// Writes rows as JSON lines, or as CSV in the way of `cqlsh`: a field with a delimiter or line break is quoted, and the
+/// escape character precedes itself and the quote. Text that a reader could mistake is quoted too. Immutable.
 final class FieldWriter {
+    /// Readers may detect it as the null marker.
+    static final String NULL_WORD = "NULL";
+
     private static final String LINE_END = "\r\n";
 
     private final CopyOptions options;
+    private final List<CopyColumn> columns;
+    private final boolean isJson;
+    private final CsvDialect dialect;
     private final ValueWriter values;
-    private final char delimiter;
-    private final char quote;
-    private final char escape;
     private final boolean isForTerminal;
 
     /// @param isForTerminal whether control characters are escaped
-    FieldWriter(CopyOptions options, boolean isForTerminal) {
-        this.isForTerminal = isForTerminal;
+    FieldWriter(
+            CopyOptions options,
+            FileFormat format,
+            List<CopyColumn> columns,
+            boolean isForTerminal) {
         this.options = options;
-        values = new ValueWriter(options.style);
-        delimiter = options.dialect.delimiter();
-        quote = options.dialect.quote();
-        escape = options.dialect.escape();
+        this.columns = columns;
+        this.isForTerminal = isForTerminal;
+        isJson = format == FileFormat.JSON;
+        dialect = options.dialect(format);
+        values = new ValueWriter(isJson ? LiteralStyle.JSON : options.style);
     }
 
-    /// The names of columns.
-    void header(List<CopyColumn> columns, StringBuilder out) {
+    /// The text before the first row.
+    String header() throws IOException {
+        if (isJson || !options.hasHeader) {
+            return "";
+        }
+        StringBuilder out = new StringBuilder();
         for (int i = 0; i < columns.size(); i++) {
             int start = begin(i, out);
-            out.append(columns.get(i).name());
-            if (options.escapesFormulas) {
+            end(i, start, true, out.append(columns.get(i).name()));
+        }
+        return out.append(LINE_END).toString();
+    }
+
+    /// @throws IOException if a field needs quoting or escaping, and both are off
+    void row(Row row, StringBuilder out) throws IOException {
+        for (int i = 0; i < columns.size(); i++) {
+            CqlType type = columns.get(i).type();
+            int start = begin(i, out);
+            ByteBuffer value = row.getBytesUnsafe(i);
+            if (value == null) {
+                out.append(isJson ? "null" : options.nullMarker);
+            } else {
+                value(type, value, out);
+            }
+            end(i, start, value != null && ValueReader.isText(type), out);
+        }
+        out.append(isJson ? "}\n" : LINE_END);
+    }
+
+    private void value(CqlType type, ByteBuffer value, StringBuilder out) {
+        ByteBuffer heap =
+                value.hasArray()
+                        ? value
+                        : ByteBuffer.allocate(value.remaining()).put(value.duplicate()).flip();
+        int offset = heap.arrayOffset() + heap.position();
+        if (isJson) {
+            values.literal(type, heap.array(), offset, heap.remaining(), out);
+        } else {
+            values.field(type, heap.array(), offset, heap.remaining(), out);
+        }
+    }
+
+    /// Returns the offset of the field.
+    private int begin(int column, StringBuilder out) {
+        if (isJson) {
+            int start = out.append(column == 0 ? "{" : ", ").length();
+            Json.quote(out, columns.get(column).name());
+            out.append(": ");
+            return start;
+        }
+        return (column == 0 ? out : out.append(dialect.delimiter())).length();
+    }
+
+    private void end(int column, int start, boolean isText, StringBuilder out) throws IOException {
+        if (!isJson) {
+            if (isText && options.escapesFormulas) {
                 FormulaEscaping.escape(out, start);
             }
-            end(start, columns.size(), out);
+            if (dialect.quote() == CsvDialect.NONE) {
+                escapeSeparators(column, start, isText, out);
+            } else {
+                quote(start, isText, out);
+            }
         }
-        out.append(LINE_END);
+        if (isForTerminal) {
+            out.replace(start, out.length(), ControlCharacters.escape(out.substring(start)));
+        }
     }
 
-    /// Begins a field.
-    ///
-    /// @return where it begins
-    int begin(int index, StringBuilder out) {
-        if (index > 0) {
-            out.append(delimiter);
-        }
-        return out.length();
-    }
-
-    /// Ends a field of a row with so many: puts into quotes what needs them.
-    void end(int start, int fields, StringBuilder out) {
-        boolean isQuoted = fields == 1 && out.length() == start;
+    private void quote(int start, boolean isText, StringBuilder out) {
+        char quote = dialect.quote();
+        char escape = dialect.hasEscape() ? dialect.escape() : quote;
+        boolean isQuoted =
+                columns.size() == 1 && out.length() == start || isText && isMistakable(start, out);
         boolean isEscaped = false;
         for (int i = start; i < out.length(); i++) {
             char c = out.charAt(i);
-            isQuoted |= c == delimiter || c == '\n' || c == '\r';
-            isQuoted |= options.escapesFormulas && FormulaEscaping.isSeparator(c);
+            isQuoted |= isSeparator(c) || options.escapesFormulas && FormulaEscaping.isSeparator(c);
             isEscaped |= c == quote || c == escape;
         }
         if (isEscaped) {
-            isQuoted |= options.doublesQuotes;
+            isQuoted |= escape == quote;
             String text = out.substring(start);
             out.setLength(start);
             for (int i = 0; i < text.length(); i++) {
@@ -77,21 +138,44 @@ final class FieldWriter {
         if (isQuoted) {
             out.insert(start, quote).append(quote);
         }
-        if (isForTerminal) {
-            out.replace(start, out.length(), ControlCharacters.escape(out.substring(start)));
+    }
+
+    /// Whether unquoted text could be read as null, as padding, as a byte order mark or as the end of STDIN.
+    private boolean isMistakable(int start, StringBuilder out) {
+        return isField(options.nullMarker, start, out)
+                || isField(NULL_WORD, start, out)
+                || columns.size() == 1 && isField(".", start, out)
+                || start < out.length()
+                        && (out.charAt(start) == ' ' || out.charAt(start) == '\uFEFF');
+    }
+
+    private void escapeSeparators(int column, int start, boolean isText, StringBuilder out)
+            throws IOException {
+        String text = out.substring(start);
+        if (isText && text.equals(options.nullMarker)) {
+            throw new IOException(
+                    "column %s has the text '%s', which without quotes means null: set NULL or QUOTE"
+                            .formatted(columns.get(column).name(), text));
+        }
+        out.setLength(start);
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (dialect.hasEscape() && (isSeparator(c) || c == dialect.escape())) {
+                out.append(dialect.escape());
+            } else if (isSeparator(c)) {
+                throw new IOException(
+                        "column %s has a value with the delimiter or a line break: set QUOTE or ESCAPE"
+                                .formatted(columns.get(column).name()));
+            }
+            out.append(c);
         }
     }
 
-    void endRow(StringBuilder out) {
-        out.append(LINE_END);
+    private boolean isSeparator(char c) {
+        return c == dialect.delimiter() || c == '\n' || c == '\r';
     }
 
-    /// Appends a value that is not null, without what CSV needs.
-    void value(CqlType type, byte[] value, int offset, int length, StringBuilder out) {
-        int start = out.length();
-        values.field(type, value, offset, length, out);
-        if (options.escapesFormulas && ValueReader.isText(type)) {
-            FormulaEscaping.escape(out, start);
-        }
+    private static boolean isField(String text, int start, StringBuilder out) {
+        return out.length() - start == text.length() && out.indexOf(text, start) == start;
     }
 }

@@ -1,162 +1,231 @@
 package io.helenus.tools.command.copy;
 
-import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.helenus.engine.types.NativeType;
 import io.helenus.shell.copy.CopyRequest;
 import io.helenus.tools.command.copy.CopyColumn.Kind;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The statements that write imported rows: an INSERT, another for a partition with only static columns, or an UPDATE
-/// that increments counters. Any thread.
+/// Binds the statements that write a record: an INSERT for each TTL and write time of its cells, or an UPDATE that
+/// increments counters. Any thread.
 final class ImportStatements {
-    private final List<CopyColumn> columns;
-    private final boolean[] skipped;
-    private final Set<String> constrained;
-    private final PreparedStatement row;
-    private final int[] rowMarkers;
-    private final @Nullable PreparedStatement partition;
-    private final int[] partitionMarkers;
-    private final boolean hasCounters;
+    private static final ByteBuffer ZERO = ByteBuffer.allocate(Long.BYTES).asReadOnlyBuffer();
 
+    /// What the cells of one statement share.
+    ///
+    /// @param isStatic whether the statement writes no row
+    private record Using(boolean isStatic, @Nullable Integer ttl, @Nullable Long writeTime) {}
+
+    private record Shape(boolean isStatic, boolean hasTtl, boolean hasWriteTime) {}
+
+    /// @param markers the column of each marker
+    private record Prepared(PreparedStatement statement, List<Integer> markers) {}
+
+    private final CopyRequest request;
+    private final CopyOptions options;
+    private final CopyTable table;
+    private final List<CopyColumn> columns;
+    private final Set<String> constrained;
+    private final boolean hasCounters;
+    private final boolean hasStatics;
+    private final @Nullable Integer defaultTtl;
+    private final Map<Shape, Prepared> prepared = new ConcurrentHashMap<>();
+
+    /// @param columns the stored ones
+    /// @param constrained the names of the columns with constraints
     /// @throws CopyFailure if the columns do not have the whole key
     ImportStatements(
-            CopyRequest request, CopyOptions options, CopyTable table, List<CopyColumn> columns)
+            CopyRequest request,
+            CopyOptions options,
+            CopyTable table,
+            List<CopyColumn> columns,
+            Set<String> constrained)
             throws CopyFailure {
-        this.columns = List.copyOf(columns);
-        skipped = new boolean[columns.size()];
-        for (int i = 0; i < skipped.length; i++) {
-            skipped[i] = options.columnsSkipped.contains(columns.get(i).name());
-        }
-        requireKey(table);
-        constrained = table.constrainedColumns(request.session());
-        hasCounters = columns.stream().anyMatch(column -> column.type() == NativeType.COUNTER);
-        if (hasCounters) {
-            if (options.ttl >= 0) {
-                throw new CopyFailure(
-                        "TTL is %s, and counters do not expire".formatted(options.ttl));
-            }
-            int[] counters = indexes(i -> !columns.get(i).isPrimaryKey());
-            int[] keys = indexes(i -> columns.get(i).isPrimaryKey());
-            rowMarkers = IntStream.concat(IntStream.of(counters), IntStream.of(keys)).toArray();
-            row = prepare(request, options, update(table, counters, keys));
-            int[] statics = indexes(i -> columns.get(i).kind() == Kind.STATIC);
-            int[] partitionKeys = indexes(i -> columns.get(i).kind() == Kind.PARTITION_KEY);
-            partitionMarkers =
-                    IntStream.concat(IntStream.of(statics), IntStream.of(partitionKeys)).toArray();
-            partition =
-                    statics.length == 0
-                            ? null
-                            : prepare(request, options, update(table, statics, partitionKeys));
-            return;
-        }
-        rowMarkers = indexes(_ -> true);
-        row = prepare(request, options, insert(table, rowMarkers, options.ttl));
-        partitionMarkers =
-                indexes(i ->
-                        columns.get(i).kind() == Kind.PARTITION_KEY
-                                || columns.get(i).kind() == Kind.STATIC);
-        boolean mayBeStatic =
-                hasClustering() && columns.stream().anyMatch(each -> each.kind() == Kind.STATIC);
-        partition =
-                mayBeStatic
-                        ? prepare(request, options, insert(table, partitionMarkers, options.ttl))
-                        : null;
-    }
-
-    private void requireKey(CopyTable table) throws CopyFailure {
-        if (indexes(_ -> true).length == 0) {
+        this.request = request;
+        this.options = options;
+        this.table = table;
+        this.columns = columns;
+        this.constrained = constrained;
+        hasCounters = table.hasCounters();
+        hasStatics = columns.stream().anyMatch(column -> column.kind() == Kind.STATIC);
+        defaultTtl = options.ttl < 0 ? null : Integer.valueOf(options.ttl);
+        if (columns.isEmpty()) {
             throw new CopyFailure("No valid column specified");
         }
         for (CopyColumn column : table.columns()) {
-            int index = columns.indexOf(column);
-            if (column.isPrimaryKey() && (index < 0 || skipped[index])) {
+            if (column.isPrimaryKey() && !columns.contains(column)) {
                 throw new CopyFailure(
                         "Primary key column '%s' missing or skipped".formatted(column.name()));
             }
         }
+        if (hasCounters && options.ttl >= 0) {
+            throw new CopyFailure("TTL is %s, and counters do not expire".formatted(options.ttl));
+        }
+        // An invalid statement fails before any record is read.
+        Prepared _ = prepared(new Using(false, defaultTtl, null));
     }
 
-    private int[] indexes(IntPredicate condition) {
-        return IntStream.range(0, columns.size())
-                .filter(i -> !skipped[i])
-                .filter(condition)
-                .toArray();
+    boolean hasStatics() {
+        return hasStatics;
     }
 
-    private String names(int[] chosen, String after, String between) {
-        return IntStream.of(chosen)
-                .mapToObj(i -> after.replace("$", CopyTable.quoted(columns.get(i).name())))
-                .collect(Collectors.joining(between));
+    Map<Integer, Long> staticWriteTimes(ParsedRow row) {
+        Map<Integer, Long> times = new HashMap<>(row.writeTimes());
+        times.keySet()
+                .removeIf(i -> i != ParsedRow.WHOLE_ROW && columns.get(i).kind() != Kind.STATIC);
+        return times;
     }
 
-    private String insert(CopyTable table, int[] markers, int ttl) {
-        return "INSERT INTO %s (%s) VALUES (%s)%s"
-                .formatted(
-                        table.cqlName(),
-                        names(markers, "$", ", "),
-                        names(markers, "?", ", "),
-                        ttl >= 0 ? " USING TTL " + ttl : "");
+    /// @param withStatics false to leave the static columns unset
+    List<BoundStatement> bind(ParsedRow row, boolean withStatics) {
+        IntPredicate isWritten = i -> withStatics || columns.get(i).kind() != Kind.STATIC;
+        if (hasCounters || row.ttls().isEmpty() && row.writeTimes().isEmpty()) {
+            return List.of(bind(row, new Using(row.key() == null, defaultTtl, null), isWritten));
+        }
+        // Static cells get their own statements, so that their TTL does not keep the row alive.
+        List<BoundStatement> statements = new ArrayList<>();
+        if (hasStatics && withStatics) {
+            group(row, true)
+                    .forEach((using, cells) -> statements.add(bind(row, using, cells::get)));
+        }
+        if (row.key() != null) {
+            group(row, false)
+                    .forEach((using, cells) -> statements.add(bind(row, using, cells::get)));
+        }
+        return statements;
     }
 
-    private String update(CopyTable table, int[] counters, int[] keys) {
-        return "UPDATE %s SET %s WHERE %s"
-                .formatted(
-                        table.cqlName(),
-                        names(counters, "$ = $ + ?", ", "),
-                        names(keys, "$ = ?", " AND "));
+    /// Groups the static or the regular cells. Nulls have no times of their own, and join the latest group.
+    private Map<Using, BitSet> group(ParsedRow row, boolean isStatic) {
+        Map<Using, BitSet> groups = new LinkedHashMap<>();
+        BitSet nulls = new BitSet();
+        for (int i = 0; i < columns.size(); i++) {
+            if (columns.get(i).kind() == (isStatic ? Kind.STATIC : Kind.REGULAR)) {
+                BitSet cells =
+                        row.values().get(i) == null
+                                ? nulls
+                                : groups.computeIfAbsent(
+                                        using(row, i, isStatic), _ -> new BitSet());
+                cells.set(i);
+            }
+        }
+        Using whole = using(row, ParsedRow.WHOLE_ROW, isStatic);
+        Using latest =
+                groups.keySet().stream()
+                        .max(
+                                Comparator.comparingLong(using ->
+                                        Objects.requireNonNullElse(
+                                                using.writeTime(), Long.MIN_VALUE)))
+                        .orElseGet(() ->
+                                new Using(
+                                        isStatic,
+                                        whole.ttl(),
+                                        row.writeTimes().values().stream()
+                                                .max(Long::compare)
+                                                .orElse(null)));
+        groups.computeIfAbsent(latest, _ -> new BitSet()).or(nulls);
+        return groups;
     }
 
-    private static PreparedStatement prepare(
-            CopyRequest request, CopyOptions options, String query) {
-        CqlSession session = request.session();
-        return session.prepare(
+    private Using using(ParsedRow row, int column, boolean isStatic) {
+        Integer ttl = row.ttls().get(row.ttls().containsKey(column) ? column : ParsedRow.WHOLE_ROW);
+        Long writeTime =
+                row.writeTimes()
+                        .get(row.writeTimes().containsKey(column) ? column : ParsedRow.WHOLE_ROW);
+        return new Using(isStatic, ttl == null ? defaultTtl : ttl, writeTime);
+    }
+
+    private BoundStatement bind(ParsedRow row, Using using, IntPredicate isWritten) {
+        Prepared shape = prepared(using);
+        BoundStatementBuilder bound = shape.statement().boundStatementBuilder();
+        int marker = 0;
+        for (int index : shape.markers()) {
+            CopyColumn column = columns.get(index);
+            ByteBuffer value = row.values().get(index);
+            // A constraint rejects an explicit null, so such a column is left unset instead.
+            if (column.isPrimaryKey()
+                    || isWritten.test(index)
+                            && (value != null || !constrained.contains(column.name()))) {
+                bound.setBytesUnsafe(
+                        marker, value == null && hasCounters ? ZERO.duplicate() : value);
+            }
+            marker++;
+        }
+        if (using.ttl() != null) {
+            bound = bound.setInt(marker++, using.ttl());
+        }
+        return (using.writeTime() == null ? bound : bound.setLong(marker, using.writeTime()))
+                .build();
+    }
+
+    private Prepared prepared(Using using) {
+        return prepared.computeIfAbsent(
+                new Shape(using.isStatic(), using.ttl() != null, using.writeTime() != null),
+                this::prepare);
+    }
+
+    private Prepared prepare(Shape shape) {
+        List<Integer> cells =
+                indexes(shape.isStatic() ? Set.of(Kind.STATIC) : Set.of(Kind.STATIC, Kind.REGULAR));
+        List<Integer> keys =
+                indexes(
+                        shape.isStatic()
+                                ? Set.of(Kind.PARTITION_KEY)
+                                : Set.of(Kind.PARTITION_KEY, Kind.CLUSTERING));
+        List<Integer> markers = new ArrayList<>(cells);
+        markers.addAll(keys);
+        String query =
+                hasCounters
+                        ? "UPDATE %s SET %s WHERE %s"
+                                .formatted(
+                                        table.cqlName(),
+                                        names(cells, "$ = $ + ?", ", "),
+                                        names(keys, "$ = ?", " AND "))
+                        : "INSERT INTO %s (%s) VALUES (%s)"
+                                .formatted(
+                                        table.cqlName(),
+                                        names(markers, "$", ", "),
+                                        names(markers, "?", ", "));
+        if (shape.hasTtl()) {
+            query += " USING TTL ?";
+        }
+        if (shape.hasWriteTime()) {
+            query += shape.hasTtl() ? " AND TIMESTAMP ?" : " USING TIMESTAMP ?";
+        }
+        SimpleStatement statement =
                 SimpleStatement.newInstance(query)
                         .setConsistencyLevel(request.consistency())
-                        .setTimeout(Duration.ofSeconds(options.requestSeconds)));
+                        .setTimeout(Duration.ofSeconds(options.requestSeconds));
+        return new Prepared(request.session().prepare(statement), markers);
     }
 
-    List<CopyColumn> columns() {
-        return columns;
+    private List<Integer> indexes(Set<Kind> kinds) {
+        return IntStream.range(0, columns.size())
+                .filter(i -> kinds.contains(columns.get(i).kind()))
+                .boxed()
+                .toList();
     }
 
-    boolean isSkipped(int column) {
-        return skipped[column];
-    }
-
-    /// A constraint rejects an explicit null, so such a column is left unset instead.
-    boolean acceptsNull(int column) {
-        return !constrained.contains(columns.get(column).name());
-    }
-
-    boolean hasCounters() {
-        return hasCounters;
-    }
-
-    /// Whether there are static counters, to which all records of a partition add.
-    boolean addsOften() {
-        return hasCounters && partition != null;
-    }
-
-    boolean hasClustering() {
-        return columns.stream().anyMatch(column -> column.kind() == Kind.CLUSTERING);
-    }
-
-    /// @param isStatic whether the record has static columns and no row
-    PreparedStatement prepared(boolean isStatic) {
-        PreparedStatement other = partition;
-        return isStatic && other != null ? other : row;
-    }
-
-    /// The column of each marker of a statement.
-    int[] markers(boolean isStatic) {
-        return isStatic ? partitionMarkers : rowMarkers;
+    private String names(List<Integer> chosen, String template, String between) {
+        return chosen.stream()
+                .map(i -> template.replace("$", CopyTable.quoted(columns.get(i).name())))
+                .collect(Collectors.joining(between));
     }
 }

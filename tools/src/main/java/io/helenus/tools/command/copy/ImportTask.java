@@ -1,51 +1,52 @@
 package io.helenus.tools.command.copy;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.BatchStatement;
 import com.datastax.oss.driver.api.core.cql.BatchableStatement;
-import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.shell.copy.CopyConsole;
 import io.helenus.shell.copy.CopyRequest;
+import io.helenus.tools.command.copy.BatchPlanner.Batch;
+import io.helenus.tools.command.copy.BatchPlanner.Repeats;
+import io.helenus.tools.command.copy.RecordSource.Chunk;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.records.RawRow;
 import io.helenus.tools.lib.values.BadRowException;
+import io.helenus.tools.lib.values.ColumnForms;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// COPY FROM. The shell's thread splits the input into chunks of records. Workers convert them to statements and send
-/// batches, as many at a time as [InFlight] allows. The driver's thread records the outcome of each.
+/// COPY FROM. The shell's thread splits the input into chunks of records. Workers convert them to batches, which
+/// the shell's thread sends in the order of the input, as many at a time as [InFlight] allows. The driver's thread
+/// records the outcome of each.
 final class ImportTask {
-    private static final List<RawRow> END = List.of(); // no other chunk is empty
-    private static final int CHUNK_CHARS_MAX = 1 << 18;
-
-    /// Servers refuse batches of more than 50 KiB.
-    private static final int BATCH_BYTES_MAX = 24 << 10;
 
     private static final Backoff BACKOFF = Backoff.ofMillis(1_000, 32_000);
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /// What is sent at once.
-    private record Batch(List<BoundRow> rows, int bytes, int attempt) {
-        List<RawRow> records() {
-            return rows.stream().map(BoundRow::record).toList();
-        }
-    }
+    /// How the records of one file become batches.
+    private record FilePlan(List<ColumnForms> forms, BatchPlanner planner) {}
 
-    /// @param size of its values
-    private record BoundRow(RawRow record, BoundStatement statement, int size) {}
+    /// @param unread the invalid records by their error
+    private record Converted(Chunk chunk, List<Batch> batches, Map<String, List<RawRow>> unread) {}
 
     private final CqlSession session;
     private final CopyRequest request;
@@ -55,10 +56,15 @@ final class ImportTask {
     private final List<CopyColumn> columns;
     private final ImportStatements statements;
     private final boolean keepsSiblings;
+    private final boolean hasCounters;
+    private final Set<String> constrained;
+    private final RowParser.Context context;
     private final FailedRows failedRows;
     private final RateMeter meter;
     private final InFlight<Batch> inFlight;
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+    private long startNanos;
+    private long rowsSent;
 
     ImportTask(
             CopyRequest request,
@@ -73,7 +79,17 @@ final class ImportTask {
         this.options = options;
         this.table = table;
         this.columns = columns;
-        statements = new ImportStatements(request, options, table, columns);
+        context =
+                new RowParser.Context(options, table, console.zone(), !request.columns().isEmpty());
+        constrained = table.constrainedColumns(session);
+        hasCounters = table.hasCounters();
+        statements =
+                new ImportStatements(
+                        request,
+                        options,
+                        table,
+                        columns.stream().filter(CopyColumn::isStored).toList(),
+                        constrained);
         keepsSiblings = table.keepsSiblings(session);
         failedRows = new FailedRows(console, options, table);
         meter = new RateMeter(console, options, false);
@@ -81,13 +97,7 @@ final class ImportTask {
     }
 
     void run() throws CopyFailure, IOException, InterruptedException {
-        try (RecordSource source =
-                        new RecordSource(
-                                console,
-                                options,
-                                request.file(),
-                                columns,
-                                request.columns().isEmpty());
+        try (RecordSource source = new RecordSource(console, context, request.file(), columns);
                 failedRows) {
             CsvCopier.greet(
                     console,
@@ -95,7 +105,7 @@ final class ImportTask {
                     columns.stream()
                             .filter(column -> !options.columnsSkipped.contains(column.name()))
                             .toList());
-            if (statements.addsOften()) {
+            if (hasCounters && statements.hasStatics()) {
                 console.warn(
                         "Every record adds to the static counters of its partition, however many it has");
             }
@@ -118,31 +128,20 @@ final class ImportTask {
         }
     }
 
-    private void copy(RecordSource source) throws IOException, InterruptedException {
-        BlockingQueue<List<RawRow>> chunks =
-                new ArrayBlockingQueue<>(Math.min(options.pendingChunksMax, 2 * options.threads));
-        List<Thread> workers = new ArrayList<>();
-        for (int i = 0; i < options.threads; i++) {
-            workers.add(
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name("helenus-copy-from-" + i)
-                            .start(() -> work(chunks)));
-        }
+    private void copy(RecordSource source) throws CopyFailure, IOException, InterruptedException {
+        ExecutorService workers =
+                Executors.newFixedThreadPool(
+                        options.threads,
+                        Thread.ofPlatform().daemon().name("helenus-copy-from-", 0).factory());
         try {
-            read(source, chunks);
-            for (Thread _ : workers) {
-                chunks.put(END);
-            }
-            for (Thread worker : workers) {
-                worker.join();
-            }
-            for (Batch again = inFlight.awaitAll(); again != null; again = inFlight.awaitAll()) {
-                transmit(again);
-            }
+            sendAll(source, workers);
+        } catch (CopyFailure | IOException | DriverException e) {
+            awaitResponses(); // the shell's next statement must not overtake them
+            throw e;
         } finally {
-            workers.forEach(Thread::interrupt);
+            var _ = workers.shutdownNow();
         }
+        awaitResponses();
         Throwable failed = failure.get();
         if (failed instanceof IOException problem) {
             throw problem;
@@ -156,136 +155,132 @@ final class ImportTask {
         return failure.get() != null || failedRows.isTooMany();
     }
 
-    private void read(RecordSource source, BlockingQueue<List<RawRow>> chunks)
-            throws IOException, InterruptedException {
-        long startNanos = System.nanoTime();
-        long rows = 0;
-        List<RawRow> chunk = new ArrayList<>();
-        int chars = 0;
-        for (RawRow row = source.next(); row != null && !isEnded(); row = source.next()) {
-            chunk.add(row);
-            chars += row.text().length();
-            if (chunk.size() == options.chunkRows || chars >= CHUNK_CHARS_MAX) {
-                rows += chunk.size();
-                chunks.put(chunk);
-                chunk = new ArrayList<>();
-                chars = 0;
-                double due = rows / (double) options.ingestRate;
-                double passed = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
-                if (due > passed) {
-                    Thread.sleep((long) (1000 * (due - passed)));
-                }
-            }
-        }
-        if (!chunk.isEmpty()) {
-            chunks.put(chunk);
+    private void awaitResponses() throws InterruptedException {
+        for (Batch again = inFlight.awaitAll(); again != null; again = inFlight.awaitAll()) {
+            transmit(again);
         }
     }
 
-    private void work(BlockingQueue<List<RawRow>> chunks) {
-        RowBinder binder = new RowBinder(options, statements, options.newReader(console.zone()));
-        try {
-            for (List<RawRow> chunk = chunks.take(); !chunk.isEmpty(); chunk = chunks.take()) {
-                if (!isEnded()) {
-                    send(chunk, binder);
-                }
+    private void sendAll(RecordSource source, ExecutorService workers)
+            throws CopyFailure, IOException, InterruptedException {
+        startNanos = System.nanoTime();
+        int pendingMax = Math.min(options.pendingChunksMax, options.threads + 1);
+        Queue<Future<Converted>> pending = new ArrayDeque<>();
+        FilePlan plan = null;
+        while (!isEnded()) {
+            Chunk chunk = source.next();
+            if (chunk == null) {
+                break;
             }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } catch (IOException | RuntimeException | OutOfMemoryError e) {
-            failure.compareAndSet(null, e);
-            drain(chunks);
+            FilePlan current = plan == null || chunk.startsFile() ? plan(chunk) : plan;
+            plan = current;
+            pending.add(workers.submit(() -> convert(chunk, current)));
+            while (!pending.isEmpty()
+                    && !isEnded()
+                    && (pending.size() > pendingMax || pending.element().isDone())) {
+                send(result(pending.remove()));
+            }
+        }
+        while (!pending.isEmpty() && !isEnded()) {
+            send(result(pending.remove()));
         }
     }
 
-    /// Lets the thread that reads go on until it sees that there was a failure.
-    private static void drain(BlockingQueue<List<RawRow>> chunks) {
-        try {
-            List<RawRow> chunk = chunks.take();
-            while (!chunk.isEmpty()) {
-                chunk = chunks.take();
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+    private FilePlan plan(Chunk first) throws CopyFailure {
+        FileLayout layout = first.layout();
+        Repeats repeats = constrained.isEmpty() ? Repeats.COLLAPSE : Repeats.SEQUENCE;
+        BatchPlanner planner =
+                new BatchPlanner(
+                        layout,
+                        layout.fields().equals(columns)
+                                ? statements
+                                : new ImportStatements(
+                                        request, options, table, layout.stored(), constrained),
+                        hasCounters || keepsSiblings ? Repeats.ACCUMULATE : repeats,
+                        keepsSiblings ? 1 : options.batchRowsMax);
+        return new FilePlan(RowParser.detectForms(context, layout, first.records()), planner);
     }
 
-    /// Rows of one partition go together, which costs a server much less.
-    private void send(List<RawRow> chunk, RowBinder binder)
-            throws IOException, InterruptedException {
+    private Converted convert(Chunk chunk, FilePlan plan) throws CopyFailure {
+        RowParser parser = new RowParser(context, chunk.layout(), plan.forms());
         Map<String, List<RawRow>> unread = new LinkedHashMap<>();
-        Map<ByteBuffer, List<BoundRow>> partitions = new LinkedHashMap<>();
-        for (RawRow row : chunk) {
+        List<ParsedRow> rows = new ArrayList<>(chunk.records().size());
+        for (RawRow row : chunk.records()) {
             try {
-                BoundStatement statement = binder.bind(row);
-                partitions
-                        .computeIfAbsent(binder.partition(), _ -> new ArrayList<>())
-                        .add(new BoundRow(row, statement, binder.size()));
+                rows.add(parser.parse(row));
             } catch (BadRowException e) {
+                if (e.endsAll()) {
+                    throw new CopyFailure(row.place() + ": " + e.getMessage(), e);
+                }
                 unread.computeIfAbsent(String.valueOf(e.getMessage()), _ -> new ArrayList<>())
                         .add(row);
             }
         }
-        List<BoundRow> batch = new ArrayList<>();
-        int bytes = 0;
-        for (List<BoundRow> partition : partitions.values()) {
-            for (BoundRow row : partition) {
-                boolean isFull =
-                        keepsSiblings
-                                || batch.size() == options.batchRowsMax
-                                || bytes + row.size > BATCH_BYTES_MAX;
-                if (isFull && !batch.isEmpty()) {
-                    send(new Batch(batch, bytes, 1));
-                    batch = new ArrayList<>();
-                    bytes = 0;
-                }
-                batch.add(row);
-                bytes += row.size;
+        return new Converted(chunk, plan.planner().plan(rows), unread);
+    }
+
+    private static Converted result(Future<Converted> conversion)
+            throws CopyFailure, IOException, InterruptedException {
+        try {
+            return conversion.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof CopyFailure cause) {
+                throw cause;
             }
-        }
-        if (!batch.isEmpty()) {
-            send(new Batch(batch, bytes, 1));
-        }
-        for (Map.Entry<String, List<RawRow>> each : unread.entrySet()) {
-            failedRows.addUnread(each.getValue(), each.getKey());
+            if (e.getCause() instanceof DriverException cause) {
+                throw cause;
+            }
+            throw new IOException(e.getMessage(), e);
         }
     }
 
-    /// What failed before goes first, so that there is never more of it than may be on its way.
-    private void send(Batch batch) throws InterruptedException {
-        for (Batch again = inFlight.again(); again != null; again = inFlight.again()) {
-            transmit(again);
+    private void send(Converted converted) throws IOException, InterruptedException {
+        double ahead =
+                rowsSent / (double) options.ingestRate
+                        - (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
+        if (ahead > 0) {
+            Thread.sleep((long) (1000 * ahead));
         }
-        transmit(batch);
+        rowsSent += converted.chunk().records().size();
+        for (Batch batch : converted.batches()) {
+            // Retries go first, which bounds their number.
+            List<ByteBuffer> keys = batch.keys();
+            for (Batch again = inFlight.acquire(keys);
+                    again != null;
+                    again = inFlight.acquire(keys)) {
+                transmit(again);
+            }
+            transmit(batch);
+        }
+        for (Map.Entry<String, List<RawRow>> each : converted.unread().entrySet()) {
+            failedRows.addUnread(converted.chunk().layout(), each.getValue(), each.getKey());
+        }
     }
 
     private void transmit(Batch batch) throws InterruptedException {
-        inFlight.begin(batch.bytes);
+        int bytes = batch.bytes();
+        inFlight.begin(bytes);
         session.executeAsync(statement(batch))
                 .whenComplete((_, error) -> {
                     if (error == null) {
-                        meter.add(batch.rows.size());
-                        inFlight.end(batch.bytes, List.of());
-                    } else {
-                        inFlight.end(batch.bytes, afterFailure(batch, error));
+                        meter.add(batch.records().size());
                     }
+                    inFlight.end(
+                            bytes,
+                            batch.keys(),
+                            error == null ? List.of() : afterFailure(batch, error));
                 });
     }
 
     private Statement<?> statement(Batch batch) {
         Duration timeout = Duration.ofSeconds(options.requestSeconds);
-        if (batch.rows.size() == 1) {
-            return batch.rows.getFirst().statement.setTimeout(timeout);
-        }
-        List<BatchableStatement<?>> all = new ArrayList<>(batch.rows.size());
-        for (BoundRow row : batch.rows) {
-            all.add(row.statement);
+        List<BatchableStatement<?>> all = new ArrayList<>(batch.writes().size());
+        batch.writes().forEach(write -> all.addAll(write.statements()));
+        if (all.size() == 1) {
+            return all.getFirst().setTimeout(timeout);
         }
         return BatchStatement.newInstance(
-                        statements.hasCounters()
-                                ? DefaultBatchType.COUNTER
-                                : DefaultBatchType.UNLOGGED,
-                        all)
+                        hasCounters ? DefaultBatchType.COUNTER : DefaultBatchType.UNLOGGED, all)
                 .setConsistencyLevel(request.consistency())
                 .setTimeout(timeout);
     }
@@ -293,35 +288,38 @@ final class ImportTask {
     /// What is to be sent again: the same, or each row alone if the server refuses one of them.
     private List<Batch> afterFailure(Batch batch, Throwable error) {
         boolean isRefused = error instanceof QueryValidationException;
-        if (isRefused && batch.rows.size() > 1) {
-            return batch.rows.stream().map(row -> new Batch(List.of(row), row.size, 1)).toList();
+        if (isRefused && batch.writes().size() > 1) {
+            return batch.writes().stream()
+                    .map(write -> new Batch(batch.layout(), List.of(write), 1))
+                    .toList();
         }
         String reason = console.explain(error).replaceFirst(": ", " - ");
         // A retry could count them twice, or add a second sibling.
         boolean isUnknown =
-                !isRefused
-                        && (statements.hasCounters() || keepsSiblings)
-                        && DriverFailures.mayBeApplied(error);
+                !isRefused && (hasCounters || keepsSiblings) && DriverFailures.mayBeApplied(error);
         if (isUnknown) {
             reason +=
                     keepsSiblings
                             ? ", and may have been added as siblings"
                             : ", and may have been added to their counters";
         }
-        if (isRefused || isUnknown || batch.attempt >= options.attemptsMax) {
+        if (isRefused || isUnknown || batch.attempt() >= options.attemptsMax) {
             try {
-                failedRows.addRefused(batch.records(), reason, batch.attempt);
+                failedRows.addRefused(batch.layout(), batch.records(), reason, batch.attempt());
             } catch (IOException e) {
                 failure.compareAndSet(null, e);
             }
             return List.of();
         }
-        if (inFlight.pause(BACKOFF.millis(batch.attempt - 1))) {
+        if (inFlight.pause(BACKOFF.millis(batch.attempt() - 1))) {
             console.warn(
                     "Failed to import %s rows: %s,  will retry later, attempt %s of %s"
                             .formatted(
-                                    batch.rows.size(), reason, batch.attempt, options.attemptsMax));
+                                    batch.records().size(),
+                                    reason,
+                                    batch.attempt(),
+                                    options.attemptsMax));
         }
-        return List.of(new Batch(batch.rows, batch.bytes, batch.attempt + 1));
+        return List.of(new Batch(batch.layout(), batch.writes(), batch.attempt() + 1));
     }
 }

@@ -1,12 +1,20 @@
 package io.helenus.tools.command.copy;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Limits the requests in flight, and queues those that must be retried. A retry pauses all requests, because what
 /// fails one usually fails the others too. Any thread.
+///
+/// A request holds the keys that it writes until it succeeds or is given up. A later request with one of these keys
+/// waits, and so gets a later timestamp from the server.
 final class InFlight<T> {
     private static final long BYTES_MAX = 16 << 20;
 
@@ -14,6 +22,7 @@ final class InFlight<T> {
 
     private final int requestsMax;
     private final Queue<T> again = new ArrayDeque<>(); // guarded by this, as all below
+    private final Set<ByteBuffer> heldKeys = new HashSet<>();
     private int requests;
     private long bytes;
     private long pauseStart;
@@ -52,13 +61,24 @@ final class InFlight<T> {
         return true;
     }
 
-    /// Something to send again; null if there is nothing now.
-    synchronized @Nullable T again() {
+    /// Waits until no request holds one of the keys, and takes them.
+    ///
+    /// @return null if the keys were taken; otherwise a retry, which the caller sends before it calls again
+    synchronized @Nullable T acquire(List<ByteBuffer> keys) throws InterruptedException {
+        while (again.isEmpty() && !Collections.disjoint(heldKeys, keys)) {
+            wait();
+        }
+        if (again.isEmpty()) {
+            heldKeys.addAll(keys);
+        }
         return again.poll();
     }
 
-    /// @param failed is to be sent again
-    synchronized void end(int size, Collection<T> failed) {
+    /// @param failed is to be sent again, and keeps the keys
+    synchronized void end(int size, List<ByteBuffer> keys, Collection<T> failed) {
+        if (failed.isEmpty()) {
+            keys.forEach(heldKeys::remove);
+        }
         requests--;
         bytes -= size;
         again.addAll(failed);

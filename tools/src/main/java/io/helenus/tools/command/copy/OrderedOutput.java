@@ -1,7 +1,11 @@
 package io.helenus.tools.command.copy;
 
+import io.helenus.tools.lib.records.Compression;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,9 +38,10 @@ final class OrderedOutput implements AutoCloseable {
 
     private final @Nullable Path file;
     private final Charset charset;
+    private final boolean isMarked;
     private final long fileRowsMax;
     private final Map<Integer, Queue<Rows>> kept = new HashMap<>(); // guarded by this, as all below
-    private OutputStream out;
+    private Writer out;
     private int files;
     private long fileRows;
     private int current;
@@ -44,23 +49,51 @@ final class OrderedOutput implements AutoCloseable {
     private boolean isClosed;
 
     /// @param file null for a stream
+    /// @param isMarked whether each file begins with a byte order mark
     /// @param fileRowsMax of each file; -1 for one file
-    OrderedOutput(@Nullable Path file, OutputStream stream, Charset charset, long fileRowsMax)
+    OrderedOutput(
+            @Nullable Path file,
+            OutputStream stream,
+            Charset charset,
+            boolean isMarked,
+            long fileRowsMax)
             throws IOException {
         this.file = file;
         this.charset = charset;
+        this.isMarked = isMarked;
         this.fileRowsMax = file == null || fileRowsMax < 0 ? Long.MAX_VALUE : fileRowsMax;
-        out = file == null ? stream : open(file);
+        out = file == null ? writer(stream) : open(file);
     }
 
-    private OutputStream open(Path path) throws IOException {
+    private Writer open(Path path) throws IOException {
         files++;
-        return Files.newOutputStream(path);
+        String name = withoutNumber(String.valueOf(path.getFileName()));
+        return writer(
+                Compression.ofName(name)
+                        .compress(Files.newOutputStream(path), Compression.plainName(name)));
+    }
+
+    /// An encoder reports the characters that the character set lacks, instead of writing question marks.
+    private Writer writer(OutputStream stream) throws IOException {
+        Writer writer = new OutputStreamWriter(stream, charset.newEncoder());
+        writer.write(isMarked ? "\uFEFF" : "");
+        return writer;
+    }
+
+    private void encode(String text) throws IOException {
+        try {
+            out.write(text);
+        } catch (CharacterCodingException e) {
+            throw new IOException(
+                    "a row has a character that %s lacks, so the export is incomplete: use ENCODING = 'utf8'"
+                            .formatted(charset),
+                    e);
+        }
     }
 
     /// Text that belongs to no range.
     synchronized void header(String text) throws IOException {
-        out.write(text.getBytes(charset));
+        encode(text);
     }
 
     /// Rows of a range, numbered from 0.
@@ -111,14 +144,14 @@ final class OrderedOutput implements AutoCloseable {
         while (rows.ends.length - first > fileRowsMax - fileRows) {
             first += (int) (fileRowsMax - fileRows);
             int to = first == 0 ? 0 : rows.ends[first - 1];
-            out.write(rows.text.substring(from, to).getBytes(charset));
+            encode(rows.text.substring(from, to));
             from = to;
             out.close();
             out = open(next());
             fileRows = 0;
         }
         fileRows += rows.ends.length - first;
-        out.write((from == 0 ? rows.text : rows.text.substring(from)).getBytes(charset));
+        encode(rows.text.substring(from));
     }
 
     private Path next() {
@@ -127,6 +160,11 @@ final class OrderedOutput implements AutoCloseable {
             throw new IllegalStateException("a stream is not split");
         }
         return path.resolveSibling(path.getFileName() + "." + files);
+    }
+
+    /// The name of an export's first file, given that of any of its files.
+    static String withoutNumber(String name) {
+        return name.replaceFirst("\\.\\d+$", "");
     }
 
     synchronized int files() {

@@ -1,9 +1,16 @@
 package io.helenus.tools.command.copy;
 
 import io.helenus.shell.copy.CopyConsole;
-import io.helenus.tools.lib.records.CsvRows;
+import io.helenus.tools.lib.records.CsvDialect;
+import io.helenus.tools.lib.records.CsvFile;
+import io.helenus.tools.lib.records.DynamoRows;
+import io.helenus.tools.lib.records.FileFormat;
 import io.helenus.tools.lib.records.Inputs;
+import io.helenus.tools.lib.records.JsonRows;
+import io.helenus.tools.lib.records.OptionNames;
 import io.helenus.tools.lib.records.RawRow;
+import io.helenus.tools.lib.records.Rows;
+import io.helenus.tools.lib.values.NameMatcher;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -17,7 +24,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,33 +32,41 @@ import org.jspecify.annotations.Nullable;
 final class RecordSource implements AutoCloseable {
     private static final int FIELD_CHARS_MAX = 16 << 20;
     private static final int RECORD_CHARS_MAX = 32 << 20;
-    private static final CsvRows.Names NAMES = new CsvRows.Names("QUOTE", "ESCAPE");
+    private static final int CHUNK_CHARS_MAX = 1 << 18;
     private static final Pattern WILDCARDS = Pattern.compile("[*?\\[]");
+
+    /// Successive records of one file.
+    record Chunk(FileLayout layout, List<RawRow> records, boolean startsFile) {}
 
     private final CopyConsole console;
     private final CopyOptions options;
     private final @Nullable Queue<Path> files;
-    private final List<String> columns;
-    private final boolean isDefaultOrder;
-    private @Nullable CsvRows rows;
+    private final RowParser.Context context;
+    private final List<CopyColumn> columns;
+    private final NameMatcher columnNames;
+    private FileLayout layout;
+    private String fileWithHeader = "";
+    private @Nullable Rows rows;
+    private boolean startsFile;
+    private int detectionsReported;
     private int opened;
     private long read;
 
     /// @param names several with commas between them, perhaps with wildcards; null for standard input
     /// @param columns what the fields are taken for
-    /// @param isDefaultOrder whether the command lists no columns
     /// @throws CopyFailure if one does not exist
     RecordSource(
             CopyConsole console,
-            CopyOptions options,
+            RowParser.Context context,
             @Nullable String names,
-            List<CopyColumn> columns,
-            boolean isDefaultOrder)
+            List<CopyColumn> columns)
             throws CopyFailure, IOException {
-        this.isDefaultOrder = isDefaultOrder;
-        this.columns = columns.stream().map(CopyColumn::name).toList();
         this.console = console;
-        this.options = options;
+        this.context = context;
+        this.columns = columns;
+        options = context.options();
+        columnNames = CopyColumn.matcher(columns);
+        layout = new FileLayout(columns, false, ',', null);
         files = names == null ? null : files(names);
     }
 
@@ -91,81 +105,145 @@ final class RecordSource implements AutoCloseable {
     }
 
     /// Null at the end.
-    @Nullable RawRow next() throws IOException {
-        while (options.rowsMax < 0 || read < options.rowsMax) {
-            CsvRows open = rows;
+    @Nullable Chunk next() throws IOException, CopyFailure {
+        while (isBelowLimit()) {
+            Rows open = rows == null ? open() : rows;
             if (open == null) {
-                open = open();
-                if (open == null) {
-                    return null;
-                }
-                rows = open;
-                if (options.hasHeader) {
-                    checkOrder(open.next());
-                }
+                return null;
             }
-            RawRow row = open.next();
-            if (row == null) {
-                open.close();
-                rows = null;
-            } else if (++read > options.rowsSkipped) {
-                if (row.line() == 1 && names(row).equals(columns)) {
-                    console.warn(
-                            "The first record has the names of the columns; HEADER = true skips it");
-                }
-                return row;
+            List<RawRow> records = readChunk(open);
+            if (open instanceof CsvFile csv && csv.detected().size() > detectionsReported) {
+                List<String> detected = csv.detected();
+                console.say(
+                        "Detected %s."
+                                .formatted(
+                                        String.join(
+                                                ", ",
+                                                detected.subList(
+                                                        detectionsReported, detected.size()))));
+                detectionsReported = detected.size();
+            }
+            if (!records.isEmpty()) {
+                Chunk chunk = new Chunk(layout, records, startsFile);
+                startsFile = false;
+                return chunk;
             }
         }
         return null;
     }
 
-    /// The fields of a header, with those that name a column spelled as that column.
-    private List<String> names(@Nullable RawRow header) {
-        List<String> names = new ArrayList<>();
-        for (int i = 0; header != null && i < header.fieldCount(); i++) {
-            String name = header.field(i).strip();
-            names.add(
-                    columns.contains(name)
-                            ? name
-                            : columns.stream()
-                                    .filter(name::equalsIgnoreCase)
-                                    .findFirst()
-                                    .orElse(name));
-        }
-        return names;
+    private boolean isBelowLimit() {
+        return options.rowsMax < 0 || read < options.rowsMax;
     }
 
-    /// Fields go by position, whatever the header says, so a header that has a column's name elsewhere
-    /// shows that values would land in wrong columns. A command that lists its columns may rename some.
-    private void checkOrder(@Nullable RawRow header) throws IOException {
-        List<String> names = names(header);
-        boolean isMisplaced =
-                names.size() == columns.size()
-                        && IntStream.range(0, names.size())
-                                .anyMatch(i ->
-                                        columns.contains(names.get(i))
-                                                && !names.get(i).equals(columns.get(i)));
-        if (isMisplaced && (isDefaultOrder || names.containsAll(columns))) {
-            throw new IOException(
-                    "the header has the columns in another order; list them in the command, as in COPY table (%s)"
-                            .formatted(String.join(", ", names)));
+    private List<RawRow> readChunk(Rows open) throws IOException {
+        List<RawRow> records = new ArrayList<>();
+        int chars = 0;
+        while (isBelowLimit() && records.size() < options.chunkRows && chars < CHUNK_CHARS_MAX) {
+            RawRow row = open.next();
+            if (row == null) {
+                open.close();
+                rows = null;
+                break;
+            }
+            if (++read > options.rowsSkipped) {
+                if (row.line() == 1
+                        && row.fieldCount() == columns.size()
+                        && row.fields().stream().allMatch(this::isColumn)) {
+                    console.warn(
+                            "The first record has the names of the columns; HEADER = true skips it");
+                }
+                records.add(row);
+                chars += row.text().length();
+            }
         }
+        return records;
     }
 
-    private @Nullable CsvRows open() throws IOException {
+    private boolean isColumn(String name) {
+        return columnNames.index(name) >= 0;
+    }
+
+    private @Nullable Rows open() throws IOException, CopyFailure {
         Path file = files == null ? null : files.poll();
         boolean isStandardInput = files == null && opened == 0;
         if (file == null && !isStandardInput) {
             return null;
         }
         opened++;
+        startsFile = true;
+        detectionsReported = 0;
         String name = file == null ? "<stdin>" : String.valueOf(file.getFileName());
-        Reader reader =
-                file == null
-                        ? new LinesReader(console)
-                        : new Inputs(options.encoding)
-                                .open(file.toString(), InputStream.nullInputStream());
-        return new CsvRows(name, reader, options.dialect, FIELD_CHARS_MAX, RECORD_CHARS_MAX, NAMES);
+        FileFormat format = options.format(name);
+        boolean isContinuation = file != null && isContinuation(file, name, format);
+        Reader reader = file == null ? new LinesReader(console) : reader(file);
+        try {
+            if (format == FileFormat.JSON) {
+                layout = new FileLayout(columns, true, ',', null);
+                rows =
+                        new DynamoRows(
+                                new JsonRows(name, reader, CsvDialect.NONE, RECORD_CHARS_MAX),
+                                this::isColumn);
+            } else if (isContinuation) {
+                rows = csv(name, reader, format, false, layout.fields().size());
+            } else {
+                rows =
+                        withLayout(
+                                name, csv(name, reader, format, options.hasHeader, columns.size()));
+            }
+            return rows;
+        } catch (IOException | CopyFailure e) {
+            reader.close();
+            throw e;
+        }
+    }
+
+    private CsvFile withLayout(String name, CsvFile csv) throws CopyFailure {
+        layout = new FileLayout(columns, false, csv.dialect().delimiter(), null);
+        RawRow header = csv.header();
+        if (header != null) {
+            layout =
+                    layout.withHeader(
+                            header, context.table(), options.columnsSkipped, context.isListed());
+        }
+        fileWithHeader = namesColumns(header) ? name : "";
+        return csv;
+    }
+
+    /// MAXOUTPUTSIZE writes the header to `file`, but not to `file.1`, whose first record must not be skipped.
+    private boolean isContinuation(Path file, String name, FileFormat format) throws IOException {
+        if (name.equals(fileWithHeader)
+                || !OrderedOutput.withoutNumber(name).equals(fileWithHeader)
+                || !Files.isRegularFile(file)) {
+            return false;
+        }
+        try (Reader reader = reader(file)) {
+            return !namesColumns(csv(name, reader, format, true, layout.fields().size()).header());
+        }
+    }
+
+    private boolean namesColumns(@Nullable RawRow header) {
+        return header != null
+                && header.fields().stream()
+                        .allMatch(
+                                name -> isColumn(name) || context.table().timeField(name) != null);
+    }
+
+    private Reader reader(Path file) throws IOException {
+        return new Inputs(options.encoding).open(file.toString(), InputStream.nullInputStream());
+    }
+
+    private CsvFile csv(
+            String name, Reader reader, FileFormat format, boolean hasHeader, int fields)
+            throws IOException {
+        return new CsvFile(
+                name,
+                reader,
+                options.dialect(format),
+                options.fixed,
+                new CsvFile.Expected(hasHeader, this::isColumn, fields),
+                new CsvFile.Limits(FIELD_CHARS_MAX, RECORD_CHARS_MAX),
+                OptionNames.COPY);
     }
 
     int files() {
@@ -174,7 +252,7 @@ final class RecordSource implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        CsvRows open = rows;
+        Rows open = rows;
         if (open != null) {
             open.close();
         }

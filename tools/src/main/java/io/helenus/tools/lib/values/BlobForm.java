@@ -1,8 +1,8 @@
 package io.helenus.tools.lib.values;
 
-import java.util.regex.Pattern;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /// The encoding of a column's blobs: hexadecimal as in CQL (`0xcafe`), or Base64, in which `0xca` is valid too.
 /// Immutable.
@@ -21,7 +21,8 @@ public enum BlobForm {
     private static final String POSTGRESQL_PREFIX = "\\x";
 
     /// A byte array as Java and Go print it.
-    private static final Pattern NUMBERS = Pattern.compile("\\[(?:-?\\d{1,3}(?:(?:, ?| )-?\\d{1,3})*+)?]");
+    private static final Pattern NUMBERS =
+            Pattern.compile("\\[(?:-?\\d{1,3}(?:(?:, ?| )-?\\d{1,3})*+)?]");
 
     /// @throws BadRowException if it is none
     byte[] read(String given, ValueDialect dialect) throws BadRowException {
@@ -64,11 +65,13 @@ public enum BlobForm {
                 }
                 if (isBareHex(text) && isBase64(text)) {
                     throw new BadRowException(
-                            "'%s' may be Base64 or hexadecimal without 0x: specify %s".formatted(shortened(text), choices(dialect)));
+                            "'%s' may be Base64 or hexadecimal without 0x: specify %s"
+                                    .formatted(shortened(text), choices(dialect)));
                 }
                 if (isBase64(text)) {
                     throw BadRowException.endingAll(
-                            "'%s' looks like Base64, but the first records do not: specify %s".formatted(shortened(text), choices(dialect)));
+                            "'%s' looks like Base64, but the first records do not: specify %s"
+                                    .formatted(shortened(text), choices(dialect)));
                 }
                 throw none(text, "0x", dialect);
             }
@@ -76,7 +79,9 @@ public enum BlobForm {
     }
 
     private static String choices(ValueDialect dialect) {
-        return dialect.setting(dialect.blobOption, "base64") + " or " + dialect.setting(dialect.blobOption, "hex");
+        return dialect.setting(dialect.blobOption, "base64")
+                + " or "
+                + dialect.setting(dialect.blobOption, "hex");
     }
 
     private static byte[] numbers(String text) throws BadRowException {
@@ -85,7 +90,8 @@ public enum BlobForm {
         for (int i = 0; i < bytes.length; i++) {
             int number = Integer.parseInt(numbers[i]);
             if (number < Byte.MIN_VALUE || number > 0xff) {
-                throw new BadRowException("%s in a blob is not a byte, from -128 to 255".formatted(number));
+                throw new BadRowException(
+                        "%s in a blob is not a byte, from -128 to 255".formatted(number));
             }
             bytes[i] = (byte) number;
         }
@@ -101,10 +107,16 @@ public enum BlobForm {
         String form =
                 expected.equals(PREFIX)
                         ? "it must begin with 0x and have two hexadecimal digits a byte"
-                                + (this == CQL ? "" : " (%s reads Base64)".formatted(dialect.setting(dialect.blobOption, "base64")))
+                                + (this == CQL
+                                        ? ""
+                                        : " (%s reads Base64)"
+                                                .formatted(
+                                                        dialect.setting(
+                                                                dialect.blobOption, "base64")))
                         : "it must be in "
                                 + expected
-                                + ", the encoding that was detected or set with " + dialect.blobOption;
+                                + ", the encoding that was detected or set with "
+                                + dialect.blobOption;
         return new BadRowException("'%s' is not a valid blob: %s".formatted(shortened(text), form));
     }
 

@@ -1,8 +1,8 @@
 package io.helenus.tools.lib.values;
 
-import io.helenus.engine.util.json.Json;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
+import io.helenus.engine.util.json.Json;
 import io.helenus.shell.format.DecimalText;
 import io.helenus.shell.format.InetText;
 import io.helenus.shell.format.TimePattern;
@@ -30,9 +30,8 @@ public record CqlshStyle(
         TimePattern times,
         String nullField)
         implements ValueStyle {
-/// The fewest digits that read back as the same number.
-public static final int LOSSLESS = -1;
-
+    /// The fewest digits that read back as the same number.
+    public static final int LOSSLESS = -1;
 
     @Override
     public void scalar(
@@ -47,7 +46,9 @@ public static final int LOSSLESS = -1;
         } else if (ScalarReader.isText(known)) {
             String text = new String(value, offset, length, StandardCharsets.UTF_8);
             out.append(isNested ? "'" + text.replace("'", "''") + "'" : text);
-        } else if (length == 0) { out.append("0x"); } else {
+        } else if (length == 0) {
+            out.append("0x");
+        } else {
             // The colons of these must not be taken for those of a map.
             boolean hasColons =
                     known == NativeType.TIMESTAMP
@@ -68,7 +69,8 @@ public static final int LOSSLESS = -1;
                     numbers.write(type.format(value, offset, length), out);
             case BOOLEAN -> out.append(value[offset] == 0 ? no : yes);
             case FLOAT -> real(Float.intBitsToFloat(ByteWriter.getInt(value, offset)), true, out);
-case DOUBLE -> real(Double.longBitsToDouble(ByteWriter.getLong(value, offset)), false, out);
+            case DOUBLE ->
+                    real(Double.longBitsToDouble(ByteWriter.getLong(value, offset)), false, out);
             case UUID, TIMEUUID ->
                     out.append(
                             new UUID(
@@ -98,8 +100,13 @@ case DOUBLE -> real(Double.longBitsToDouble(ByteWriter.getLong(value, offset)), 
 
     /// With grouping, `cqlsh` counts the digits after the decimal mark, not the significant ones.
     private void real(double number, boolean isFloat, StringBuilder out) {
- int digits = isFloat ? floatDigits : doubleDigits;
- if (digits == LOSSLESS) { numbers.write(DecimalText.exact(isFloat ? Float.toString((float) number) : Double.toString(number)), out); } else if (numbers.isGrouped() && Double.isFinite(number)) {
+        int digits = isFloat ? floatDigits : doubleDigits;
+        if (digits == LOSSLESS) {
+            numbers.write(
+                    DecimalText.exact(
+                            isFloat ? Float.toString((float) number) : Double.toString(number)),
+                    out);
+        } else if (numbers.isGrouped() && Double.isFinite(number)) {
             BigDecimal rounded = new BigDecimal(number).setScale(digits, RoundingMode.HALF_EVEN);
             numbers.write(rounded.stripTrailingZeros().toPlainString(), out);
         } else {
@@ -109,7 +116,12 @@ case DOUBLE -> real(Double.longBitsToDouble(ByteWriter.getLong(value, offset)), 
 
     @Override
     public void fieldName(String name, StringBuilder out) {
-        if (name.equals(name.strip()) && name.chars().noneMatch(c -> ",:'\"()[]{}".indexOf(c) >= 0)) { out.append(name); } else { Json.quote(out, name); }
+        if (name.equals(name.strip())
+                && name.chars().noneMatch(c -> ",:'\"()[]{}".indexOf(c) >= 0)) {
+            out.append(name);
+        } else {
+            Json.quote(out, name);
+        }
     }
 
     @Override

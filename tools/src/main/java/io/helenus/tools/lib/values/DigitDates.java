@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class DigitDates {
     private static final long EPOCH_DAY = 1L << 31;
     private static final long MILLIS_PER_DAY = 86_400_000;
-private static final int YEAR_MAX = 9999;
+    private static final int YEAR_MAX = 9999;
     private static final int DATE_DIGITS = "20240531".length();
     private static final int RAW_DATE_DIGITS = "2147483648".length();
     private static final int USUAL_MILLIS_DIGITS = "1717150500000".length();
@@ -71,8 +71,12 @@ private static final int YEAR_MAX = 9999;
     /// time, or if it has no unit and is small enough to be seconds.
     static @Nullable LocalDate midnight(String number, @Nullable EpochUnit unit) {
         long millis = (unit == null ? EpochUnit.MS : unit).toMillis(number);
-        boolean isCertain = unit != null || Math.abs(millis) > SECONDS_MAX && Math.abs(millis) < YEAR_10000_MILLIS;
-        return isCertain && millis % MILLIS_PER_DAY == 0 ? LocalDate.ofEpochDay(millis / MILLIS_PER_DAY) : null;
+        boolean isCertain =
+                unit != null
+                        || Math.abs(millis) > SECONDS_MAX && Math.abs(millis) < YEAR_10000_MILLIS;
+        return isCertain && millis % MILLIS_PER_DAY == 0
+                ? LocalDate.ofEpochDay(millis / MILLIS_PER_DAY)
+                : null;
     }
 
     /// Refuses a number that is more likely something else than milliseconds since 1970.

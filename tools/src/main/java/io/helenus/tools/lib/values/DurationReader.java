@@ -19,29 +19,45 @@ final class DurationReader {
     /// A group has the name of its [ChronoUnit]. `minus` negates all units, and `clockMinus` those below a day.
     private static final List<Pattern> FORMS =
             List.of(
-                    form("(?<minus>-)?P(?=.*\\d)<YEARS>Y;<MONTHS>M;<WEEKS>W;<DAYS>D;(?:T<HOURS>H;<MINUTES>M;<SECONDS>S;)?"),
-                    form("(?<minus>-)?(?=[^+-]+$)<HOURS>h;<MINUTES>m;<SECONDS>s;<MILLIS>ms;<MICROS>[uµμ]s;<NANOS>ns;"),
-                    form("<YEARS> years?,? ?;<MONTHS> mon(?:th)?s?,? ?;<WEEKS> weeks?,? ?;<DAYS> days?,? ?;"
-                            + "(?:(?<clockMinus>-)|\\+)?(?<HOURS>\\d{1,10}):(?<MINUTES>[0-5]\\d):(?<SECONDS>[0-5]\\d(?:\\.\\d{1,9})?)"),
-                    form("<YEARS> years?,? ?;<MONTHS> mon(?:th)?s?,? ?;<WEEKS> weeks?,? ?;<DAYS> days?,? ?;"
-                            + "<HOURS> hours?,? ?;<MINUTES> min(?:ute)?s?,? ?;<SECONDS> sec(?:ond)?s?;"));
+                    form(
+                            "(?<minus>-)?P(?=.*\\d)<YEARS>Y;<MONTHS>M;<WEEKS>W;<DAYS>D;(?:T<HOURS>H;<MINUTES>M;<SECONDS>S;)?"),
+                    form(
+                            "(?<minus>-)?(?=[^+-]+$)<HOURS>h;<MINUTES>m;<SECONDS>s;<MILLIS>ms;<MICROS>[uµμ]s;<NANOS>ns;"),
+                    form(
+                            "<YEARS> years?,? ?;<MONTHS> mon(?:th)?s?,? ?;<WEEKS> weeks?,? ?;<DAYS> days?,? ?;"
+                                    + "(?:(?<clockMinus>-)|\\+)?(?<HOURS>\\d{1,10}):(?<MINUTES>[0-5]\\d):(?<SECONDS>[0-5]\\d(?:\\.\\d{1,9})?)"),
+                    form(
+                            "<YEARS> years?,? ?;<MONTHS> mon(?:th)?s?,? ?;<WEEKS> weeks?,? ?;<DAYS> days?,? ?;"
+                                    + "<HOURS> hours?,? ?;<MINUTES> min(?:ute)?s?,? ?;<SECONDS> sec(?:ond)?s?;"));
+
     private static final List<ChronoUnit> CLOCK_UNITS =
-            List.of(ChronoUnit.HOURS, ChronoUnit.MINUTES, ChronoUnit.SECONDS, ChronoUnit.MILLIS, ChronoUnit.MICROS, ChronoUnit.NANOS);
+            List.of(
+                    ChronoUnit.HOURS,
+                    ChronoUnit.MINUTES,
+                    ChronoUnit.SECONDS,
+                    ChronoUnit.MILLIS,
+                    ChronoUnit.MICROS,
+                    ChronoUnit.NANOS);
 
     private DurationReader() {}
 
     /// In the template, `<UNIT>suffix;` is an optional signed number with that suffix.
     private static Pattern form(String template) {
         return Pattern.compile(
-                template.replaceAll("(?<!\\(\\?)<([A-Z]+)>([^;]*);", "(?:(?<$1>[+-]?" + Matcher.quoteReplacement(NUMBER) + ")$2)?"));
+                template.replaceAll(
+                        "(?<!\\(\\?)<([A-Z]+)>([^;]*);",
+                        "(?:(?<$1>[+-]?" + Matcher.quoteReplacement(NUMBER) + ")$2)?"));
     }
 
     /// @param unit of a bare number; null if none was given
-    static CqlDuration read(String text, @Nullable EpochUnit unit, ValueDialect dialect) throws BadRowException {
+    static CqlDuration read(String text, @Nullable EpochUnit unit, ValueDialect dialect)
+            throws BadRowException {
         try {
             if (BARE.matcher(text).matches()) {
                 if (unit == null) {
-                    throw new BadRowException("the duration '%s' has no unit: set it with %s".formatted(text, dialect.epochOption));
+                    throw new BadRowException(
+                            "the duration '%s' has no unit: set it with %s"
+                                    .formatted(text, dialect.epochOption));
                 }
                 return new CqlDuration(0, 0, unit.toNanos(text));
             }
@@ -54,13 +70,20 @@ final class DurationReader {
             return CqlDuration.parse(text);
         } catch (ArithmeticException _) {
             throw new InvalidValueException(
-                    "Unable to convert '%s' to a duration: it must have whole months and days of 32 bits, and whole nanoseconds of 64 bits".formatted(text));
+                    "Unable to convert '%s' to a duration: it must have whole months and days of 32 bits, and whole nanoseconds of 64 bits"
+                            .formatted(text));
         }
     }
 
     private static CqlDuration sum(Matcher parts) {
-        BigDecimal months = amount(parts, ChronoUnit.YEARS).multiply(MONTHS_PER_YEAR).add(amount(parts, ChronoUnit.MONTHS));
-        BigDecimal days = amount(parts, ChronoUnit.WEEKS).multiply(DAYS_PER_WEEK).add(amount(parts, ChronoUnit.DAYS));
+        BigDecimal months =
+                amount(parts, ChronoUnit.YEARS)
+                        .multiply(MONTHS_PER_YEAR)
+                        .add(amount(parts, ChronoUnit.MONTHS));
+        BigDecimal days =
+                amount(parts, ChronoUnit.WEEKS)
+                        .multiply(DAYS_PER_WEEK)
+                        .add(amount(parts, ChronoUnit.DAYS));
         BigDecimal nanos = BigDecimal.ZERO;
         for (ChronoUnit unit : CLOCK_UNITS) {
             nanos = nanos.add(amount(parts, unit).multiply(nanos(unit)));
@@ -73,7 +96,8 @@ final class DurationReader {
             days = total.divideToIntegralValue(day);
             nanos = total.remainder(day);
         }
-        return new CqlDuration(months.intValueExact(), days.intValueExact(), nanos.longValueExact());
+        return new CqlDuration(
+                months.intValueExact(), days.intValueExact(), nanos.longValueExact());
     }
 
     private static BigDecimal nanos(ChronoUnit unit) {

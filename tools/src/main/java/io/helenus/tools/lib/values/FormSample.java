@@ -1,8 +1,8 @@
 package io.helenus.tools.lib.values;
 
+import io.helenus.tools.lib.values.NumberForm.Evidence;
 import java.util.EnumSet;
 import java.util.Set;
-import io.helenus.tools.lib.values.NumberForm.Evidence;
 import org.jspecify.annotations.Nullable;
 
 /// Collects evidence of a column's value formats from its first values. One thread.
@@ -11,7 +11,7 @@ public final class FormSample {
     private static final int HEX_TO_BASE64 = 10;
 
     private final Set<DateOrder> orders = EnumSet.noneOf(DateOrder.class);
-private boolean hasNumbers;
+    private boolean hasNumbers;
     private int withPoint;
     private int withComma;
     private int groups;

@@ -20,13 +20,15 @@ public enum Notation {
     MYSQL;
 
     /// The option values.
-    public static final List<String> NAMES = Arrays.stream(values()).map(each -> each.name().toLowerCase(Locale.ROOT)).toList();
+    public static final List<String> NAMES =
+            Arrays.stream(values()).map(each -> each.name().toLowerCase(Locale.ROOT)).toList();
 
     private static final Pattern SINGLE_QUOTED = Pattern.compile("[\\[{(,:=] *'");
     private static final Pattern QUOTED = Pattern.compile("[\\[{(,:= ]['\"]");
 
     /// `[100 200]` may be one number with grouped digits.
-    private static final Pattern GROUPED = Pattern.compile("\\[-?[1-9]\\d{0,2}(?: \\d{3})++(?:\\.\\d+)?]");
+    private static final Pattern GROUPED =
+            Pattern.compile("\\[-?[1-9]\\d{0,2}(?: \\d{3})++(?:\\.\\d+)?]");
 
     /// Whether [#AUTO] tries this notation. Notations that take quotes literally would accept malformed CQL.
     boolean resembles(String text) {
@@ -35,7 +37,10 @@ public enum Notation {
             case POSTGRESQL -> !SINGLE_QUOTED.matcher(text).find();
             case PYTHON -> !GROUPED.matcher(text).find();
             case JAVA -> text.contains("=") && !QUOTED.matcher(text).find();
-            case GO -> !text.contains(",") && !QUOTED.matcher(text).find() && !GROUPED.matcher(text).find();
+            case GO ->
+                    !text.contains(",")
+                            && !QUOTED.matcher(text).find()
+                            && !GROUPED.matcher(text).find();
         };
     }
 
@@ -47,7 +52,10 @@ public enum Notation {
             case PYTHON -> PythonNotation.translate(text);
             case JAVA -> new PrintedNotations.Java().translate(type, text);
             case GO -> new PrintedNotations.Go().translate(type, text);
-            case MYSQL -> text.startsWith("[") || text.startsWith("{") ? text : new PrintedNotations.MySqlSet().translate(type, text);
+            case MYSQL ->
+                    text.startsWith("[") || text.startsWith("{")
+                            ? text
+                            : new PrintedNotations.MySqlSet().translate(type, text);
         };
     }
 }

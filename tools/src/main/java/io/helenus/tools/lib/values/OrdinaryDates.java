@@ -24,8 +24,10 @@ final class OrdinaryDates {
                     form(MONTH + "[-/ ]" + DAY + "(?:, ?|[-/ ])" + YEAR + TIME),
                     // C's asctime, and java.util.Date.
                     form(MONTH + " " + DAY + " (?<time>\\d.*) " + YEAR));
-    private static final Pattern YEAR_LAST = form("(?<first>\\d\\d?)([-/.])(?<second>\\d\\d?)\\2" + YEAR + TIME);
-    private static final Pattern BASIC = Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(\\d\\d)(\\D.*)?");
+    private static final Pattern YEAR_LAST =
+            form("(?<first>\\d\\d?)([-/.])(?<second>\\d\\d?)\\2" + YEAR + TIME);
+    private static final Pattern BASIC =
+            Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(\\d\\d)(\\D.*)?");
     private static final Pattern TWELVE_HOURS =
             Pattern.compile("(?i)(\\d\\d?)(:[\\d:.,]+)?\\h?([ap])\\.?m\\.?((?:[ +-].*)?)");
     private static final Pattern SPACES = Pattern.compile("\\h+");
@@ -47,7 +49,9 @@ final class OrdinaryDates {
     /// What a value proves about its column.
     static DateOrder order(String text) {
         Matcher date = YEAR_LAST.matcher(text);
-        return date.matches() ? DateOrder.of(number(date, "first"), number(date, "second")) : DateOrder.UNKNOWN;
+        return date.matches()
+                ? DateOrder.of(number(date, "first"), number(date, "second"))
+                : DateOrder.UNKNOWN;
     }
 
     /// @param option sets the format, for messages
@@ -71,7 +75,9 @@ final class OrdinaryDates {
         int second = number(date, "second");
         DateOrder proven = DateOrder.of(first, second);
         if (proven == DateOrder.UNKNOWN && order == DateOrder.UNKNOWN && first != second) {
-            throw new BadRowException("'%s' may begin with the day or the month: set the format with %s".formatted(given, option));
+            throw new BadRowException(
+                    "'%s' may begin with the day or the month: set the format with %s"
+                            .formatted(given, option));
         }
         if (proven != DateOrder.UNKNOWN && order != DateOrder.UNKNOWN && proven != order) {
             throw BadRowException.endingAll(
@@ -88,9 +94,19 @@ final class OrdinaryDates {
     }
 
     private static String iso(Matcher date, boolean isBeforeEra, int month, int day) {
-        String year = isBeforeEra ? String.format(Locale.ROOT, "%+05d", 1 - number(date, "year")) : date.group("year");
+        String year =
+                isBeforeEra
+                        ? String.format(Locale.ROOT, "%+05d", 1 - number(date, "year"))
+                        : date.group("year");
         String time = date.group("time");
-        return year + "-" + month + "-" + day + (time == null ? "" : " " + to24Hours(AFTER_OFFSET.matcher(time).replaceFirst("")));
+        return year
+                + "-"
+                + month
+                + "-"
+                + day
+                + (time == null
+                        ? ""
+                        : " " + to24Hours(AFTER_OFFSET.matcher(time).replaceFirst("")));
     }
 
     /// Rewrites a time of day that has AM or PM.

@@ -16,7 +16,12 @@ final class PostgresNotation extends SplitNotation {
     @Nullable List<@Nullable String> split(CqlType type, String text) {
         boolean isRow = isRecord(type);
         boolean isMap = type instanceof MapType;
-        String body = isMap ? text : isRow ? between("(", text, ")") : between("{", BOUNDS.matcher(text).replaceFirst(""), "}");
+        String body =
+                isMap
+                        ? text
+                        : isRow
+                                ? between("(", text, ")")
+                                : between("{", BOUNDS.matcher(text).replaceFirst(""), "}");
         if (body == null) {
             return null;
         }
@@ -32,7 +37,8 @@ final class PostgresNotation extends SplitNotation {
             if (part.equals(isRow ? "" : "NULL")) {
                 parts.add(null);
             } else {
-                String value = part.startsWith("\"") ? unquote(part) : isBare(type, part) ? part : null;
+                String value =
+                        part.startsWith("\"") ? unquote(part) : isBare(type, part) ? part : null;
                 if (value == null) {
                     return null;
                 }
@@ -53,7 +59,8 @@ final class PostgresNotation extends SplitNotation {
         if (!isRecord(type) && (part.contains("{") || part.contains("}"))) {
             return !ScalarReader.isScalar(type.subTypes().getFirst());
         }
-        return !NEEDS_QUOTES.matcher(part).find() && (isRecord(type) || !part.equalsIgnoreCase("null"));
+        return !NEEDS_QUOTES.matcher(part).find()
+                && (isRecord(type) || !part.equalsIgnoreCase("null"));
     }
 
     private static int end(String body, int start, String separator, boolean nests) {

@@ -39,7 +39,8 @@ final class PrintedNotations {
 
         private static @Nullable List<String> inDeclaredOrder(UserType user, List<String> entries) {
             NameMatcher names = new NameMatcher(user.fieldNames());
-            List<String> fields = new ArrayList<>(Collections.nCopies(user.fieldNames().size(), "null"));
+            List<String> fields =
+                    new ArrayList<>(Collections.nCopies(user.fieldNames().size(), "null"));
             for (int i = 0; i < entries.size(); i += 2) {
                 int index = names.index(entries.get(i));
                 if (index < 0 || !fields.set(index, entries.get(i + 1)).equals("null")) {
@@ -54,7 +55,8 @@ final class PrintedNotations {
     static final class Go extends SplitNotation {
         /// A space, except the ones in `2024-01-05 10:15:00 +0100 CET`.
         private static final Pattern SEPARATOR =
-                Pattern.compile("(?<! [+-]\\d{4}(?= [A-Z+])) (?!\\d\\d:\\d\\d:[\\d.]+ [+-]\\d{4}|[+-]\\d{4} [A-Z+]|m=[+-])");
+                Pattern.compile(
+                        "(?<! [+-]\\d{4}(?= [A-Z+])) (?!\\d\\d:\\d\\d:[\\d.]+ [+-]\\d{4}|[+-]\\d{4} [A-Z+]|m=[+-])");
 
         private static final Pattern COLON = Pattern.compile(":");
 
@@ -64,20 +66,29 @@ final class PrintedNotations {
         @Override
         @Nullable List<@Nullable String> split(CqlType type, String text) {
             boolean isMap = type instanceof MapType;
-            String body = isRecord(type) ? between("{", text, "}") : between(isMap ? "map[" : "[", text, "]");
+            String body =
+                    isRecord(type)
+                            ? between("{", text, "}")
+                            : between(isMap ? "map[" : "[", text, "]");
             if (body == null || FIELD_NAME.matcher(text).lookingAt()) {
                 return null;
             }
             List<String> parts = cut(body, SEPARATOR, Integer.MAX_VALUE);
             // `[null]` and `[[a]]` are mistakes in a list of text, and no Go.
-            if (parts == null || !isMap && type.subTypes().stream().allMatch(ScalarReader::isText) && parts.stream().anyMatch(Go::isCql)) {
+            if (parts == null
+                    || !isMap
+                            && type.subTypes().stream().allMatch(ScalarReader::isText)
+                            && parts.stream().anyMatch(Go::isCql)) {
                 return null;
             }
             return withNulls(isMap ? entries(parts, COLON) : parts, "<nil>");
         }
 
         private static boolean isCql(String part) {
-            return part.equalsIgnoreCase("null") || part.equals("None") || part.startsWith("[") || part.startsWith("{");
+            return part.equalsIgnoreCase("null")
+                    || part.equals("None")
+                    || part.startsWith("[")
+                    || part.startsWith("{");
         }
     }
 
@@ -85,7 +96,9 @@ final class PrintedNotations {
     static final class MySqlSet extends SplitNotation {
         @Override
         @Nullable List<@Nullable String> split(CqlType type, String text) {
-            return type instanceof MapType ? null : new ArrayList<@Nullable String>(Arrays.asList(text.split(",", -1)));
+            return type instanceof MapType
+                    ? null
+                    : new ArrayList<@Nullable String>(Arrays.asList(text.split(",", -1)));
         }
     }
 
@@ -98,7 +111,9 @@ final class PrintedNotations {
         for (int at = 0; at < text.length() && depth >= 0; at++) {
             char c = text.charAt(at);
             depth += c == '[' || c == '{' ? 1 : c == ']' || c == '}' ? -1 : 0;
-            if (depth == 0 && parts.size() + 1 < partsMax && matcher.region(at, text.length()).lookingAt()) {
+            if (depth == 0
+                    && parts.size() + 1 < partsMax
+                    && matcher.region(at, text.length()).lookingAt()) {
                 parts.add(text.substring(start, at));
                 start = matcher.end();
             }
@@ -121,7 +136,8 @@ final class PrintedNotations {
         return entries;
     }
 
-    private static @Nullable List<@Nullable String> withNulls(@Nullable List<String> parts, String word) {
+    private static @Nullable List<@Nullable String> withNulls(
+            @Nullable List<String> parts, String word) {
         if (parts == null) {
             return null;
         }

@@ -21,12 +21,17 @@ final class PythonNotation {
                                     "(?<mark>[\\[\\]{}(),:])",
                                     "(?<empty>set\\(\\))",
                                     "(?<plain>b?" + STRING + "|" + WORD + ")",
-                                    "(?:Decimal|UUID|IPv[46]Address|Timestamp|Timedelta|np\\.\\w+)\\((?<wrapped>" + STRING + "|" + WORD + ")(?:, tz='[^']*')?\\)",
+                                    "(?:Decimal|UUID|IPv[46]Address|Timestamp|Timedelta|np\\.\\w+)\\((?<wrapped>"
+                                            + STRING
+                                            + "|"
+                                            + WORD
+                                            + ")(?:, tz='[^']*')?\\)",
                                     "np\\.(?<truth>True|False)_",
                                     "datetime\\.(?<kind>date|time|datetime)\\((?<numbers>\\d{1,6}(?:, \\d{1,6}){1,6})(?<utc>, tzinfo=datetime\\.timezone\\.utc)?\\)")
                             + ")");
     private static final Pattern ESCAPE =
-            Pattern.compile("\\\\(?:x\\p{XDigit}{2}|u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4}|.)");
+            Pattern.compile(
+                    "\\\\(?:x\\p{XDigit}{2}|u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4}|.)");
     private static final int DATETIME_NUMBERS = 7;
 
     private PythonNotation() {}
@@ -42,7 +47,8 @@ final class PythonNotation {
         while (token.find()) {
             String mark = token.group("mark");
             String translated = mark == null ? value(token) : mark;
-            boolean lacksComma = isAfterValue && (mark == null || ValueScanner.isOpening(mark.charAt(0)));
+            boolean lacksComma =
+                    isAfterValue && (mark == null || ValueScanner.isOpening(mark.charAt(0)));
             if (translated == null || lacksComma && token.group("space").isEmpty()) {
                 return null;
             }
@@ -52,7 +58,9 @@ final class PythonNotation {
             isAfterValue = mark == null || "]})".contains(mark);
             end = token.end();
         }
-        return end < text.length() || omitsCommas && (hasCommas || !text.startsWith("[")) ? null : out.toString();
+        return end < text.length() || omitsCommas && (hasCommas || !text.startsWith("["))
+                ? null
+                : out.toString();
     }
 
     private static @Nullable String value(Matcher token) {
@@ -74,10 +82,16 @@ final class PythonNotation {
     }
 
     private static String time(Matcher token) {
-        int[] given = Arrays.stream(token.group("numbers").split(", ", -1)).mapToInt(Integer::parseInt).toArray();
+        int[] given =
+                Arrays.stream(token.group("numbers").split(", ", -1))
+                        .mapToInt(Integer::parseInt)
+                        .toArray();
         Object[] numbers = Arrays.stream(Arrays.copyOf(given, DATETIME_NUMBERS)).boxed().toArray();
-        String format = (token.group("kind").equals("time") ? "" : "%04d-%02d-%02d ") + "%02d:%02d:%02d.%06d";
-        return String.format(Locale.ROOT, format, numbers) + (token.group("utc") == null ? "" : "Z");
+        String format =
+                (token.group("kind").equals("time") ? "" : "%04d-%02d-%02d ")
+                        + "%02d:%02d:%02d.%06d";
+        return String.format(Locale.ROOT, format, numbers)
+                + (token.group("utc") == null ? "" : "Z");
     }
 
     private static @Nullable String string(String body) {
@@ -89,7 +103,10 @@ final class PythonNotation {
             if (simple < 0 && text.length() < "\\x00".length()) {
                 return null;
             }
-            int c = simple < 0 ? HexFormat.fromHexDigits(text, 2, text.length()) : "\\'\"\n\r\t".charAt(simple);
+            int c =
+                    simple < 0
+                            ? HexFormat.fromHexDigits(text, 2, text.length())
+                            : "\\'\"\n\r\t".charAt(simple);
             if (Character.getType(c) == Character.SURROGATE) {
                 return null;
             }

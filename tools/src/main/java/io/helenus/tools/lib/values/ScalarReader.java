@@ -1,6 +1,5 @@
 package io.helenus.tools.lib.values;
 
-import java.util.regex.Matcher;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.CustomType;
 import io.helenus.engine.types.InvalidValueException;
@@ -8,6 +7,7 @@ import io.helenus.engine.types.LiteralKind;
 import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Parses values of native and custom types. One thread.
@@ -20,11 +20,15 @@ final class ScalarReader {
 
     /// Java prints `host/10.0.0.1`, and PostgreSQL may add the prefix length of a single address.
     private static final Pattern DECORATED_ADDRESS =
-            Pattern.compile("[\\w.-]*/(\\d+\\.[\\d.]+|\\p{XDigit}*:[\\p{XDigit}:.]+)|([\\d.]+)/32|(\\p{XDigit}*:[\\p{XDigit}:.]+)/128");
+            Pattern.compile(
+                    "[\\w.-]*/(\\d+\\.[\\d.]+|\\p{XDigit}*:[\\p{XDigit}:.]+)|([\\d.]+)/32|(\\p{XDigit}*:[\\p{XDigit}:.]+)/128");
 
     private static final int UUID_CHARS = 36;
     private static final Pattern OTHER_UUID =
-            Pattern.compile("(?i)(?:urn:)?(?:uuid:|0x)?\\{?(\\p{XDigit}{8})" + "-?(\\p{XDigit}{4})".repeat(3) + "-?(\\p{XDigit}{12})}?");
+            Pattern.compile(
+                    "(?i)(?:urn:)?(?:uuid:|0x)?\\{?(\\p{XDigit}{8})"
+                            + "-?(\\p{XDigit}{4})".repeat(3)
+                            + "-?(\\p{XDigit}{12})}?");
 
     /// PostgreSQL's `money`.
     private static final Pattern DOLLARS = Pattern.compile("-?\\$\\d{1,3}(?:,\\d{3})*+\\.\\d\\d");
@@ -37,7 +41,8 @@ final class ScalarReader {
     private final BooleanWords booleans;
 
     ScalarReader(ValueDialect dialect, TimeFormats formats, BooleanWords booleans) {
-        this.dialect = dialect; this.formats = formats;
+        this.dialect = dialect;
+        this.formats = formats;
         this.booleans = booleans;
         times = new TimeReader(dialect, formats);
     }
@@ -95,7 +100,8 @@ final class ScalarReader {
         }
     }
 
-    private void parse(NativeType type, String text, NumberSyntax numbers, DateOrder order, ByteWriter out)
+    private void parse(
+            NativeType type, String text, NumberSyntax numbers, DateOrder order, ByteWriter out)
             throws BadRowException {
         switch (type) {
             case TIMESTAMP -> out.writeLong(times.timestamp(text, order));
@@ -104,11 +110,15 @@ final class ScalarReader {
             case FLOAT, DOUBLE, DECIMAL -> out.writeBytes(real(type, standardReal(text, numbers)));
             case BOOLEAN ->
                     out.writeBytes(type.parseLiteral(LiteralKind.BOOLEAN, booleans.literal(text)));
-            case UUID, TIMEUUID -> out.writeBytes(type.parseLiteral(LiteralKind.UUID, standardUuid(text)));
+            case UUID, TIMEUUID ->
+                    out.writeBytes(type.parseLiteral(LiteralKind.UUID, standardUuid(text)));
             case DURATION -> DurationReader.read(text, formats.epochUnit(), dialect).write(out);
             case INET -> out.writeBytes(inet(bareAddress(text)));
             default ->
-                    out.writeBytes(type.parseLiteral(LiteralKind.INTEGER, numbers.integer(withoutUnderscores(text, numbers))));
+                    out.writeBytes(
+                            type.parseLiteral(
+                                    LiteralKind.INTEGER,
+                                    numbers.integer(withoutUnderscores(text, numbers))));
         }
     }
 
@@ -128,8 +138,12 @@ final class ScalarReader {
                     "Unable to make float from '%s': it is beyond %s"
                             .formatted(text, Float.MAX_VALUE));
         }
-        if (type == NativeType.DOUBLE && last != 'y' && Double.isInfinite(Double.longBitsToDouble(ByteWriter.getLong(value, 0)))) {
-            throw new InvalidValueException("Unable to make double from '%s': it is beyond %s".formatted(text, Double.MAX_VALUE));
+        if (type == NativeType.DOUBLE
+                && last != 'y'
+                && Double.isInfinite(Double.longBitsToDouble(ByteWriter.getLong(value, 0)))) {
+            throw new InvalidValueException(
+                    "Unable to make double from '%s': it is beyond %s"
+                            .formatted(text, Double.MAX_VALUE));
         }
         return value;
     }
@@ -141,7 +155,9 @@ final class ScalarReader {
     }
 
     private static String withoutUnderscores(String text, NumberSyntax numbers) {
-        return text.indexOf('_') < 0 || numbers.groupsWith('_') ? text : UNDERSCORE.matcher(text).replaceAll("");
+        return text.indexOf('_') < 0 || numbers.groupsWith('_')
+                ? text
+                : UNDERSCORE.matcher(text).replaceAll("");
     }
 
     private static String standardUuid(String text) {
@@ -158,7 +174,9 @@ final class ScalarReader {
         }
         Matcher address = DECORATED_ADDRESS.matcher(text);
         if (!address.matches()) {
-            throw new InvalidValueException("Unable to make inet address from '%s': it must be one address, not a network".formatted(text));
+            throw new InvalidValueException(
+                    "Unable to make inet address from '%s': it must be one address, not a network"
+                            .formatted(text));
         }
         return address.replaceFirst("$1$2$3");
     }
@@ -173,7 +191,7 @@ final class ScalarReader {
     }
 
     private String advice(CqlType type) {
-        
+
         return type == NativeType.BOOLEAN
                 ? " (set the words with %s)".formatted(dialect.booleanOption)
                 : "";

@@ -29,7 +29,9 @@ abstract class SplitNotation {
 
     /// The text between a prefix and a suffix; null if it lacks one.
     static @Nullable String between(String prefix, String text, String suffix) {
-        return text.startsWith(prefix) && text.endsWith(suffix) ? text.substring(prefix.length(), text.length() - suffix.length()) : null;
+        return text.startsWith(prefix) && text.endsWith(suffix)
+                ? text.substring(prefix.length(), text.length() - suffix.length())
+                : null;
     }
 
     private boolean append(CqlType type, @Nullable String text, StringBuilder out) {

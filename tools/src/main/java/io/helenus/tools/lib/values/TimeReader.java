@@ -1,11 +1,8 @@
 package io.helenus.tools.lib.values;
 
-import io.helenus.shell.format.TimePattern;
-import java.time.temporal.IsoFields;
-import java.time.temporal.TemporalField;
-import java.time.temporal.WeekFields;
 import io.helenus.engine.types.LiteralKind;
 import io.helenus.engine.types.NativeType;
+import io.helenus.shell.format.TimePattern;
 import io.helenus.sstable.model.ByteWriter;
 import java.text.ParsePosition;
 import java.time.DateTimeException;
@@ -18,8 +15,11 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoField;
+import java.time.temporal.IsoFields;
 import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalField;
 import java.time.temporal.TemporalQueries;
+import java.time.temporal.WeekFields;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,10 +41,17 @@ final class TimeReader {
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d{1,30}(\\.\\d{1,30})?");
 
     /// PostgreSQL's `timetz` has an offset, which only in UTC can be dropped.
-    private static final Pattern CLOCK = Pattern.compile("(\\d\\d?:\\d\\d)(:\\d\\d(?:[.,]\\d+)?)?(?:Z|\\+00(?::?00)?)?");
+    private static final Pattern CLOCK =
+            Pattern.compile("(\\d\\d?:\\d\\d)(:\\d\\d(?:[.,]\\d+)?)?(?:Z|\\+00(?::?00)?)?");
 
     private static final List<TemporalField> DAY_FIELDS =
-            List.of(ChronoField.DAY_OF_MONTH, ChronoField.DAY_OF_WEEK,  IsoFields.WEEK_OF_WEEK_BASED_YEAR, WeekFields.SUNDAY_START.weekOfWeekBasedYear(), TimePattern.SUNDAY_WEEK, TimePattern.MONDAY_WEEK);
+            List.of(
+                    ChronoField.DAY_OF_MONTH,
+                    ChronoField.DAY_OF_WEEK,
+                    IsoFields.WEEK_OF_WEEK_BASED_YEAR,
+                    WeekFields.SUNDAY_START.weekOfWeekBasedYear(),
+                    TimePattern.SUNDAY_WEEK,
+                    TimePattern.MONDAY_WEEK);
 
     private static final List<ChronoField> TIME_FIELDS =
             List.of(
@@ -67,10 +74,13 @@ final class TimeReader {
         try {
             DateTimeFormatter format = formats.timestamp();
             // The format of COPY may come from the cqlshrc, and cqlsh falls back to ISO 8601.
-            if (format != null && (dialect == ValueDialect.BULK || matches(format, spaced(text)))) { return formatted(format, spaced(text)).toEpochMilli();
+            if (format != null && (dialect == ValueDialect.BULK || matches(format, spaced(text)))) {
+                return formatted(format, spaced(text)).toEpochMilli();
             }
             // A value in another form contradicts a given format.
-            if (format == null ? matchOrdinary(text, order, dialect.timestampOption) : iso.reset(text).matches()) {
+            if (format == null
+                    ? matchOrdinary(text, order, dialect.timestampOption)
+                    : iso.reset(text).matches()) {
                 return matched().toEpochMilli();
             }
             EpochUnit unit = formats.epochUnit();
@@ -93,14 +103,20 @@ final class TimeReader {
     }
 
     /// Whether the text is a date, perhaps with a time; if so, [#iso] has its parts.
-    private boolean matchOrdinary(String text, DateOrder order, String option) throws BadRowException {
+    private boolean matchOrdinary(String text, DateOrder order, String option)
+            throws BadRowException {
         if (iso.reset(text).matches()) {
             int zone = iso.start(8);
-            if (zone < 0 || text.endsWith("Z") && zone == text.length() - 1 || !Character.isLetter(text.charAt(zone)) && Character.isDigit(text.charAt(text.length() - 1)) && text.length() - zone <= OFFSET_CHARS_MAX) {
+            if (zone < 0
+                    || text.endsWith("Z") && zone == text.length() - 1
+                    || !Character.isLetter(text.charAt(zone))
+                            && Character.isDigit(text.charAt(text.length() - 1))
+                            && text.length() - zone <= OFFSET_CHARS_MAX) {
                 return true;
             }
         }
-        return !DigitDates.isDigits(text) && iso.reset(OrdinaryDates.toIso(text, order, option)).matches();
+        return !DigitDates.isDigits(text)
+                && iso.reset(OrdinaryDates.toIso(text, order, option)).matches();
     }
 
     /// As in `strptime`, a space in a format matches any white space.
@@ -146,10 +162,15 @@ final class TimeReader {
     /// not, but it rejects patterns with `yyyy` and no era, which is what everybody writes.
     private static LocalDate day(DateTimeFormatter format, String text, TemporalAccessor parsed) {
         LocalDate day = parsed.query(TemporalQueries.localDate());
-        if (day == null && parsed.isSupported(ChronoField.YEAR) && DAY_FIELDS.stream().noneMatch(parsed::isSupported)) {
+        if (day == null
+                && parsed.isSupported(ChronoField.YEAR)
+                && DAY_FIELDS.stream().noneMatch(parsed::isSupported)) {
             LocalDate first = LocalDate.of(parsed.get(ChronoField.YEAR), 1, 1);
- TemporalField part = parsed.isSupported(ChronoField.MONTH_OF_YEAR) ? ChronoField.MONTH_OF_YEAR : IsoFields.QUARTER_OF_YEAR;
- return parsed.isSupported(part) ? first.with(part, parsed.getLong(part)) : first;
+            TemporalField part =
+                    parsed.isSupported(ChronoField.MONTH_OF_YEAR)
+                            ? ChronoField.MONTH_OF_YEAR
+                            : IsoFields.QUARTER_OF_YEAR;
+            return parsed.isSupported(part) ? first.with(part, parsed.getLong(part)) : first;
         }
         if (day == null) {
             throw new DateTimeException("the format does not determine year, month and day");
@@ -199,7 +220,10 @@ final class TimeReader {
     void date(String text, DateOrder order, ByteWriter out) throws BadRowException {
         DateTimeFormatter format = formats.date();
         try {
-            LocalDate day = format == null ? unformattedDate(text, order) : day(format, spaced(text), format.parse(spaced(text)));
+            LocalDate day =
+                    format == null
+                            ? unformattedDate(text, order)
+                            : day(format, spaced(text), format.parse(spaced(text)));
             out.writeInt((int) (Math.toIntExact(day.toEpochDay()) + EPOCH_DAY));
         } catch (DateTimeException | ArithmeticException e) {
             throw new BadRowException(
@@ -213,7 +237,9 @@ final class TimeReader {
         DateTimeFormatter format = formats.timestamp();
         if (format != null && !iso.reset(text).matches() && matches(format, spaced(text))) {
             TemporalAccessor parsed = format.parse(spaced(text));
-            requireMidnight(!parsed.isSupported(ChronoField.NANO_OF_DAY) || parsed.getLong(ChronoField.NANO_OF_DAY) == 0);
+            requireMidnight(
+                    !parsed.isSupported(ChronoField.NANO_OF_DAY)
+                            || parsed.getLong(ChronoField.NANO_OF_DAY) == 0);
             return day(format, spaced(text), parsed);
         }
         if (matchOrdinary(text, order, dialect.dateOption)) {
@@ -223,7 +249,10 @@ final class TimeReader {
             }
             return LocalDate.of(group(1), group(2), group(3));
         }
-        LocalDate midnight = NUMBER.matcher(text).matches() ? DigitDates.midnight(text, formats.epochUnit()) : null;
+        LocalDate midnight =
+                NUMBER.matcher(text).matches()
+                        ? DigitDates.midnight(text, formats.epochUnit())
+                        : null;
         if (midnight != null) {
             return midnight;
         }
@@ -248,7 +277,13 @@ final class TimeReader {
             }
             DigitDates.requireNanos(text, dialect);
             Matcher clock = CLOCK.matcher(OrdinaryDates.to24Hours(text));
-            String literal = clock.matches() ? clock.group(1) + (clock.group(2) == null ? ":00" : clock.group(2).replace(',', '.')) : text;
+            String literal =
+                    clock.matches()
+                            ? clock.group(1)
+                                    + (clock.group(2) == null
+                                            ? ":00"
+                                            : clock.group(2).replace(',', '.'))
+                            : text;
             out.writeBytes(NativeType.TIME.parseLiteral(LiteralKind.STRING, literal));
         } catch (DateTimeException e) {
             throw new BadRowException(

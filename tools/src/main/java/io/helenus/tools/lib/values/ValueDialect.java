@@ -4,7 +4,13 @@ package io.helenus.tools.lib.values;
 /// messages, and COPY keeps three conventions of `cqlsh` (see the package).
 public enum ValueDialect {
     COPY("DATETIMEFORMAT", "DATEFORMAT", "EPOCHUNIT", "BOOLSTYLE", "BLOBFORMAT", "NOTATION"),
-    BULK("--timestamp-format", "--date-format", "--epoch-unit", "--boolean", "--blob", "--notation");
+    BULK(
+            "--timestamp-format",
+            "--date-format",
+            "--epoch-unit",
+            "--boolean",
+            "--blob",
+            "--notation");
 
     final String timestampOption;
     final String dateOption;
@@ -14,7 +20,13 @@ public enum ValueDialect {
     final String notationOption;
     final String dateAdvice;
 
-    ValueDialect(String timestampOption, String dateOption, String epochOption, String booleanOption, String blobOption, String notationOption) {
+    ValueDialect(
+            String timestampOption,
+            String dateOption,
+            String epochOption,
+            String booleanOption,
+            String blobOption,
+            String notationOption) {
         this.timestampOption = timestampOption;
         this.dateOption = dateOption;
         this.epochOption = epochOption;

@@ -1,9 +1,5 @@
 package io.helenus.tools.lib.values;
 
-import java.util.IdentityHashMap;
-import java.util.Map;
-import java.util.Locale;
-import java.util.regex.Pattern;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.CustomType;
 import io.helenus.engine.types.ElementWriter;
@@ -16,7 +12,10 @@ import io.helenus.engine.types.TupleType;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.VectorType;
 import io.helenus.sstable.model.ByteWriter;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Parses CSV fields and JSON objects into serialized values, guided by the column's type. The package
@@ -26,9 +25,10 @@ public final class ValueReader {
     private static final String PYTHON_NULL = "None";
     private static final char NO_TERMINATOR = ',';
 
-    private static final Pattern JSON_SCALAR = Pattern.compile("true|false|-?\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?");
+    private static final Pattern JSON_SCALAR =
+            Pattern.compile("true|false|-?\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?");
 
-    private final Map<UserType, NameMatcher> fieldNames = new IdentityHashMap<>();
+    private final IdentityHashMap<UserType, NameMatcher> fieldNames = new IdentityHashMap<>();
     private final ValueDialect dialect;
     private final ScalarReader scalars;
     private final String nullComponent;
@@ -69,11 +69,13 @@ public final class ValueReader {
 
     /// Whether a CSV field is another program's word for null, in a column in which it cannot be a value.
     public static boolean isMissing(CqlType type, String field) {
-        return field.length() <= "<nil>".length() && !isText(type) && switch (field) {
-            case "\\N", "NaT", "<NA>", "<nil>" -> true;
-            case "NULL", NULL, PYTHON_NULL -> !ScalarReader.isBlob(type); // valid Base64
-            default -> false;
-        };
+        return field.length() <= "<nil>".length()
+                && !isText(type)
+                && switch (field) {
+                    case "\\N", "NaT", "<NA>", "<nil>" -> true;
+                    case "NULL", NULL, PYTHON_NULL -> !ScalarReader.isBlob(type); // valid Base64
+                    default -> false;
+                };
     }
 
     /// Sets the syntax of the values that are read next.
@@ -105,7 +107,13 @@ public final class ValueReader {
         Notation notation = forms.notation();
         String translated = notation.translate(type, text);
         if (translated == null) {
-            throw new BadRowException("it is not a valid %s with %s".formatted(type.cqlName(), dialect.setting(dialect.notationOption, notation.name().toLowerCase(Locale.ROOT))));
+            throw new BadRowException(
+                    "it is not a valid %s with %s"
+                            .formatted(
+                                    type.cqlName(),
+                                    dialect.setting(
+                                            dialect.notationOption,
+                                            notation.name().toLowerCase(Locale.ROOT))));
         }
         int start = out.length();
         try {
@@ -115,7 +123,8 @@ public final class ValueReader {
                 throw e;
             }
             for (Notation other : Notation.values()) {
-                if (other.resembles(text) && tryRead(type, other.translate(type, text), out.setLength(start))) {
+                if (other.resembles(text)
+                        && tryRead(type, other.translate(type, text), out.setLength(start))) {
                     return;
                 }
             }
@@ -136,7 +145,11 @@ public final class ValueReader {
     }
 
     private BadRowException otherNotation(String problem) {
-        return new BadRowException(isJson ? problem : "%s (%s selects another program's notation)".formatted(problem, dialect.notationOption));
+        return new BadRowException(
+                isJson
+                        ? problem
+                        : "%s (%s selects another program's notation)"
+                                .formatted(problem, dialect.notationOption));
     }
 
     /// Appends the values of a JSON object's members.
@@ -236,11 +249,17 @@ public final class ValueReader {
         if (token.isEmpty()) {
             throw in.expected("a value");
         }
-        // These would be valid unquoted text: NumPy's strings, and the start of Java's `{url=http://a}`.
-        if (token.startsWith("np.str_(") || terminator == ':' && token.contains("=") && !in.text().startsWith(": ", in.position())) {
+        // These would be valid unquoted text: NumPy's strings, and the start of Java's
+        // `{url=http://a}`.
+        if (token.startsWith("np.str_(")
+                || terminator == ':'
+                        && token.contains("=")
+                        && !in.text().startsWith(": ", in.position())) {
             throw otherNotation(token + " must be in quotes");
         }
-        if (!ScalarReader.isScalar(type) || isJson && isText(type) && !JSON_SCALAR.matcher(token).matches()) { throw otherNotation(
+        if (!ScalarReader.isScalar(type)
+                || isJson && isText(type) && !JSON_SCALAR.matcher(token).matches()) {
+            throw otherNotation(
                     "%s is not a valid %s: it must be in %s"
                             .formatted(
                                     token, type.cqlName(), isText(type) ? "quotes" : "brackets"));
@@ -253,11 +272,11 @@ public final class ValueReader {
     }
 
     /// NumPy prints `[100 200 300]`, which is not one number with grouped digits.
-    private void requireOneNumber(String token, NumberSyntax numbers)
-            throws BadRowException {
+    private void requireOneNumber(String token, NumberSyntax numbers) throws BadRowException {
         int space = token.indexOf(' ');
         if (space >= 0 && !numbers.groupsWith(' ')) {
-            throw otherNotation("a comma is expected after '%s'".formatted(token.substring(0, space)));
+            throw otherNotation(
+                    "a comma is expected after '%s'".formatted(token.substring(0, space)));
         }
     }
 
@@ -283,7 +302,8 @@ public final class ValueReader {
         char close = in.open();
         int begin = ElementWriter.beginCollection(out);
         int count = 0;
-        for (boolean more = !in.accept(close); more; more = in.nextElement(close)) { element(type, close, out);
+        for (boolean more = !in.accept(close); more; more = in.nextElement(close)) {
+            element(type, close, out);
             count++;
         }
         ElementWriter.endCollection(out, begin, count);
@@ -293,7 +313,8 @@ public final class ValueReader {
         char close = in.open();
         int begin = ElementWriter.beginCollection(out);
         int count = 0;
-        for (boolean more = !in.accept(close); more; more = in.nextElement(close)) { if (in.text().indexOf(':', in.position()) < 0) {
+        for (boolean more = !in.accept(close); more; more = in.nextElement(close)) {
+            if (in.text().indexOf(':', in.position()) < 0) {
                 throw new BadRowException("':' is expected between a key and its value");
             }
             element(map.key(), ':', out);
@@ -308,7 +329,10 @@ public final class ValueReader {
         char close = in.open();
         int count = 0;
         for (boolean more = !in.accept(close); more; more = in.next(close)) {
-            if (count == tuple.components().size()) { if (in.accept(close)) { return; }
+            if (count == tuple.components().size()) {
+                if (in.accept(close)) {
+                    return;
+                }
                 throw new BadRowException(
                         "%s has %s components, but the value has more"
                                 .formatted(tuple.cqlName(), count));
@@ -319,7 +343,9 @@ public final class ValueReader {
 
     private void fields(UserType user, ByteWriter out) throws BadRowException {
         char close = in.open();
-        List<CqlType> types = user.fieldTypes(); NameMatcher names = fieldNames.computeIfAbsent(user, type -> new NameMatcher(type.fieldNames()));
+        List<CqlType> types = user.fieldTypes();
+        NameMatcher names =
+                fieldNames.computeIfAbsent(user, type -> new NameMatcher(type.fieldNames()));
         @Nullable ByteWriter[] values = new @Nullable ByteWriter[types.size()];
         int last = dialect == ValueDialect.COPY ? types.size() - 1 : -1;
         for (boolean more = !in.accept(close); more; more = in.next(close)) {
@@ -372,7 +398,9 @@ public final class ValueReader {
             throws BadRowException {
         FormSample into = sample;
         if (into == null) {
-            scalars.read(type, text, numbers, forms, out); } else if (type == NativeType.DATE || type == NativeType.TIMESTAMP) { into.date(text.strip());
+            scalars.read(type, text, numbers, forms, out);
+        } else if (type == NativeType.DATE || type == NativeType.TIMESTAMP) {
+            into.date(text.strip());
         } else if (ScalarReader.isBlob(type) && !text.isBlank()) {
             into.blob(text.strip());
         } else if (ScalarReader.isNumber(type) && numbers != NumberForm.STANDARD) {

@@ -82,7 +82,8 @@ public final class ValueWriter {
     private void tuple(TupleType tuple, Elements parts, StringBuilder out) {
         out.append(style.isJson() ? '[' : '(');
         for (int i = 0; i < tuple.components().size() && parts.next(); i++) {
- part(tuple.components().get(i), parts, out.append(i == 0 ? "" : ", ")); }
+            part(tuple.components().get(i), parts, out.append(i == 0 ? "" : ", "));
+        }
         out.append(style.isJson() ? ']' : ')');
     }
 

@@ -111,7 +111,7 @@ class CopyTest {
                 shell.file("other.csv"), "id;name\n1;Ann\n2\tBo\n\"3\"|\"C|y\"\n4\u200b,Di\n");
         assertThat(
                         shell.run(
-                                "COPY %s FROM 'other.csv' WITH HEADER = true AND ERRFILE = 'other.err'"
+                                "COPY %s FROM 'other.csv' WITH HEADER = true AND ERRFILE = 'other.err' AND DELIMITER = ','"
                                         .formatted(table)))
                 .isEqualTo(2);
         assertThat(shell.err)
@@ -393,7 +393,10 @@ class CopyTest {
     void aHeaderInAnotherOrderIsNoticed() throws IOException {
         shell.execute("CREATE TABLE %s (k int PRIMARY KEY, a int, b int)".formatted(table));
         shell.write("order.csv", "k,b,a\n1,2,3\n");
-        assertThat(shell.run("COPY %s FROM 'order.csv' WITH HEADER=true".formatted(table)))
+        assertThat(
+                        shell.run(
+                                "COPY %s (k, a, b) FROM 'order.csv' WITH HEADER=true"
+                                        .formatted(table)))
                 .isEqualTo(2);
         assertThat(shell.err).contains("another order").contains("(k, b, a)");
         String right = "COPY %s (k, b, a) FROM 'order.csv' WITH HEADER=true".formatted(table);
@@ -481,7 +484,7 @@ class CopyTest {
                 new Wrong("COPY ks.wrong TO x", "Improper COPY command"),
                 new Wrong("COPY ks.wrong TO 'x' WITH", "Improper COPY command"),
                 new Wrong("COPY ks.wrong TO 'x' WITH FOO=1", "Unrecognized COPY TO options: foo"),
-                new Wrong("COPY ks.wrong FROM 'x' WITH HEADER=yes", "HEADER is 'yes'"),
+                new Wrong("COPY ks.wrong FROM 'x' WITH HEADER=maybe", "HEADER is 'maybe'"),
                 new Wrong("COPY ks.wrong FROM 'x' WITH CHUNKSIZE=0", "CHUNKSIZE is '0'"),
                 new Wrong("COPY ks.wrong FROM 'x' WITH DELIMITER='ab'", "DELIMITER is 'ab'"),
                 new Wrong("COPY ks.wrong FROM 'x' WITH BOOLSTYLE='ja'", "boolean styles 'ja'"),

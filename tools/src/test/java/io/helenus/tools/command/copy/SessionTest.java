@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SessionTest {
     @TempDir Path directory;
 
-    /// The expected texts are what this shell wrote on Cassandra 5.0.6, but for times and paths.
+    /// The expected texts are what this shell wrote on Cassandra 5.0.6, but for times, paths and quoted empty text.
     @Test
     void theSameScriptPrintsTheSameAsOnCassandra() throws IOException {
         try (CopyShell shell = new CopyShell(directory)) {

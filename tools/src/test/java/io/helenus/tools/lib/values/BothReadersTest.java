@@ -3,7 +3,6 @@ package io.helenus.tools.lib.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.params.provider.CsvFileSource;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.UserType;
@@ -16,6 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// COPY and the bulk tool read a text as the same value, or both refuse it. The zone is Berlin's.
@@ -140,7 +140,8 @@ class BothReadersTest {
 
     @ParameterizedTest
     @CsvFileSource(resources = "other-programs.txt", delimiter = '|', quoteCharacter = '`')
-    void valuesOfOtherProgramsAreRead(String type, String text, String expected) throws BadRowException {
+    void valuesOfOtherProgramsAreRead(String type, String text, String expected)
+            throws BadRowException {
         if (expected.startsWith("!")) {
             bothRefuse(type, text, expected.substring(1));
         } else {
@@ -149,21 +150,30 @@ class BothReadersTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
                     PYTHON     | ['a\\\\b', '\\xe9'] | ['a\\b', 'é']
                     POSTGRESQL | {'a',f(b,c)}       | ['''a''', 'f(b', 'c)']
                     GO         | [a b]              | ['a', 'b']
                     JAVA       | [a,b, c]           | ['a,b', 'c']
                     MYSQL      | a,b c              | ['a', 'b c']
                     """)
-    void aChosenNotationOverridesCql(Notation notation, String text, String expected) throws BadRowException {
+    void aChosenNotationOverridesCql(Notation notation, String text, String expected)
+            throws BadRowException {
         ValueReader reader = reader(ValueDialect.BULK, ISO);
-        reader.expect(new ColumnForms(NumberForm.STANDARD, BlobForm.CQL, DateOrder.UNKNOWN, notation));
+        reader.expect(
+                new ColumnForms(NumberForm.STANDARD, BlobForm.CQL, DateOrder.UNKNOWN, notation));
         assertThat(read(reader, "list<text>", text)).isEqualTo(expected);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
                     %m/%d/%Y          | 3/4/2021                   | 2021-03-03 23:00Z
                     MM/dd/yyyy HH:mm  | 3/4/2021 1:05              | 2021-03-04 00:05Z
                     dd MMMM yyyy      | 4 MARCH 2021               | 2021-03-03 23:00Z
@@ -178,9 +188,11 @@ class BothReadersTest {
                     %Y %U %w          | 2021 9 0                   | 2021-02-27 23:00Z
                     %Y %j             | 2021 63                    | 2021-03-03 23:00Z
                     """)
-    void formatsAreAsTolerantAsStrptime(String format, String text, String expected) throws BadRowException {
+    void formatsAreAsTolerantAsStrptime(String format, String text, String expected)
+            throws BadRowException {
         for (ValueDialect dialect : ValueDialect.values()) {
-            assertThat(read(with(dialect, TimeFormats.of(format), null), "timestamp", text)).isEqualTo(expected);
+            assertThat(read(with(dialect, TimeFormats.of(format), null), "timestamp", text))
+                    .isEqualTo(expected);
         }
     }
 

@@ -157,7 +157,9 @@ class ValueTextTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"1776", "1.50", "true", "{\"a\": [1, \"}\"]}"})
+    @CsvSource(
+            delimiter = '|',
+            value = {"1776", "1.50", "true", "{\"a\": [1, \"}\"]}"})
     void anyJsonValueFitsText(String json) throws BadRowException {
         assertThat(readJson("text", json)).isEqualTo(read("text", json));
     }
