@@ -133,18 +133,24 @@ public final class Manifest implements AutoCloseable {
         if (isClosed) {
             throw new IOException(path + " is closed");
         }
-        ManifestState changed = new ManifestState();
-        apply(changed, state.summary());
-        apply(changed, edit);
+        // Checked apart from the state, which must stay as it is if the write fails.
+        ManifestState alone = new ManifestState();
+        apply(alone, edit);
+        alone.files.keySet().forEach(state::requireNotRemoved);
         boolean isLong =
                 bytes > REWRITTEN_FROM_BYTES && bytes > REWRITTEN_FROM_RATIO * rewrittenBytes;
-        boolean needsNewVersion = state.incarnation == 0 && changed.incarnation != 0;
+        boolean needsNewVersion = state.incarnation == 0 && alone.incarnation != 0;
         boolean isRewrite = mustRewrite || isLong || needsNewVersion;
         mustRewrite =
                 true; // until all of it is done: the file under the name may be another one by then
         if (isRewrite) {
+            ManifestState changed = new ManifestState();
+            apply(changed, state.summary());
+            apply(changed, edit);
             rewrite(changed);
+            state = changed;
         } else {
+            int itemBytes = edit.items().length(); // without the forgotten files
             ByteWriter out = new ByteWriter(256);
             if (!forgotten.isEmpty()) {
                 files.forceDirectory(directory); // else a loss of power may bring them back
@@ -157,11 +163,11 @@ public final class Manifest implements AutoCloseable {
             }
             number++;
             bytes += out.length();
+            state.apply(edit.items().array(), 0, itemBytes);
         }
         mustRewrite = false;
         forgotten.clear();
-        state = changed;
-        truncatedAtMicros = changed.truncatedAtMicros;
+        truncatedAtMicros = state.truncatedAtMicros;
     }
 
     private static void apply(ManifestState to, ManifestEdit edit) {

@@ -126,13 +126,17 @@ final class ManifestState {
                         items.readBytes(),
                         List.of());
         long generation = file.generation();
+        requireNotRemoved(generation);
+        announced.remove(generation);
+        files.put(generation, file);
+        nextGeneration = Math.max(nextGeneration, generation + 1);
+    }
+
+    void requireNotRemoved(long generation) {
         if (removed.contains(generation) || discarded.contains(generation)) {
             throw new IllegalArgumentException(
                     "SSTable %s is added after it was removed".formatted(generation));
         }
-        announced.remove(generation);
-        files.put(generation, file);
-        nextGeneration = Math.max(nextGeneration, generation + 1);
     }
 
     private void components(Items items) {
