@@ -313,10 +313,20 @@
 
 ## Compaction, streaming and repair
 
-# Concurrent compactions. Default: half the number of processors, between 2 and 8.
+# Concurrent compactions, and the threads that they share. Default: half the number of processors,
+# between 2 and 32.
 # concurrent_compactors: 2
 
-# The total read rate of all compactions; 0 is unlimited.
+# The token ranges of one compaction, and of one flush, that are written in parallel. 0 means half
+# the number of processors, between 1 and 32.
+# max_subcompactions: 0
+# memtable_flush_writers: 0
+
+# The least input of such a range, in SSTables or memtable. Each range becomes an SSTable.
+# min_sstable_fragment_size: 64MiB
+
+# The total read rate of all compactions; 0 is unlimited. Default: 32 MiB/s for every two processors,
+# between 64 and 1024 MiB/s.
 # compaction_throughput: 64MiB/s
 
 # The most that this node receives by streaming; 0 leaves the rate to pacing_enabled. Despite the name,

@@ -1,5 +1,6 @@
 package io.helenus.engine.compaction;
 
+import io.helenus.engine.compaction.output.CompactionOutput;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.verification.VerifiedRange;
 import io.helenus.sstable.file.BlockExporter;

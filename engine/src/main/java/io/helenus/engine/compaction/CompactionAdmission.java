@@ -4,8 +4,13 @@ import io.helenus.engine.compaction.CompactionCandidate.Target;
 import io.helenus.engine.compaction.CompactionJob.Plan;
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
 import io.helenus.engine.compaction.merge.MergeMemory;
+import io.helenus.engine.compaction.output.OutputBoundaries;
 import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.StorageOptions;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.sstable.window.TimeWindows;
 import io.helenus.sstable.window.WindowSplit;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -67,9 +72,52 @@ record CompactionAdmission(MergeMemory memory, DiskSpaceBudget diskSpace) {
         return plan.target().moves() ? plan.files() : memory.fitting(plan.files(), outputs(plan));
     }
 
-    /// @return null if it has to wait for a running compaction
-    MergeMemory.@Nullable Reservation reserve(Plan plan) {
-        return memory.reserve(plan.target().moves() ? List.of() : plan.files(), outputs(plan));
+    /// Reserves memory for each subcompaction. Those after the first take at most half of what is free.
+    ///
+    /// @param wanted the inputs before admission reduced them
+    /// @param threads of all compactions
+    /// @return empty if it has to wait for a running compaction
+    List<MergeMemory.Reservation> reserve(Plan plan, List<SSTable> wanted, int threads) {
+        // A reduced merge must reduce the number of files, or it could repeat for ever.
+        int parts =
+                plan.files().size() < wanted.size() ? 1 : Math.min(threads, subcompactions(plan));
+        List<SSTable> read = plan.target().moves() ? List.of() : plan.files();
+        List<MergeMemory.Reservation> granted = new ArrayList<>();
+        while (granted.size() < 2 * parts - 1) {
+            MergeMemory.Reservation next = memory.reserve(read, outputs(plan));
+            if (next == null) {
+                break;
+            }
+            granted.add(next);
+        }
+        for (int spare = granted.size() / 2; spare > 0; spare--) {
+            granted.removeLast().release();
+        }
+        return granted;
+    }
+
+    private static int subcompactions(Plan plan) {
+        List<SSTable> files = plan.files();
+        if (!plan.merges()
+                || !plan.cut().isDivisible()
+                || files.stream().anyMatch(SSTable::isCold)) {
+            return 1;
+        }
+        TableStore table = files.getFirst().table();
+        StorageOptions.Parallelism limits = table.engine().options().parallelism();
+        long bytes = files.stream().mapToLong(file -> file.file().bytes()).sum();
+        int parts =
+                Math.clamp(
+                        bytes / outputs(plan) / limits.fragmentBytesMin(),
+                        1,
+                        limits.subcompactions());
+        // Fragments must not bring a table to the number of files at which windows are no longer
+        // split.
+        boolean isCrowded =
+                parts > 1
+                        && table.settings().windows() != null
+                        && table.sstables().size() >= TimeWindows.SSTABLES_MAX / 2;
+        return isCrowded ? 1 : parts;
     }
 
     private static int outputs(Plan plan) {

@@ -1,5 +1,6 @@
 package io.helenus.engine.compaction;
 
+import io.helenus.engine.compaction.output.OutputBoundaries;
 import io.helenus.sstable.file.SSTableOptions;
 import java.util.List;
 

@@ -1,21 +1,19 @@
 package io.helenus.engine.compaction;
 
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
-import io.helenus.engine.compaction.merge.CacheWarmer;
-import io.helenus.engine.compaction.merge.MergeInputs;
+import io.helenus.engine.compaction.merge.InputSizes;
 import io.helenus.engine.compaction.merge.MergeMemory;
 import io.helenus.engine.compaction.merge.OversizedMerges;
+import io.helenus.engine.compaction.output.CompactionOutput;
+import io.helenus.engine.compaction.output.OutputBoundaries;
+import io.helenus.engine.storage.FragmentSet;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.lifecycle.Arrivals;
-import io.helenus.engine.storage.read.RunCursor;
+import io.helenus.engine.storage.read.TokenSlice;
 import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.sstable.file.CorruptSSTableException;
-import io.helenus.sstable.model.MergeCursor;
-import io.helenus.sstable.model.PurgingCursor;
-import io.helenus.sstable.model.RowCursor;
-import io.helenus.sstable.model.RowCursor.Kind;
-import io.helenus.sstable.model.ShadowedCursor;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -24,27 +22,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// One compaction: merges and purges its input SSTables, writes the outputs, and replaces the inputs in one manifest
-/// edit. It runs in steps, so that it can be throttled and stopped; the steps are sequential but may run on different
-/// threads. Its inputs are reserved, which keeps them open.
+/// edit. It runs in steps, so that it can be throttled and stopped. Its inputs are reserved, which keeps them open.
+///
+/// One thread calls [#open]. Then each *lane*, one for each [Subcompaction], calls [#step] until it ends, concurrently with the
+/// others. The last lane to [#leave] calls [#finish]. A lane that fails ends the others at their next step.
 final class CompactionJob {
-    /// A step ends after so many bytes at most.
-    private static final int BYTES_PER_STEP = 2 << 20;
-
     /// A step of a cleanup copies this much at most, and less if steps have few items.
     private static final int COPY_BYTES_PER_STEP = 256 << 10;
 
     private static final long COPY_BYTES_PER_ITEM = 256;
-
-    private static final int ITEMS_PER_LOOK = 16;
-
-    /// Reading a block into the cache takes as long as merging this many items.
-    private static final int ITEMS_PER_WARMED_KEY = 64;
 
     /// What is to be done.
     ///
@@ -68,6 +62,19 @@ final class CompactionJob {
             return new Plan(kind, others, expired, cut, target, overlapping, owned);
         }
 
+        Plan withCut(OutputBoundaries other) {
+            return new Plan(kind, files, expired, other, target, overlapping, owned);
+        }
+
+        /// When repair last covered all inputs; 0 if it never did for some.
+        long repairedAt() {
+            return files.stream().mapToLong(file -> file.file().repairedAt()).min().orElse(0);
+        }
+
+        boolean merges() {
+            return !files.isEmpty() && !target.moves() && owned == null;
+        }
+
         List<SSTable> all() {
             List<SSTable> all = new ArrayList<>(files);
             all.addAll(expired);
@@ -85,7 +92,7 @@ final class CompactionJob {
     private final Consumer<List<SSTable>> finished;
     private final Function<TableStore, PurgeLimits> purgeLimits;
     private final ColdOffload coldOffload;
-    private final MergeMemory.Reservation memory;
+    private final List<MergeMemory.Reservation> memory;
     private final OversizedMerges oversized;
     private final UUID id;
     private final TableStore table;
@@ -93,44 +100,34 @@ final class CompactionJob {
     private final Plan plan;
     private final long startedAtMillis;
     private final long bytesTotal;
-    private final AtomicBoolean paused = new AtomicBoolean();
+    private final AtomicInteger lanes = new AtomicInteger();
+    private final AtomicBoolean isOversized = new AtomicBoolean();
+    private final List<Subcompaction> parts = new CopyOnWriteArrayList<>();
     private volatile boolean stopped;
-    private volatile long bytesDone;
-    private volatile long bytesWritten;
+    private volatile long bytesCopied;
     private volatile long bytesNeeded;
+    private volatile boolean lacksMemory;
 
-    // Of the thread that runs a step.
-    private State state = State.RUNNING;
-    private @Nullable Exception failure;
-    private @Nullable Work work;
-    private @Nullable Copy copy;
-    private boolean merged;
-    private boolean isOversized;
-    private boolean lacksMemory;
-    private List<SSTable> outputs = List.of();
+    // Changed under the lock of this.
+    private volatile State state = State.RUNNING;
+    private volatile @Nullable Exception failure;
     private long bytesPaid;
-    private final long[] rowsBySources;
 
-    /// What is open while it runs.
-    private record Work(
-            List<RunCursor> sources,
-            MergeCursor merge,
-            RowCursor top,
-            OverlapTimestamps outside,
-            Purge purge,
-            List<SSTable> shadowing,
-            CacheWarmer warmer,
-            CompactionOutput output) {}
+    // Of the only lane, or of the last.
+    private @Nullable Copy copy;
+    private boolean isCopied;
+    private boolean isUnchanged;
+    private List<SSTable> outputs = List.of();
 
-    /// The same for a cleanup.
+    /// What is open while a cleanup runs.
     private record Copy(CleanupCopy source, CompactionOutput output) {}
 
-    /// @param memory the caller releases it after the last step
+    /// @param memory one for each subcompaction that it may have; the caller releases them after the last step
     CompactionJob(
             TableState of,
             Plan plan,
             CompactionEnvironment environment,
-            MergeMemory.Reservation memory,
+            List<MergeMemory.Reservation> memory,
             OversizedMerges oversized) {
         this.memory = memory;
         this.oversized = oversized;
@@ -147,7 +144,6 @@ final class CompactionJob {
                         ? 0
                         : plan.files().stream().mapToLong(file -> file.file().bytes()).sum();
         bytesNeeded = plan.owned() == null ? bytesTotal : 0;
-        rowsBySources = new long[plan.files().size() + 1];
     }
 
     UUID id() {
@@ -166,7 +162,7 @@ final class CompactionJob {
         return plan;
     }
 
-    MergeMemory.Reservation memory() {
+    List<MergeMemory.Reservation> memory() {
         return memory;
     }
 
@@ -176,7 +172,7 @@ final class CompactionJob {
 
     /// Whether it has ended only because its blocks are larger than expected.
     boolean lacksMemory() {
-        return lacksMemory && !stopped;
+        return lacksMemory && !stopped && failure == null;
     }
 
     /// Has the next step end it.
@@ -190,17 +186,17 @@ final class CompactionJob {
 
     /// Whether it has not done anything yet.
     boolean isNew() {
-        return work == null && copy == null && state == State.RUNNING;
+        return lanes.get() == 0;
     }
 
     /// Has the first step fail.
     void refuse(Exception reason) {
-        failure = reason;
+        fail(reason);
     }
 
-    /// Whether it waits for the throttle; who sets it to false lets it go on.
-    AtomicBoolean paused() {
-        return paused;
+    private long bytesDone() {
+        long merged = parts.stream().mapToLong(Subcompaction::bytesDone).sum();
+        return Math.min(bytesCopied + merged, bytesTotal);
     }
 
     long bytesTotal() {
@@ -222,7 +218,8 @@ final class CompactionJob {
 
     /// Room on the disk that it may still take.
     long bytesAhead() {
-        return Math.max(0, bytesNeeded - bytesWritten);
+        long merged = parts.stream().mapToLong(Subcompaction::bytesWritten).sum();
+        return Math.max(0, bytesNeeded - bytesCopied - merged);
     }
 
     long bytesOut() {
@@ -250,7 +247,7 @@ final class CompactionJob {
                 table.name().table(),
                 table.name().id(),
                 plan.files().size() + plan.expired().size(),
-                bytesDone,
+                bytesDone(),
                 bytesTotal,
                 table.directory().toString(),
                 startedAtMillis);
@@ -259,9 +256,11 @@ final class CompactionJob {
     /// How many rows of the result came from how many of the files.
     Map<Integer, Long> rowsMerged() {
         Map<Integer, Long> rows = new TreeMap<>();
-        for (int i = 1; i < rowsBySources.length; i++) {
-            if (rowsBySources[i] > 0) {
-                rows.put(i, rowsBySources[i]);
+        for (Subcompaction part : parts) {
+            for (int files = 1; files <= plan.files().size(); files++) {
+                if (part.rowsFrom(files) > 0) {
+                    rows.merge(files, part.rowsFrom(files), Long::sum);
+                }
             }
         }
         return rows;
@@ -274,6 +273,9 @@ final class CompactionJob {
         if (plan.target().level() > 0) {
             properties.put("level", Integer.toString(plan.target().level()));
         }
+        if (parts.size() > 1) {
+            properties.put("subcompactions", Integer.toString(parts.size()));
+        }
         if (!plan.expired().isEmpty()) {
             long bytes = plan.expired().stream().mapToLong(file -> file.file().bytes()).sum();
             properties.put("dropped_sstables", Integer.toString(plan.expired().size()));
@@ -283,130 +285,192 @@ final class CompactionJob {
     }
 
     /// Bytes read since this was asked last.
-    long takeUnpaid() {
-        long unpaid = bytesDone - bytesPaid;
-        bytesPaid = bytesDone;
+    synchronized long takeUnpaid() {
+        long unpaid = bytesDone() - bytesPaid;
+        bytesPaid += unpaid;
         return unpaid;
     }
 
-    /// Does a part of the work.
-    State step(long nowSeconds, int itemsPerStep) {
+    /// Divides the work.
+    ///
+    /// @return the number of lanes
+    int open(long nowSeconds) {
+        boolean _ =
+                attempt(() -> {
+                    prepare(nowSeconds);
+                    return true;
+                });
+        lanes.set(Math.max(1, parts.size()));
+        return lanes.get();
+    }
+
+    /// Does some of a lane's work.
+    ///
+    /// @return whether the lane has more to do
+    boolean step(int lane, int itemsPerStep) {
+        return attempt(() ->
+                !(plan.merges() ? parts.get(lane).step(itemsPerStep) : copyOwned(itemsPerStep)));
+    }
+
+    /// Ends a lane.
+    ///
+    /// @return whether it was the last
+    boolean leave() {
+        return lanes.decrementAndGet() == 0;
+    }
+
+    /// Publishes the result, or deletes it if a lane has failed or was stopped.
+    State finish() {
+        boolean _ =
+                attempt(() -> {
+                    commit();
+                    end(State.DONE);
+                    return true;
+                });
+        close();
+        return state;
+    }
+
+    private interface Work {
+        boolean run() throws IOException;
+    }
+
+    /// Runs work unless the job has ended, and ends the job if it throws.
+    ///
+    /// @return the work's result; false if there is none
+    private boolean attempt(Work work) {
         try {
-            if (failure != null) {
-                state = State.FAILED;
-            } else if (stopped || isTableGone()) { // whose files would stay on the disk for as long
-                state = State.STOPPED;
-            } else if (advance(nowSeconds, itemsPerStep)) {
-                state = State.DONE;
+            if (stopped || isTableGone()) { // whose files would stay on the disk for as long
+                end(State.STOPPED);
             }
+            return state == State.RUNNING && work.run();
         } catch (Purge.StoppedException _) {
-            state = State.STOPPED;
+            end(State.STOPPED);
         } catch (MergeMemory.ExhaustedException _) {
             lacksMemory = true;
-            state = State.STOPPED;
+            end(State.STOPPED);
         } catch (CorruptSSTableException e) {
             table.engine().noteDamage(e);
             fail(e);
         } catch (IOException | RuntimeException e) {
             if (isTableGone() || (stopped && staysCold())) {
-                state = State.STOPPED; // which also cancels an upload
+                end(State.STOPPED); // which also cancels an upload
             } else {
                 fail(e);
             }
         } catch (Error e) {
             fail(new IllegalStateException("Compaction met " + e, e));
         }
-        if (state != State.RUNNING) {
-            close();
-        }
-        return state;
+        return false;
     }
 
     private boolean isTableGone() {
         return !table.tracker().holds(plan.all());
     }
 
-    private void fail(Exception e) {
-        state = State.FAILED;
-        failure = e;
+    private synchronized void end(State result) {
+        if (state == State.RUNNING) {
+            state = result;
+        }
     }
 
-    /// @return whether all is done
-    private boolean advance(long nowSeconds, int itemsPerStep) throws IOException {
-        if (plan.kind() == Compactions.Kind.CLEANUP && copy == null) {
+    private synchronized void fail(Exception e) {
+        if (state != State.FAILED) {
+            failure = e;
+            state = State.FAILED;
+        }
+    }
+
+    private void prepare(long nowSeconds) throws IOException {
+        List<OwnedTokens.Range> owned = plan.owned();
+        if (plan.kind() == Compactions.Kind.CLEANUP) {
             table.verification()
                     .forget(
                             CleanupCopy.removed(
                                     plan.all().getFirst(),
-                                    Objects.requireNonNullElse(plan.owned(), List.of())));
+                                    Objects.requireNonNullElse(owned, List.of())));
         }
-        if (plan.files().isEmpty()) {
-            table.replace(plan.expired(), List.of());
-            return true;
-        }
-        if (plan.target().moves()) {
-            table.setLevel(plan.files(), plan.target().level());
-            return true;
-        }
-        List<OwnedTokens.Range> owned = plan.owned();
         if (owned != null) {
-            return copyOwned(owned, itemsPerStep);
-        }
-        Work open = work;
-        if (open == null) {
-            open = open(nowSeconds);
-            work = open;
-        }
-        merged = merged || pump(open, itemsPerStep);
-        bytesDone = Math.min(position(open), bytesTotal);
-        bytesWritten = open.output().bytesWritten();
-        if (!merged) {
-            return false;
-        }
-        bytesDone = bytesTotal;
-        return open.output().finishAndIndex(itemsPerStep)
-                && open.warmer()
-                        .warm(
-                                open.output().finish(),
-                                Math.ceilDiv(itemsPerStep, ITEMS_PER_WARMED_KEY))
-                && publish(open.output(), open.purge().earliestUnverifiedSeconds());
-    }
-
-    private boolean copyOwned(List<OwnedTokens.Range> owned, int itemsPerStep) throws IOException {
-        Copy open = copy;
-        if (open == null) {
-            open =
+            Copy opened =
                     new Copy(
                             new CleanupCopy(plan.files().getFirst(), owned),
                             new CompactionOutput(
                                     table,
-                                    table.settings().flushed().withRepairedAt(repairedAt()),
+                                    table.settings().flushed().withRepairedAt(plan.repairedAt()),
                                     plan.cut(),
                                     plan.target().level(),
                                     () -> false));
-            copy = open;
-            if (!open.source().hasForeignData()) {
-                outputs = plan.files();
-                return true;
-            }
+            copy = opened;
+            isUnchanged = !opened.source().hasForeignData();
+        } else if (plan.merges()) {
+            divide(nowSeconds);
         }
-        int bytes = (int) Math.min(COPY_BYTES_PER_STEP, itemsPerStep * COPY_BYTES_PER_ITEM);
-        merged = merged || open.source().step(open.output(), bytes);
-        bytesWritten = open.output().bytesWritten();
-        bytesDone = Math.min(bytesWritten, bytesTotal);
-        return merged
-                && open.output().finishAndIndex(itemsPerStep)
-                && publish(open.output(), Long.MAX_VALUE);
     }
 
-    /// @return true
-    private boolean publish(CompactionOutput output, long earliestUnverifiedSeconds)
-            throws IOException {
-        outputs = output.finish();
+    private void divide(long nowSeconds) {
+        noteIfOversized();
+        List<TokenSlice> slices =
+                new InputSizes(plan.files()).slices(memory.size(), plan.cut().tokens());
+        memory.subList(slices.size(), memory.size()).forEach(MergeMemory.Reservation::release);
+        OutputBoundaries cut =
+                slices.size() == 1 ? plan.cut() : plan.cut().asFragmentsOf(new FragmentSet(table));
+        PurgeLimits limits = purgeLimits.apply(table);
+        long cacheBytes = table.engine().blockCache().statistics().bytesMax() / slices.size();
+        for (int i = 0; i < slices.size(); i++) {
+            parts.add(
+                    new Subcompaction(
+                            this,
+                            slices.get(i),
+                            cut,
+                            memory.get(i),
+                            limits,
+                            cacheBytes,
+                            nowSeconds));
+        }
+        CompactionOutput.inheritPageCache(mergeOutputs(), plan.files());
+    }
+
+    private List<CompactionOutput> mergeOutputs() {
+        return parts.stream().map(Subcompaction::output).toList();
+    }
+
+    /// @return whether nothing is left to copy
+    private boolean copyOwned(int itemsPerStep) throws IOException {
+        Copy open = copy;
+        if (open == null || isUnchanged) {
+            return true;
+        }
+        int bytes = (int) Math.min(COPY_BYTES_PER_STEP, itemsPerStep * COPY_BYTES_PER_ITEM);
+        isCopied = isCopied || open.source().step(open.output(), bytes);
+        bytesCopied = open.output().bytesWritten();
+        return isCopied && open.output().finishAndIndex(itemsPerStep);
+    }
+
+    private void commit() throws IOException {
+        if (plan.files().isEmpty()) {
+            table.replace(plan.expired(), List.of());
+        } else if (plan.target().moves()) {
+            table.setLevel(plan.files(), plan.target().level());
+        } else if (isUnchanged) {
+            outputs = plan.files();
+        } else {
+            publish(copy == null ? mergeOutputs() : List.of(copy.output()));
+        }
+    }
+
+    private void publish(List<CompactionOutput> written) throws IOException {
+        List<SSTable> files = new ArrayList<>();
+        for (CompactionOutput output : written) {
+            files.addAll(output.finish());
+        }
+        outputs = List.copyOf(files);
         Arrivals inherited =
                 Arrivals.merge(
                         plan.files().stream().map(SSTable::arrivals).toList(),
-                        earliestUnverifiedSeconds);
+                        parts.stream()
+                                .mapToLong(Subcompaction::earliestUnverifiedSeconds)
+                                .min()
+                                .orElse(Long.MAX_VALUE));
         outputs.forEach(file -> file.setArrivals(inherited));
         boolean staysCold = staysCold();
         if (staysCold) {
@@ -414,9 +478,9 @@ final class CompactionJob {
                 coldOffload.offload(file, () -> stopped || isTableGone());
             }
         }
-        memory.expectLargeBlocksIn(outputs);
+        memory.forEach(each -> each.expectLargeBlocksIn(outputs));
         finished.accept(outputs);
-        output.publish(plan.all());
+        CompactionOutput.publish(written, plan.all());
         if (staysCold) {
             // Or a crash would make repair download the output.
             synchronized (table.tracker().fileLock()) {
@@ -425,7 +489,6 @@ final class CompactionJob {
                 }
             }
         }
-        return true;
     }
 
     /// Whether this is the cleanup of a cold SSTable.
@@ -433,108 +496,9 @@ final class CompactionJob {
         return plan.owned() != null && plan.files().stream().anyMatch(SSTable::isCold);
     }
 
-    private static long position(Work open) {
-        long position = 0;
-        for (RunCursor source : open.sources()) {
-            position += source.filePosition();
-        }
-        return position;
-    }
-
-    private boolean pump(Work open, int itemsPerStep) throws IOException {
-        RowCursor top = open.top();
-        MergeCursor merge = open.merge();
-        CompactionOutput output = open.output();
-        int bytes = 0;
-        long readTo = position(open) + BYTES_PER_STEP;
-        for (int left = itemsPerStep; left > 0 && bytes < BYTES_PER_STEP; left--) {
-            if (left % ITEMS_PER_LOOK == 0 && position(open) > readTo) {
-                return false; // most of it is left out
-            }
-            if (!top.nextWithin(itemsPerStep)) {
-                return false; // nothing that stays for a whole step
-            }
-            Kind kind = top.kind();
-            if (kind == Kind.END) {
-                return true;
-            }
-            if (kind == Kind.ROW) {
-                rowsBySources[merge.sourcesMerged()]++;
-            }
-            output.append(kind, top);
-            open.warmer().add(top);
-            bytes += top.keyLength() + top.valueLength();
-        }
-        return false;
-    }
-
-    private Work open(long nowSeconds) {
-        List<RunCursor> sources = new ArrayList<>();
-        CacheWarmer warmer = new CacheWarmer(table.engine().blockCache().statistics().bytesMax());
-        noteIfOversized();
-        MergeCursor merge =
-                MergeInputs.merge(
-                        plan.files(),
-                        sources,
-                        (cursor, run) -> {
-                            warmer.watch(cursor);
-                            cursor.onLargeBlock((reader, bytes) -> {
-                                memory.cover(run, reader, bytes);
-                                noteIfOversized();
-                            });
-                        });
-        OverlapTimestamps outside = new OverlapTimestamps(table, plan.all());
-        boolean repaired = repairedAt() > 0;
-        Purge purge =
-                new Purge(
-                        settings,
-                        nowSeconds,
-                        repaired || !settings.onlyPurgeRepaired(),
-                        purgeLimits.apply(table).of(plan.files()),
-                        outside,
-                        () -> stopped);
-        RowCursor top = merge;
-        List<SSTable> shadowing =
-                plan.overlapping() == Overlapping.NONE
-                        ? List.of()
-                        : MergeInputs.shadowing(
-                                table, plan.all(), plan.overlapping() == Overlapping.CELL);
-        if (!shadowing.isEmpty()) {
-            top =
-                    new ShadowedCursor(
-                            top,
-                            MergeInputs.merge(shadowing, new ArrayList<>(), (_, _) -> {}),
-                            plan.overlapping() == Overlapping.CELL);
-        }
-        CompactionOutput output =
-                new CompactionOutput(
-                        table,
-                        plan.target()
-                                .withFilter(table.settings().sstable())
-                                .withRepairedAt(repairedAt()),
-                        plan.cut(),
-                        plan.target().level(),
-                        purge::keepsDropped);
-        output.inheritPageCache(plan.files());
-        return new Work(
-                sources,
-                merge,
-                new PurgingCursor(top, purge),
-                outside,
-                purge,
-                shadowing,
-                warmer,
-                output);
-    }
-
-    /// When repair vouched for all of it; 0 if it never did for some.
-    private long repairedAt() {
-        return plan.files().stream().mapToLong(file -> file.file().repairedAt()).min().orElse(0);
-    }
-
-    private void noteIfOversized() {
-        if (!isOversized && memory.isOversized()) {
-            isOversized = true;
+    /// Only a merge that has all memory to itself can exceed the budget, so it has one lane.
+    void noteIfOversized() {
+        if (memory.getFirst().isOversized() && isOversized.compareAndSet(false, true)) {
             try {
                 boolean isAutomatic =
                         plan.kind() == Compactions.Kind.COMPACTION
@@ -547,7 +511,7 @@ final class CompactionJob {
     }
 
     private void close() {
-        if (isOversized) {
+        if (isOversized.get()) {
             close(() -> oversized.end(plan.files()));
         }
         Copy copying = copy;
@@ -556,31 +520,17 @@ final class CompactionJob {
             close(copying.source()::close);
             close(copying.output()::close);
         }
-        Work open = work;
-        work = null;
-        if (open == null) {
-            return;
-        }
-        close(open.top()::close);
-        close(open.outside()::close);
-        close(() -> open.shadowing().forEach(SSTable::release));
-        close(open.output()::close);
-    }
-
-    private interface Closing {
-        void run() throws IOException;
+        parts.forEach(this::close);
     }
 
     /// Whatever becomes of it, the next part is closed, too.
-    private void close(Closing part) {
+    private void close(Closeable part) {
         try {
-            part.run();
+            part.close();
         } catch (IOException | RuntimeException e) {
             Exception known = failure;
             if (known != null) {
                 known.addSuppressed(e);
-            } else if (state == State.FAILED) {
-                failure = e;
             }
         }
     }

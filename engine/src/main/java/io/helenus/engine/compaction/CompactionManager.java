@@ -4,6 +4,7 @@ import io.helenus.engine.compaction.CompactionJob.Plan;
 import io.helenus.engine.compaction.CompactionRunner.Running;
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
 import io.helenus.engine.compaction.merge.MergeMemory;
+import io.helenus.engine.compaction.merge.MergeMemory.Reservation;
 import io.helenus.engine.compaction.merge.OversizedMerges;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Schedules the running and pending compactions of a node. Thread-safe: its state is guarded by its lock, which is
 /// held briefly and never during I/O. Planning and compaction steps run on the environment's executor; planning and
-/// each compaction use one thread at a time.
+/// each subcompaction use one thread at a time.
 ///
 /// An operator's request has priority and exclusive use of its table: while it is unfinished, the table's strategy
 /// starts nothing. After a failed compaction the table is not compacted for a while. A compaction that finds corruption
@@ -57,7 +58,6 @@ public final class CompactionManager implements Compactions {
     private final OperatorRequestQueue requests = new OperatorRequestQueue();
     private final Map<UUID, Running> running = new LinkedHashMap<>();
     private final CompactionBacklog backlog = new CompactionBacklog();
-    private int concurrency;
     private int throughput;
     private boolean enabled = true;
     private boolean closed;
@@ -68,7 +68,7 @@ public final class CompactionManager implements Compactions {
     private long recheckedAtNanos;
     private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
 
-    /// @param concurrency compactions at a time
+    /// @param concurrency compactions at a time, and their threads
     /// @param throughputMiB per second, for all together; 0 is no limit
     public CompactionManager(
             StorageEngine storage,
@@ -77,7 +77,6 @@ public final class CompactionManager implements Compactions {
             int concurrency,
             int throughputMiB) {
         this.environment = environment;
-        this.concurrency = concurrency;
         throughput = throughputMiB;
         pacer = storage.pacer();
         throttle = Throttle.nonBlocking(throughputMiB * MIB, environment.nanoClock());
@@ -90,6 +89,7 @@ public final class CompactionManager implements Compactions {
         diskSpace = new DiskSpaceBudget(this::bytesAhead, environment);
         admission = new CompactionAdmission(new MergeMemory(environment.memoryBytes()), diskSpace);
         runner = new CompactionRunner(environment, throttle, diskSpace, records, this::end);
+        runner.setThreads(concurrency);
     }
 
     // ---- From the node
@@ -231,11 +231,11 @@ public final class CompactionManager implements Compactions {
     /// Under the lock.
     private boolean startNext(OperatorRequest each) {
         try {
-            while (!closed && running.size() < concurrency && !each.remaining().isEmpty()) {
+            while (!closed && running.size() < concurrency() && !each.remaining().isEmpty()) {
                 Plan whole = each.remaining().getFirst();
                 Plan plan = admission.ofRequest(whole);
-                MergeMemory.Reservation memory = admission.reserve(plan);
-                if (memory == null) {
+                List<Reservation> memory = admission.reserve(plan, whole.files(), concurrency());
+                if (memory.isEmpty()) {
                     isMemoryAwaited = true;
                     return false;
                 }
@@ -303,9 +303,9 @@ public final class CompactionManager implements Compactions {
         Plan plan = mayStart(wanted) ? admission.ofCandidate(wanted) : null;
         synchronized (this) {
             if (plan != null && mayStart(wanted)) {
-                MergeMemory.Reservation memory = admission.reserve(plan);
-                isMemoryAwaited |= memory == null;
-                if (memory != null) {
+                List<Reservation> memory = admission.reserve(plan, wanted.files(), concurrency());
+                isMemoryAwaited |= memory.isEmpty();
+                if (!memory.isEmpty()) {
                     table.leaveBacklog(wanted);
                     if (start(table, plan, plan, memory, null)) {
                         table.pending--;
@@ -325,7 +325,7 @@ public final class CompactionManager implements Compactions {
     private synchronized boolean mayStart(PendingCompaction wanted) {
         return !closed
                 && enabled
-                && running.size() < concurrency
+                && running.size() < concurrency()
                 && (!isMemoryAwaited || wanted.files().isEmpty())
                 && wanted.table().isEnabled()
                 && !requests.hasAnyOf(wanted.table());
@@ -349,10 +349,10 @@ public final class CompactionManager implements Compactions {
             TableState table,
             Plan plan,
             Plan whole,
-            MergeMemory.Reservation memory,
+            List<Reservation> memory,
             @Nullable OperatorRequest by) {
         if (!table.store.reserve(plan.all())) {
-            memory.release();
+            memory.forEach(Reservation::release);
             return false;
         }
         CompactionJob job = new CompactionJob(table, plan, environment, memory, oversized);
@@ -378,7 +378,7 @@ public final class CompactionManager implements Compactions {
         CompletableFuture<Void> nothingRuns = null;
         synchronized (this) {
             running.remove(job.id());
-            job.memory().release();
+            job.memory().forEach(Reservation::release);
             table.running--;
             unplanned.add(table.store.name().id());
             if (state == CompactionJob.State.FAILED) {
@@ -543,13 +543,13 @@ public final class CompactionManager implements Compactions {
         synchronized (this) {
             throughput = mebibytes;
             throttle.setBytesPerSecond(mebibytes * MIB);
-            running.values().forEach(runner::resume);
+            runner.resumeAll();
         }
     }
 
     @Override
-    public synchronized int concurrency() {
-        return concurrency;
+    public int concurrency() {
+        return runner.threads();
     }
 
     @Override
@@ -557,9 +557,7 @@ public final class CompactionManager implements Compactions {
         if (compactions < 1) {
             throw new IllegalArgumentException("%s compactions at a time".formatted(compactions));
         }
-        synchronized (this) {
-            concurrency = compactions;
-        }
+        runner.setThreads(compactions);
         plan();
     }
 

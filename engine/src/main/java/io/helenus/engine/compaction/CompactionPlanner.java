@@ -6,10 +6,14 @@ import io.helenus.engine.compaction.CompactionStrategy.Situation;
 import io.helenus.engine.compaction.Compactions.Kind;
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
 import io.helenus.engine.compaction.merge.OversizedMerges;
+import io.helenus.engine.compaction.output.OutputBoundaries;
+import io.helenus.engine.storage.FragmentSet;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.directory.Generations;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -121,10 +125,6 @@ final class CompactionPlanner {
     }
 
     private List<CompactionCandidate> picks(TableState table, List<SSTable> files, long roomBytes) {
-        Map<Long, Long> bytes = new TreeMap<>();
-        files.forEach(file -> bytes.put(file.generation(), file.file().bytes()));
-        table.flushSizes.look(bytes);
-        List<SSTableStats> whole = facts(table, files);
         Set<Long> idle = new HashSet<>();
         Set<Long> cold = new HashSet<>(); // and others that must not be read
         for (SSTable file : files) {
@@ -133,6 +133,21 @@ final class CompactionPlanner {
             }
         }
         TableCompaction settings = table.settings;
+        LogicalSSTables logical =
+                new LogicalSSTables(
+                        facts(table, files),
+                        settings.strategy() instanceof StrategyOptions.TimeWindow options
+                                        && options.splits()
+                                ? options.windows()
+                                : null,
+                        file ->
+                                idle.contains(file.generation())
+                                        ? 0
+                                        : cold.contains(file.generation()) ? 1 : 2);
+        List<SSTableStats> whole = logical.all();
+        Map<Long, Long> bytes = new TreeMap<>();
+        whole.forEach(file -> bytes.put(file.generation(), file.bytes()));
+        table.flushSizes.look(bytes);
         CompactionStrategy strategy = CompactionStrategy.of(settings);
         boolean checkExpired = isTimeToCheckExpired(table, settings.strategy());
         List<CompactionCandidate> picks = new ArrayList<>();
@@ -161,7 +176,7 @@ final class CompactionPlanner {
                 picks.addAll(expiredCold(situation, cold, settings.strategy()));
             }
         }
-        return picks;
+        return picks.stream().map(logical::expand).toList();
     }
 
     /// A strategy never merges a cold SSTable, which would download it. One that has expired is dropped unread.
@@ -291,7 +306,21 @@ final class CompactionPlanner {
                             overlapping,
                             null));
         }
-        return plans;
+        return keepingFragmentSets(table, plans);
+    }
+
+    /// Has the rewritten fragments of an SSTable form a set again, so that the strategy does not merge them.
+    ///
+    /// @param plans each reads one file at most
+    private static List<Plan> keepingFragmentSets(TableState table, List<Plan> plans) {
+        Map<Long, FragmentSet> sets = new HashMap<>();
+        List<Plan> grouped = new ArrayList<>();
+        for (Plan plan : plans) {
+            long unit = Generations.unit(plan.all().getFirst().generation());
+            FragmentSet set = sets.computeIfAbsent(unit, _ -> new FragmentSet(table.store));
+            grouped.add(unit == 0 ? plan : plan.withCut(plan.cut().asFragmentsOf(set)));
+        }
+        return grouped;
     }
 
     /// Files that hold only what is owned are left as they are, and those that hold none are dropped.
@@ -337,6 +366,6 @@ final class CompactionPlanner {
         plans.sort(
                 Comparator.comparingLong(plan ->
                         plan.files().isEmpty() ? 0 : plan.files().getFirst().file().bytes()));
-        return plans;
+        return keepingFragmentSets(table, plans);
     }
 }

@@ -1,18 +1,19 @@
 package io.helenus.engine.compaction;
 
 import io.helenus.engine.util.throttle.Throttle;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Runs started compactions step by step on the executor, and pauses them to keep the throughput limit and the node's pace. Thread-safe.
-///
-/// @param onEnd called once for each compaction, on the thread of its last step
-record CompactionRunner(
-        CompactionEnvironment environment,
-        Throttle throttle,
-        DiskSpaceBudget diskSpace,
-        CompactionRecords records,
-        BiConsumer<Running, CompactionJob.State> onEnd) {
+/// Runs started compactions step by step on the executor, and pauses them to keep the throughput limit and the node's pace.
+/// The steps of all subcompactions take turns on a limited number of threads, so a large compaction can use all of them
+/// without keeping a small one waiting. Thread-safe.
+final class CompactionRunner {
     private static final long PAUSE_MIN_NANOS = 1_000_000;
     private static final long MICROS_PER_SECOND = 1_000_000;
 
@@ -24,46 +25,137 @@ record CompactionRunner(
             @Nullable OperatorRequest by,
             CompactionJob.Plan whole) {}
 
-    void submit(Running each) {
-        environment.executor().execute(() -> run(each));
+    /// The sequence of steps of one subcompaction. Compared by identity.
+    private static final class Lane {
+        final Running of;
+        final int number;
+
+        Lane(Running of, int number) {
+            this.of = of;
+            this.number = number;
+        }
     }
 
-    private void run(Running each) {
-        CompactionJob job = each.job();
-        if (job.isNew() && each.by() != null) {
-            diskSpace.refuseWithout(job);
+    private final CompactionEnvironment environment;
+    private final Throttle throttle;
+    private final DiskSpaceBudget diskSpace;
+    private final CompactionRecords records;
+    private final BiConsumer<Running, CompactionJob.State> onEnd;
+
+    // Guarded by this. Each lane is ready, paused or in a step.
+    private final Queue<Lane> ready = new ArrayDeque<>();
+    private final Set<Lane> paused = new LinkedHashSet<>();
+    private int stepping;
+    private int threads = 1;
+
+    /// @param onEnd called once for each compaction, on the thread of its last step
+    CompactionRunner(
+            CompactionEnvironment environment,
+            Throttle throttle,
+            DiskSpaceBudget diskSpace,
+            CompactionRecords records,
+            BiConsumer<Running, CompactionJob.State> onEnd) {
+        this.environment = environment;
+        this.throttle = throttle;
+        this.diskSpace = diskSpace;
+        this.records = records;
+        this.onEnd = onEnd;
+    }
+
+    synchronized int threads() {
+        return threads;
+    }
+
+    void setThreads(int count) {
+        synchronized (this) {
+            threads = count;
         }
-        CompactionJob.State state =
-                job.step(
-                        environment.wallMicros().getAsLong() / MICROS_PER_SECOND,
-                        environment.itemsPerStep());
+        dispatch();
+    }
+
+    void submit(Running each) {
+        enqueue(new Lane(each, 0));
+        dispatch();
+    }
+
+    private synchronized void enqueue(Lane lane) {
+        ready.add(lane);
+    }
+
+    private synchronized @Nullable Lane takeReady() {
+        Lane next = stepping < threads ? ready.poll() : null;
+        stepping += next == null ? 0 : 1;
+        return next;
+    }
+
+    private void dispatch() {
+        for (Lane next = takeReady(); next != null; next = takeReady()) {
+            Lane lane = next;
+            environment.executor().execute(() -> run(lane));
+        }
+    }
+
+    private void run(Lane lane) {
+        try {
+            step(lane);
+        } finally {
+            synchronized (this) {
+                stepping--;
+            }
+            dispatch();
+        }
+    }
+
+    private void step(Lane lane) {
+        Running each = lane.of;
+        CompactionJob job = each.job();
+        long nowSeconds = environment.wallMicros().getAsLong() / MICROS_PER_SECOND;
+        if (job.isNew()) {
+            if (each.by() != null) {
+                diskSpace.refuseWithout(job);
+            }
+            int lanes = job.open(nowSeconds);
+            for (int number = 1; number < lanes; number++) {
+                enqueue(new Lane(each, number));
+            }
+        }
+        boolean continues = job.step(lane.number, environment.itemsPerStep());
         long read = job.takeUnpaid();
         records.noteRead(read);
         long pacedNanos = job.table().engine().pacer().compacted(read);
-        if (state != CompactionJob.State.RUNNING) {
-            onEnd.accept(each, state);
-            return;
-        }
-        long pauseNanos = Math.max(throttle.reserve(read, 0), pacedNanos);
-        if (pauseNanos < PAUSE_MIN_NANOS) {
-            submit(each);
-            return;
-        }
-        job.paused().set(true);
-        environment.timer().schedule(() -> resume(each), pauseNanos);
-        if (job.isStopped()) {
-            resume(each); // the stopping thread may not have seen it pause
+        if (continues) {
+            continueAfter(lane, Math.max(throttle.reserve(read, 0), pacedNanos));
+        } else if (job.leave()) {
+            onEnd.accept(each, job.finish());
         }
     }
 
-    void resume(Running each) {
-        if (each.job().paused().compareAndSet(true, false)) {
-            submit(each);
+    private void continueAfter(Lane lane, long pauseNanos) {
+        synchronized (this) {
+            if (pauseNanos < PAUSE_MIN_NANOS || lane.of.job().isStopped()) {
+                ready.add(lane);
+                return;
+            }
+            paused.add(lane);
         }
+        environment.timer().schedule(() -> resumeIf(lane::equals), pauseNanos);
+    }
+
+    void resumeAll() {
+        resumeIf(_ -> true);
+    }
+
+    private void resumeIf(Predicate<Lane> isDue) {
+        synchronized (this) {
+            List<Lane> due = paused.stream().filter(isDue).toList();
+            due.forEach(paused::remove);
+            ready.addAll(due);
+        }
+        dispatch();
     }
 
     void stop(Running each) {
         each.job().stop();
-        resume(each);
+        resumeIf(lane -> lane.of.job() == each.job());
     }
 }

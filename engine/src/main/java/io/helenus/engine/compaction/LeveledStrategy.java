@@ -1,5 +1,6 @@
 package io.helenus.engine.compaction;
 
+import io.helenus.engine.compaction.output.OutputBoundaries;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.helenus.engine.compaction;
 
 import io.helenus.engine.compaction.Compactions.Outcome;
+import io.helenus.engine.compaction.output.OutputBoundaries;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.sstable.window.TimeWindows;
 import io.helenus.sstable.window.WindowSplit;

@@ -37,6 +37,26 @@ record SSTableStats(
         return firstToken <= other.lastToken && other.firstToken <= lastToken;
     }
 
+    /// The statistics of one SSTable with the content of this and of one with higher tokens.
+    SSTableStats followedBy(SSTableStats next) {
+        double weight = (double) bytes / (bytes + next.bytes);
+        return new SSTableStats(
+                generation,
+                bytes + next.bytes,
+                firstToken,
+                next.lastToken,
+                Math.min(minTimestamp, next.minTimestamp),
+                Math.max(maxTimestamp, next.maxTimestamp),
+                partitions + next.partitions,
+                Math.max(maxDropTime, next.maxDropTime),
+                next.droppable + weight * (droppable - next.droppable),
+                next.hotness + weight * (hotness - next.hotness),
+                Math.max(writtenAtSeconds, next.writtenAtSeconds),
+                repaired,
+                damaged,
+                level);
+    }
+
     /// Which part of all tokens lies between its first and its last; of a tiny one, what its partitions
     /// would take if they were spread evenly.
     double span() {

@@ -1,6 +1,7 @@
 package io.helenus.engine.compaction;
 
 import io.helenus.engine.compaction.StrategyOptions.OverlapInclusion;
+import io.helenus.engine.compaction.output.OutputBoundaries;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -18,6 +18,10 @@
 /// SSTables enter the table as they are, and the strategy splits those that have several windows. A split increases the
 /// number of files and a merge stays within one window, so neither undoes the other.
 ///
+/// **Subcompactions.** A large merge is divided by token range. Each `Subcompaction` has its own cursors, memory and outputs,
+/// and one manifest edit publishes them all. `LogicalSSTables` shows such fragments, and those of a flush, to the strategy as
+/// one SSTable.
+///
 /// **Planning** takes O(n log n) time for n SSTables. A plan with many merges is reused for some seconds.
 ///
 /// **Cleanup** does not merge: `CleanupCopy` copies the blocks of the owned token ranges. An SSTable without owned rows is

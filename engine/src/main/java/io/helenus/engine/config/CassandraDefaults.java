@@ -23,6 +23,7 @@ final class CassandraDefaults {
                     Map.entry("native_transport_max_request_data_in_flight", "a tenth of the heap"),
                     Map.entry("concurrent_reads", "32"),
                     Map.entry("concurrent_compactors", "2"),
+                    Map.entry("compaction_throughput", "64MiB/s"),
                     Map.entry("materialized_views_enabled", "false"),
                     Map.entry("stream_throughput_outbound", "24MiB/s"),
                     Map.entry("auto_repair_enabled", "false"),

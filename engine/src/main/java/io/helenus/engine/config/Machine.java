@@ -24,4 +24,9 @@ public record Machine(long heapBytesMax, int processors, Path home) {
                 runtime.availableProcessors(),
                 Path.of(System.getProperty("user.home")));
     }
+
+    /// The default number of threads for flushes, and again for compactions.
+    int storageThreads() {
+        return Math.clamp(processors / 2, 1, 32);
+    }
 }

@@ -358,9 +358,18 @@ public final class Setting<T> {
             derived(
                     "concurrent_compactors",
                     integers(1, 1024),
-                    values -> Math.max(2, Math.min(8, values.machine().processors() / 2)));
+                    values -> Math.max(2, values.machine().storageThreads()));
+    public static final Setting<Integer> MAX_SUBCOMPACTIONS =
+            of("max_subcompactions", integers(0, 1024), 0);
+    public static final Setting<Integer> MEMTABLE_FLUSH_WRITERS =
+            of("memtable_flush_writers", integers(0, 1024), 0);
+    public static final Setting<Long> MIN_SSTABLE_FRAGMENT_SIZE =
+            of("min_sstable_fragment_size", sizes(KIB, TIB, 1), 64 * MIB);
     public static final Setting<Long> COMPACTION_THROUGHPUT =
-            of("compaction_throughput", rates(0, 1_000_000L * MIB, MIB), 64 * MIB);
+            derived(
+                    "compaction_throughput",
+                    rates(0, 1_000_000L * MIB, MIB),
+                    values -> Math.max(2, values.machine().storageThreads()) * 32 * MIB);
     public static final Setting<Long> STREAM_THROUGHPUT_OUTBOUND =
             of("stream_throughput_outbound", rates(0, 1_000_000L * MIB, KIB), 0L);
     public static final Setting<Boolean> AUTO_REPAIR_ENABLED =

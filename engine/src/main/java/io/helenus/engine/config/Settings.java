@@ -10,6 +10,7 @@ import io.helenus.engine.replication.hints.HintsOptions;
 import io.helenus.engine.server.audit.AuditOptions;
 import io.helenus.engine.server.authentication.AuthenticationOptions;
 import io.helenus.engine.server.transport.TransportOptions;
+import io.helenus.engine.storage.StorageOptions;
 import io.helenus.engine.storage.encryption.EncryptionOptions;
 import io.helenus.engine.storage.objectstore.StoreLocation;
 import io.helenus.engine.udf.FunctionLimits;
@@ -456,6 +457,18 @@ public final class Settings extends SettingAccessors {
     /// The memory for the blocks and buffers of all compactions: an eighth of the heap.
     public long compactionMemoryBytes() {
         return values.machine().heapBytesMax() / 8;
+    }
+
+    public StorageOptions.Parallelism storageParallelism() {
+        return new StorageOptions.Parallelism(
+                storageThreads(Setting.MEMTABLE_FLUSH_WRITERS),
+                storageThreads(Setting.MAX_SUBCOMPACTIONS),
+                get(Setting.MIN_SSTABLE_FRAGMENT_SIZE));
+    }
+
+    private int storageThreads(Setting<Integer> setting) {
+        int given = get(setting);
+        return given == 0 ? values.machine().storageThreads() : given;
     }
 
     public int compactionThroughputMiB() {

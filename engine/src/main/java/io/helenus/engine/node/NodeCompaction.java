@@ -35,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The node's compactions and their threads, which come when there is something to do and go after
-/// it. There are never more steps at a time than compactions, plus one that plans.
+/// it. There are never more steps at a time than `concurrent_compactors`, plus one that plans.
 final class NodeCompaction implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCompaction.class);
     private static final long IDLE_SECONDS = 10;

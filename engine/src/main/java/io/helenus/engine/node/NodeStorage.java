@@ -103,7 +103,8 @@ final class NodeStorage {
                                 options.memtableBytes(),
                                 Math.max(
                                         SCAN_BYTES_MIN,
-                                        options.settings().blockCacheBytes() / SCAN_SHARE)),
+                                        options.settings().blockCacheBytes() / SCAN_SHARE),
+                                options.settings().storageParallelism()),
                         new StorageEnvironment(
                                 inTurns,
                                 environment.nanoTime(),

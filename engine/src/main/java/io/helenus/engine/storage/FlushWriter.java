@@ -3,13 +3,15 @@ package io.helenus.engine.storage;
 import io.helenus.engine.storage.memtable.CountedMemtable;
 import io.helenus.engine.storage.memtable.MemtableCursor;
 import io.helenus.engine.storage.read.DroppedContent;
+import io.helenus.engine.storage.read.TokenSlice;
+import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.file.SSTableWriter;
-import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.model.ForwardingCursor;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.window.TimeWindows;
 import io.helenus.sstable.window.WindowSplit;
 import io.helenus.sstable.window.WindowSplitter;
@@ -17,10 +19,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Writes memtables of a table to SSTables, which the caller then publishes together: one, or one for each time window.
-/// Blocks.
+/// Writes one token range of a [ParallelFlush] to SSTables: one, or one for each time window. Blocks.
 final class FlushWriter {
     /// Of keys and values, between two reports of progress: about a millisecond of work.
     private static final int STEP_BYTES = 256 << 10;
@@ -29,25 +31,37 @@ final class FlushWriter {
     private static final int WINDOWS_MAX = 8;
 
     private final TableStore table;
+    private final TokenSlice slice;
+    private final double memtableBytes;
+    private final @Nullable FragmentSet fragments;
+    private final DoubleConsumer progress;
     private final List<SSTableDraft> drafts = new ArrayList<>();
 
-    /// For one flush.
-    FlushWriter(TableStore table) {
+    /// @param memtableBytes of the slice
+    /// @param fragments null if this is the whole flush
+    /// @param progress receives the share that is written
+    FlushWriter(
+            TableStore table,
+            TokenSlice slice,
+            long memtableBytes,
+            @Nullable FragmentSet fragments,
+            DoubleConsumer progress) {
         this.table = table;
+        this.slice = slice;
+        this.memtableBytes = (double) memtableBytes;
+        this.fragments = fragments;
+        this.progress = progress;
     }
 
-    /// Writes the content of several memtables at rest.
-    ///
-    /// @return empty if there is nothing in them, or the table has been closed meanwhile
+    /// @param memtables at rest, and retained by the caller
+    /// @return empty if they have nothing in the slice
     List<SSTable> write(List<CountedMemtable> memtables) throws IOException {
         List<SSTable> written = new ArrayList<>();
         boolean isDone = false;
         try (Sources sources = new Sources(memtables);
                 Closeable _ = this::closeDrafts) {
-            if (sources.retained) {
-                copy(new Paced(sources.content, memtables));
-                memtables.forEach(memtable -> memtable.markWritten(1));
-            }
+            copy(new Paced(sources.content));
+            progress.accept(1);
             for (SSTableDraft draft : drafts) {
                 if (sources.dropped != null && sources.dropped.hasRest()) {
                     draft.nameDropped();
@@ -57,8 +71,6 @@ final class FlushWriter {
             }
             isDone = true;
             return written;
-        } catch (TableClosedException _) {
-            return List.of();
         } finally {
             if (!isDone) {
                 table.giveUp(written);
@@ -108,28 +120,27 @@ final class FlushWriter {
                         ? new TableClosedException()
                         : new IOException("Table %s is closed".formatted(table));
             }
-            drafts.add(table.newAnnouncedDraft(table.settings().flushed()));
+            SSTableOptions options = table.settings().flushed();
+            drafts.add(
+                    fragments == null
+                            ? table.newAnnouncedDraft(options)
+                            : fragments.newDraft(options));
         }
         drafts.getLast().keepInPageCache();
         return drafts.getLast();
     }
 
     /// Ends a flush whose table was closed before it began.
-    private static final class TableClosedException extends IOException {}
+    static final class TableClosedException extends IOException {}
 
     /// Reports the progress of the flush, which admits writes, and waits for the node's pacer.
     private final class Paced extends ForwardingCursor {
-        private final List<CountedMemtable> memtables;
-        private final double memtableBytes;
         private long bytes;
         private long reportAt = STEP_BYTES;
         private long paidBytes;
 
-        Paced(RowCursor content, List<CountedMemtable> memtables) {
+        Paced(RowCursor content) {
             delegate = content;
-            this.memtables = memtables;
-
-            memtableBytes = memtables.stream().mapToLong(each -> each.memtable().bytes()).sum();
         }
 
         @Override
@@ -148,9 +159,8 @@ final class FlushWriter {
         private void report() {
             // The token is exact for many partitions. The bytes lack the memtable's overhead, but
             // also advance in a wide one.
-            double ofRing = (ByteWriter.getLong(keyArray(), keyOffset()) >>> 1) * 0x1p-63;
-            double share = Math.min(1, Math.max(ofRing, bytes / memtableBytes));
-            memtables.forEach(memtable -> memtable.markWritten(share));
+            double ofTokens = slice.shareBefore(RowKeys.token(keyArray(), keyOffset()));
+            progress.accept(Math.min(1, Math.max(ofTokens, bytes / memtableBytes)));
             long written = 0;
             for (SSTableDraft draft : drafts) {
                 written += draft.writer().bytesWritten();
@@ -176,32 +186,28 @@ final class FlushWriter {
         private final @Nullable DroppedContent dropped;
 
         private final List<MemtableCursor> cursors = new ArrayList<>();
-        private final List<CountedMemtable> held = new ArrayList<>();
-
-        /// False if a memtable is gone: its table has been closed.
-        final boolean retained;
 
         Sources(List<CountedMemtable> memtables) {
             DroppedCells cells = table.settings().dropped();
             dropped = cells == null ? null : new DroppedContent(cells);
             content = dropped == null ? merge : new PurgingCursor(merge, dropped);
-            for (CountedMemtable memtable : memtables) {
-                if (memtable.tryRetain()) {
-                    held.add(memtable);
-                }
-            }
-            retained = held.size() == memtables.size();
-            if (!retained) {
-                return;
-            }
+            byte[] start = slice.startKey();
+            byte[] end = slice.endKey();
             RowCursor[] sources = new RowCursor[memtables.size()];
             for (int i = 0; i < sources.length; i++) {
                 MemtableCursor cursor =
                         new MemtableCursor(table.engine().resources().readers()).prefetching();
                 cursors.add(cursor);
-                byte[] start = {};
                 sources[i] =
-                        cursor.open(memtables.get(i).memtable(), start, 0, 0, start, 0, -1, false);
+                        cursor.open(
+                                memtables.get(i).memtable(),
+                                start,
+                                0,
+                                start.length,
+                                end == null ? start : end,
+                                0,
+                                end == null ? -1 : end.length,
+                                false);
             }
             merge.open(sources, sources.length, false);
         }
@@ -210,7 +216,6 @@ final class FlushWriter {
         public void close() {
             merge.close();
             cursors.forEach(MemtableCursor::unregister);
-            held.forEach(CountedMemtable::release);
         }
     }
 }

@@ -8,7 +8,19 @@ import java.util.Objects;
 /// @param dataDirectory holds a directory per keyspace
 /// @param memtableBytesMax share of the node's memory that memtables may use; half of it starts flushes
 /// @param scanBytesMax share that scans may use, beside the block cache
-public record StorageOptions(Path dataDirectory, long memtableBytesMax, long scanBytesMax) {
+public record StorageOptions(
+        Path dataDirectory, long memtableBytesMax, long scanBytesMax, Parallelism parallelism) {
+
+    /// How many token ranges of one flush or compaction may be written at a time.
+    ///
+    /// @param fragmentBytesMin the least input of a range
+    public record Parallelism(int flushWriters, int subcompactions, long fragmentBytesMin) {
+        public static final Parallelism NONE = new Parallelism(1, 1, Long.MAX_VALUE);
+    }
+
+    public StorageOptions(Path dataDirectory, long memtableBytesMax, long scanBytesMax) {
+        this(dataDirectory, memtableBytesMax, scanBytesMax, Parallelism.NONE);
+    }
 
     public StorageOptions {
         Objects.requireNonNull(dataDirectory, "dataDirectory");

@@ -51,7 +51,7 @@ public final class TableFlusher {
         /// @return empty if there is nothing in them
         final List<SSTable> writeOnce(List<CountedMemtable> memtables) throws IOException {
             if (!isWritten) {
-                written = new FlushWriter(table).write(memtables);
+                written = ParallelFlush.write(table, memtables);
                 isWritten = true;
             }
             return written;
@@ -486,7 +486,7 @@ public final class TableFlusher {
 
         private List<SSTable> writeForSnapshot(List<CountedMemtable> unwanted) throws IOException {
             try {
-                return new FlushWriter(table).write(unwanted);
+                return ParallelFlush.write(table, unwanted);
             } catch (IOException | UncheckedIOException e) {
                 if (incarnation == null) {
                     throw e;

@@ -425,7 +425,9 @@ public final class TableStore extends TableStoreCompatibility {
 
     /// A number for a new file.
     long takeGeneration() {
-        return manifest.takeGeneration(engine.generations().next(manifest.nextGeneration()));
+        synchronized (manifest) { // or it could fall into the unit of a FragmentSet
+            return manifest.takeGeneration(engine.generations().next(manifest.nextGeneration()));
+        }
     }
 
     /// Starts a new file of this table.
@@ -446,7 +448,10 @@ public final class TableStore extends TableStoreCompatibility {
     /// Starts a new file that may have to wait for others before it comes into the table: should the
     /// node end meanwhile, it is deleted at the next start.
     public SSTableDraft newAnnouncedDraft(SSTableOptions options) throws IOException {
-        long generation = takeGeneration();
+        return announce(takeGeneration(), options);
+    }
+
+    SSTableDraft announce(long generation, SSTableOptions options) throws IOException {
         manifest.append(new ManifestEdit().announce(generation));
         return new SSTableDraft(this, files, generation, options);
     }

@@ -12,6 +12,7 @@
 /// | `TableStore` | entry point for one table |
 /// | `ReadView` | reads a table's memtables and SSTables |
 /// | `FlushScheduler`, `TableFlusher`, `FlushWriter` | choose tables to flush, switch memtables in order, write them |
+/// | `ParallelFlush`, `FragmentSet` | divide a flush by token range; mark the resulting SSTables as one |
 ///
 /// These classes assemble the following packages, none of which uses this one.
 ///

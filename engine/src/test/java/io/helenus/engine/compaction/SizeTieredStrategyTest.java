@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.compaction.StrategyOptions.SizeTiered;
 import io.helenus.engine.compaction.TableCompaction.Tombstones;
+import io.helenus.engine.compaction.output.OutputBoundaries;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -48,6 +48,16 @@ class CompactionPropertyTest {
         new Run(seed, seed % 3 == 0).crashes(6);
     }
 
+    @Property(tries = 60, seed = "1")
+    void fragmentsChangeNothingThatClientsSee(@ForAll long seed) throws IOException {
+        new Run(seed, seed % 3 == 0).inParallel().run(220);
+    }
+
+    @Property(tries = 20, seed = "1")
+    void fragmentsArePublishedTogetherWhenThePowerGoes(@ForAll long seed) throws IOException {
+        new Run(seed, seed % 3 == 0).inParallel().crashes(6);
+    }
+
     private static final class Run {
         private final Random random;
         private final CompactedTable t;
@@ -80,6 +90,12 @@ class CompactionPropertyTest {
             if (random.nextInt(3) == 0) {
                 t.settings = relieved(t.settings);
             }
+        }
+
+        Run inParallel() {
+            t.concurrency = 2 + random.nextInt(4);
+            t.node.parallelism = new StorageOptions.Parallelism(1 + random.nextInt(4), 4, 64);
+            return this;
         }
 
         private TableCompaction relieved(TableCompaction from) {

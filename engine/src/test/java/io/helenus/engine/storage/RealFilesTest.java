@@ -71,7 +71,11 @@ class RealFilesTest {
                             listener);
             engine =
                     new StorageEngine(
-                            new StorageOptions(directory.resolve("data"), MEMTABLE_BYTES, 16 << 20),
+                            new StorageOptions(
+                                    directory.resolve("data"),
+                                    MEMTABLE_BYTES,
+                                    16 << 20,
+                                    new StorageOptions.Parallelism(3, 1, 64 << 10)),
                             environment,
                             new BlockCache(1 << 20));
             table = engine.openTable(NAME, TestNode.smallBlocks());

@@ -44,6 +44,7 @@ public final class TestNode implements AutoCloseable {
     final List<String> events = new ArrayList<>();
     WallClock wallMicros = () -> 1_000_000 + nanos.get() / 1000;
     long memtableBytesMax = 64 << 20;
+    StorageOptions.Parallelism parallelism = StorageOptions.Parallelism.NONE;
     long cacheBytes = 1 << 20;
     SyncMode syncMode = SyncMode.PERIODIC;
     int segmentBytes = 64 << 10;
@@ -95,7 +96,8 @@ public final class TestNode implements AutoCloseable {
                         new Events());
         StorageEngine opened =
                 new StorageEngine(
-                        new StorageOptions(root.resolve("data"), memtableBytesMax, 16 << 20),
+                        new StorageOptions(
+                                root.resolve("data"), memtableBytesMax, 16 << 20, parallelism),
                         environment,
                         new BlockCache(cacheBytes));
         engine = opened;

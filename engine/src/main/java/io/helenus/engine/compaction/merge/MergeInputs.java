@@ -4,6 +4,7 @@ import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.lifecycle.FileRuns;
 import io.helenus.engine.storage.read.RunCursor;
+import io.helenus.engine.storage.read.TokenSlice;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.RowCursor;
@@ -35,13 +36,16 @@ public final class MergeInputs {
     /// @param opened receives the cursor of each run
     /// @param watcher sees each run's block cursor and number before the first read
     public static MergeCursor merge(
-            List<SSTable> files, List<RunCursor> opened, ObjIntConsumer<SSTableCursor> watcher) {
+            List<SSTable> files,
+            TokenSlice slice,
+            List<RunCursor> opened,
+            ObjIntConsumer<SSTableCursor> watcher) {
         FileRuns runs = FileRuns.of(files);
         RowCursor[] cursors = new RowCursor[runs.count()];
         for (int run = 0; run < cursors.length; run++) {
             SSTableCursor blocks = new SSTableCursor().readAhead(readAheadBytes(cursors.length));
             watcher.accept(blocks, run);
-            RunCursor cursor = RunCursor.all(runs, run, blocks);
+            RunCursor cursor = RunCursor.scan(runs, run, slice, blocks);
             cursors[run] = cursor;
             opened.add(cursor);
         }

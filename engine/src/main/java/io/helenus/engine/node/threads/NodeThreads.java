@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
 /// The thread pools that a node's components share. All threads are daemons: a node ends when it is closed.
 public final class NodeThreads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeThreads.class);
-    private static final int STORAGE_THREADS = 2;
     private static final int QUEUED_WRITE_THREADS = 4;
     private static final long IDLE_SECONDS = 30;
     private static final long END_SECONDS = 30;
@@ -38,14 +37,15 @@ public final class NodeThreads implements AutoCloseable {
 
     /// @param readerThreads that may wait for disks at the same time
     /// @param readerQueue requests that may wait for one of them
-    public NodeThreads(int readerThreads, int readerQueue, RequestBudget budget) {
+    /// @param flushWriters of one flush. One more storage thread keeps a large flush from holding up all other work
+    public NodeThreads(int readerThreads, int readerQueue, int flushWriters, RequestBudget budget) {
         readers =
                 new Pool(
                         readerThreads,
                         new ArrayBlockingQueue<>(readerQueue),
                         "helenus-reader",
                         true);
-        storage = unbounded(STORAGE_THREADS, "helenus-storage");
+        storage = unbounded(flushWriters + 1, "helenus-storage");
         upkeep = unbounded(1, "helenus-upkeep");
         queuedWrites =
                 new Pool(QUEUED_WRITE_THREADS, new LinkedBlockingQueue<>(), "helenus-writer", true);

@@ -243,6 +243,17 @@ public final class Memtable {
         return reportedBytes.get();
     }
 
+    /// Estimates the memory of the tokens before one. For a memtable that is at rest.
+    public long bytesBefore(long token) {
+        double position = ((token ^ Long.MIN_VALUE) >>> 1) * 0x1p-63 * stripes();
+        double sum = 0;
+        for (int i = 0; i < position; i++) {
+            Stripe stripe = stripe(i);
+            sum += stripe == null ? 0 : stripe.bytes() * Math.min(1, position - i);
+        }
+        return (long) sum;
+    }
+
     /// Reports what has not been reported. For a memtable that is at rest.
     public void reportAll() {
         for (int i = 0; i < stripes(); i++) {

@@ -573,7 +573,7 @@ final class Stripe {
 
     // ---- Memory
 
-    private long bytes() {
+    long bytes() {
         long ofIndexes = postings == null ? 0 : postings.bytes();
         return memory.bytes() + objectBytes + ofIndexes;
     }

@@ -46,21 +46,36 @@ public final class RunCursor extends ForwardingCursor {
         delegate = cursor;
     }
 
-    /// All of a run, forwards, past the cache.
-    public static RunCursor all(FileRuns runs, int run, SSTableCursor cursor) {
-        return new RunCursor(_ -> {}, cursor)
-                .open(
-                        runs,
-                        runs.begin(run),
-                        runs.end(run),
-                        NOTHING,
-                        0,
-                        0,
-                        null,
-                        0,
-                        0,
-                        false,
-                        ReadMode.SCAN);
+    /// A token range of a run, forwards, past the cache. Its [#filePosition] counts from the start of the run.
+    public static RunCursor scan(FileRuns runs, int run, TokenSlice slice, SSTableCursor cursor) {
+        byte[] start = slice.startKey();
+        byte[] end = slice.endKey();
+        int endLength = end == null ? -1 : end.length;
+        int limit = runs.end(run);
+        // A cursor needs a file, even one that has nothing in the range.
+        int first = Math.min(runs.seek(runs.begin(run), limit, start, 0, start.length), limit - 1);
+        int last =
+                Math.max(
+                        first + 1,
+                        runs.seekEnd(first, limit, end == null ? NOTHING : end, 0, endLength));
+        RunCursor scan =
+                new RunCursor(_ -> {}, cursor)
+                        .open(
+                                runs,
+                                first,
+                                last,
+                                start,
+                                0,
+                                start.length,
+                                end,
+                                0,
+                                Math.max(0, endLength),
+                                false,
+                                ReadMode.SCAN);
+        for (int at = runs.begin(run); at < first; at++) {
+            scan.bytesPassed += runs.file(at).file().bytes();
+        }
+        return scan;
     }
 
     /// Goes before the first item of `[start, end)`, or in reverse. The arrays are borrowed.

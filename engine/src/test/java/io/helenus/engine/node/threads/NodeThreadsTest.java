@@ -15,7 +15,7 @@ final class NodeThreadsTest {
     void readersThatWaitForTheObjectStoreDoNotHoldUpThePool() throws Exception {
         Semaphore store = new Semaphore(0);
         NodeThreads threads =
-                new NodeThreads(1, 2 * WAITERS, new RequestBudget(2, 1, System::nanoTime));
+                new NodeThreads(1, 2 * WAITERS, 1, new RequestBudget(2, 1, System::nanoTime));
         try (threads) {
             for (int i = 0; i < WAITERS; i++) {
                 threads.readers()

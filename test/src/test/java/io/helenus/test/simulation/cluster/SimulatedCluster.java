@@ -66,6 +66,7 @@ public final class SimulatedCluster {
         boolean isTiny = plan.feature("tiny-buffers", 0.3);
         segmentBytes = isTiny ? 32 << 10 : 128 << 10;
         memtableBytes = isTiny ? 1 << 20 : 32 << 20;
+        boolean _ = plan.feature("fragments", 0.2);
         stallProbability =
                 plan.feature("thread-stalls", 0.4) ? plan.chance("stalls").oneOf(0.002, 0.02) : 0;
     }

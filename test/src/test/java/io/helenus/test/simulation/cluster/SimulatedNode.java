@@ -145,6 +145,11 @@ public final class SimulatedNode {
         values.put("rack", rack);
         values.put("native_transport_io", "nio");
         values.put("start_metrics", "false");
+        if (scenario.plan.hasFeature("fragments")) {
+            values.put("memtable_flush_writers", "3");
+            values.put("max_subcompactions", "2");
+            values.put("min_sstable_fragment_size", "1KiB");
+        }
         String seeds =
                 scenario.cluster.nodes().stream()
                         .filter(each -> each.hasServed && !each.equals(this))

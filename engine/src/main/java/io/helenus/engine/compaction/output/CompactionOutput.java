@@ -1,5 +1,6 @@
-package io.helenus.engine.compaction;
+package io.helenus.engine.compaction.output;
 
+import io.helenus.engine.storage.FragmentSet;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.SSTableDraft;
 import io.helenus.engine.storage.TableStore;
@@ -18,12 +19,13 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The SSTables that one compaction writes: in sequence, or in one sequence for each time window. Closing it without
+/// The SSTables that one subcompaction writes: in sequence, or in one sequence for each time window. Closing it without
 /// [#publish] deletes them. Used by one thread at a time.
-final class CompactionOutput implements AutoCloseable {
+public final class CompactionOutput implements AutoCloseable {
     private final TableStore table;
     private final SSTableOptions options;
     private final int level;
+    private final @Nullable FragmentSet fragments;
     private final List<SSTable> finished = new ArrayList<>();
     private final List<Sequence> sequences = new ArrayList<>();
     private final WindowSplitter splitter;
@@ -43,7 +45,7 @@ final class CompactionOutput implements AutoCloseable {
 
     /// @param level that the files get
     /// @param hasDropped whether there were cells among the items of columns that the table has dropped
-    CompactionOutput(
+    public CompactionOutput(
             TableStore table,
             SSTableOptions options,
             OutputBoundaries cut,
@@ -51,6 +53,7 @@ final class CompactionOutput implements AutoCloseable {
             BooleanSupplier hasDropped) {
         this.hasDropped = hasDropped;
         this.level = level;
+        fragments = cut.fragments();
         this.table = table;
         this.options = options;
         cuts = cut.tokens().stream().mapToLong(token -> token ^ Long.MIN_VALUE).toArray();
@@ -67,23 +70,25 @@ final class CompactionOutput implements AutoCloseable {
     }
 
     /// Has the outputs stay in the page cache if most of the inputs are there.
-    void inheritPageCache(List<SSTable> inputs) {
+    public static void inheritPageCache(List<CompactionOutput> outputs, List<SSTable> inputs) {
         long balance = 0;
         for (SSTable input : inputs) {
             balance +=
-                    2 * table.engine().files().cachedBytes(input.reader().path())
+                    2 * input.table().engine().files().cachedBytes(input.reader().path())
                             - input.file().bytes();
         }
-        keepsInPageCache = balance > 0;
+        for (CompactionOutput output : outputs) {
+            output.keepsInPageCache = balance > 0;
+        }
     }
 
     /// Writes the item that a forward cursor is at.
-    void append(Kind kind, RowCursor from) throws IOException {
+    public void append(Kind kind, RowCursor from) throws IOException {
         splitter.append(kind, from);
     }
 
     /// Writes exported blocks of one SSTable, instead of items. The output is one file.
-    void appendBlocks(ByteWriter blocks, SSTable source) throws IOException {
+    public void appendBlocks(ByteWriter blocks, SSTable source) throws IOException {
         if (importer == null) {
             SSTableWriter to = newSequence().begin();
             // The blocks may have cells of columns that were dropped since.
@@ -128,7 +133,10 @@ final class CompactionOutput implements AutoCloseable {
         }
 
         private SSTableWriter begin() throws IOException {
-            SSTableDraft begun = table.newAnnouncedDraft(options);
+            SSTableDraft begun =
+                    fragments == null
+                            ? table.newAnnouncedDraft(options)
+                            : fragments.newDraft(options);
             draft = begun;
             if (keepsInPageCache) {
                 begun.keepInPageCache();
@@ -168,7 +176,7 @@ final class CompactionOutput implements AutoCloseable {
     }
 
     /// Makes all of it durable.
-    List<SSTable> finish() throws IOException {
+    public List<SSTable> finish() throws IOException {
         finishDrafts();
         return List.copyOf(finished);
     }
@@ -176,7 +184,7 @@ final class CompactionOutput implements AutoCloseable {
     /// Finishes the files, and gives them their parts of the table's indexes, step by step.
     ///
     /// @return whether all have them
-    boolean finishAndIndex(int itemsPerStep) throws IOException {
+    public boolean finishAndIndex(int itemsPerStep) throws IOException {
         finishDrafts();
         while (indexed < finished.size()) {
             IndexBuild open = build;
@@ -196,14 +204,18 @@ final class CompactionOutput implements AutoCloseable {
         return true;
     }
 
-    /// Puts the finished files into the table in place of others.
-    void publish(List<SSTable> gone) throws IOException {
-        List<SSTable> added = List.copyOf(finished);
-        finished.clear(); // what is not taken is given up there
-        table.replace(gone, added);
+    /// Puts the finished files of all outputs into their table in place of others, atomically.
+    public static void publish(List<CompactionOutput> outputs, List<SSTable> gone)
+            throws IOException {
+        List<SSTable> added = new ArrayList<>();
+        for (CompactionOutput output : outputs) {
+            added.addAll(output.finished);
+            output.finished.clear(); // the table deletes them if it does not take them
+        }
+        outputs.getFirst().table.replace(gone, added);
     }
 
-    long bytesWritten() {
+    public long bytesWritten() {
         return bytesFinished
                 + drafts().stream().mapToLong(draft -> draft.writer().bytesWritten()).sum();
     }

@@ -1,5 +1,6 @@
-package io.helenus.engine.compaction;
+package io.helenus.engine.compaction.output;
 
+import io.helenus.engine.storage.FragmentSet;
 import io.helenus.sstable.window.TimeWindows;
 import io.helenus.sstable.window.WindowSplit;
 import java.util.ArrayList;
@@ -12,35 +13,64 @@ import org.jspecify.annotations.Nullable;
 /// @param tokens ascending: an output ends before each of them
 /// @param sizes the size in bytes at which each output ends; the last size applies to all further outputs
 /// @param split null to keep all time windows together
-record OutputBoundaries(List<Long> tokens, List<Long> sizes, @Nullable WindowSplit split) {
+/// @param fragments the set to which the outputs belong; null if each stands alone
+public record OutputBoundaries(
+        List<Long> tokens,
+        List<Long> sizes,
+        @Nullable WindowSplit split,
+        @Nullable FragmentSet fragments) {
     /// Windows that one compaction gives an SSTable each.
     private static final int WINDOWS_MAX = 32;
 
     private static final double RING = 0x1p64;
+    private static final double ESTIMATE_MARGIN = 1.02;
 
-    static final OutputBoundaries NONE = new OutputBoundaries(List.of(), List.of());
+    public static final OutputBoundaries NONE = new OutputBoundaries(List.of(), List.of());
 
-    OutputBoundaries {
+    public OutputBoundaries {
         tokens = List.copyOf(tokens);
         sizes = List.copyOf(sizes);
     }
 
-    OutputBoundaries(List<Long> tokens, List<Long> sizes) {
-        this(tokens, sizes, null);
+    public OutputBoundaries(List<Long> tokens, List<Long> sizes) {
+        this(tokens, sizes, null, null);
+    }
+
+    /// The same with the outputs as fragments, unless the strategy wants separate SSTables or they are in a set already.
+    public OutputBoundaries asFragmentsOf(FragmentSet set) {
+        return tokens.isEmpty() && sizes.isEmpty() && fragments == null
+                ? new OutputBoundaries(tokens, sizes, split, set)
+                : this;
+    }
+
+    /// Whether parts of the output can be written independently. A sequence of different sizes cannot.
+    public boolean isDivisible() {
+        return sizes.size() <= 1;
+    }
+
+    /// For a subcompaction with about so much input: equal files, without a small one at its end.
+    public OutputBoundaries forPart(long bytes) {
+        if (sizes.isEmpty()) {
+            return this;
+        }
+        long atMost = (long) (bytes * ESTIMATE_MARGIN) + 1;
+        long files = Math.ceilDiv(atMost, sizes.getFirst());
+        return new OutputBoundaries(tokens, List.of(Math.ceilDiv(atMost, files)), split, fragments);
     }
 
     /// The same, split by time window if the inputs' timestamps span several.
-    OutputBoundaries splitBy(TimeWindows windows, long minTimestamp, long maxTimestamp) {
+    public OutputBoundaries splitBy(TimeWindows windows, long minTimestamp, long maxTimestamp) {
         return windows.isMixed(minTimestamp, maxTimestamp)
                 ? new OutputBoundaries(
                         tokens,
                         sizes,
-                        WindowSplit.of(windows, WINDOWS_MAX, minTimestamp, maxTimestamp))
+                        WindowSplit.of(windows, WINDOWS_MAX, minTimestamp, maxTimestamp),
+                        fragments)
                 : this;
     }
 
     /// Cuts the token range into equal parts; of the cuts, those between two tokens.
-    static OutputBoundaries shards(int count, long firstToken, long lastToken) {
+    public static OutputBoundaries shards(int count, long firstToken, long lastToken) {
         double width = RING / count;
         long from = (long) Math.floor(position(firstToken) / width) + 1;
         long to = Math.min(count - 1L, (long) Math.floor(position(lastToken) / width));
@@ -60,7 +90,7 @@ record OutputBoundaries(List<Long> tokens, List<Long> sizes, @Nullable WindowSpl
     }
 
     /// Half of the bytes, then half of the rest, and so on, as long as that is worth a file.
-    static OutputBoundaries halves(long bytes, long bytesMin) {
+    public static OutputBoundaries halves(long bytes, long bytesMin) {
         List<Long> sizes = new ArrayList<>();
 
         for (long left = bytes / 2; left >= bytesMin; left /= 2) {

@@ -1,0 +1,208 @@
+package io.helenus.engine.compaction;
+
+import io.helenus.engine.compaction.TableCompaction.Overlapping;
+import io.helenus.engine.compaction.merge.CacheWarmer;
+import io.helenus.engine.compaction.merge.InputSizes;
+import io.helenus.engine.compaction.merge.MergeInputs;
+import io.helenus.engine.compaction.merge.MergeMemory;
+import io.helenus.engine.compaction.output.CompactionOutput;
+import io.helenus.engine.compaction.output.OutputBoundaries;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.read.RunCursor;
+import io.helenus.engine.storage.read.TokenSlice;
+import io.helenus.engine.storage.verification.PurgeLimits;
+import io.helenus.sstable.model.MergeCursor;
+import io.helenus.sstable.model.PurgingCursor;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowCursor.Kind;
+import io.helenus.sstable.model.ShadowedCursor;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Merges, purges, writes and indexes one token range of a compaction. Its steps are sequential but may run on different
+/// threads; any thread may read its progress.
+final class Subcompaction implements Closeable {
+    /// A step ends after so many bytes at most.
+    private static final int BYTES_PER_STEP = 2 << 20;
+
+    private static final int ITEMS_PER_LOOK = 16;
+
+    /// Reading a block into the cache takes as long as merging this many items.
+    private static final int ITEMS_PER_WARMED_KEY = 64;
+
+    private final CompactionJob job;
+    private final TokenSlice slice;
+    private final MergeMemory.Reservation memory;
+    private final long bytesBefore;
+    private final long bytesTotal;
+    private final List<RunCursor> sources = new ArrayList<>();
+    private final OverlapTimestamps outside;
+    private final Purge purge;
+    private final CacheWarmer warmer;
+    private final CompactionOutput output;
+    private final long[] rowsBySources;
+    private List<SSTable> shadowing = List.of();
+    private @Nullable Cursors cursors;
+    private boolean merged;
+    private volatile long bytesDone;
+    private volatile long bytesWritten;
+
+    private record Cursors(MergeCursor merge, RowCursor top) {}
+
+    /// Does I/O.
+    ///
+    /// @param cut of the whole compaction
+    /// @param cacheBytes its share of the block cache
+    Subcompaction(
+            CompactionJob job,
+            TokenSlice slice,
+            OutputBoundaries cut,
+            MergeMemory.Reservation memory,
+            PurgeLimits limits,
+            long cacheBytes,
+            long nowSeconds) {
+        this.job = job;
+        this.slice = slice;
+        this.memory = memory;
+        CompactionJob.Plan plan = job.plan();
+        TableStore table = job.table();
+        InputSizes sizes = new InputSizes(plan.files());
+        bytesBefore = sizes.bytesBefore(slice.first());
+        bytesTotal = sizes.bytesIn(slice);
+        rowsBySources = new long[plan.files().size() + 1];
+        warmer = new CacheWarmer(cacheBytes);
+        outside = new OverlapTimestamps(table, plan.all());
+        purge =
+                new Purge(
+                        job.settings(),
+                        nowSeconds,
+                        plan.repairedAt() > 0 || !job.settings().onlyPurgeRepaired(),
+                        limits.of(plan.files()),
+                        outside,
+                        job::isStopped);
+        output =
+                new CompactionOutput(
+                        table,
+                        plan.target()
+                                .withFilter(table.settings().sstable())
+                                .withRepairedAt(plan.repairedAt()),
+                        slice.equals(TokenSlice.ALL) ? cut : cut.forPart(bytesTotal),
+                        plan.target().level(),
+                        purge::keepsDropped);
+    }
+
+    CompactionOutput output() {
+        return output;
+    }
+
+    long earliestUnverifiedSeconds() {
+        return purge.earliestUnverifiedSeconds();
+    }
+
+    /// How many of its rows came from so many files.
+    long rowsFrom(int files) {
+        return rowsBySources[files];
+    }
+
+    long bytesDone() {
+        return bytesDone;
+    }
+
+    long bytesWritten() {
+        return bytesWritten;
+    }
+
+    /// @return whether its files are finished
+    boolean step(int itemsPerStep) throws IOException {
+        if (!merged) {
+            Cursors open = cursors == null ? open() : cursors;
+            cursors = open;
+            merged = pump(open, itemsPerStep);
+            bytesDone = merged ? bytesTotal : Math.clamp(position(), bytesDone, bytesTotal);
+            bytesWritten = output.bytesWritten();
+        }
+        return merged
+                && output.finishAndIndex(itemsPerStep)
+                && warmer.warm(output.finish(), Math.ceilDiv(itemsPerStep, ITEMS_PER_WARMED_KEY));
+    }
+
+    private Cursors open() {
+        CompactionJob.Plan plan = job.plan();
+        MergeCursor merge =
+                MergeInputs.merge(
+                        plan.files(),
+                        slice,
+                        sources,
+                        (cursor, run) -> {
+                            warmer.watch(cursor);
+                            cursor.onLargeBlock((reader, bytes) -> {
+                                memory.cover(run, reader, bytes);
+                                job.noteIfOversized();
+                            });
+                        });
+        boolean withOverwrites = plan.overlapping() == Overlapping.CELL;
+        if (plan.overlapping() != Overlapping.NONE) {
+            shadowing = MergeInputs.shadowing(job.table(), plan.all(), withOverwrites);
+        }
+        RowCursor top =
+                shadowing.isEmpty()
+                        ? merge
+                        : new ShadowedCursor(
+                                merge,
+                                MergeInputs.merge(
+                                        shadowing, slice, new ArrayList<>(), (_, _) -> {}),
+                                withOverwrites);
+        return new Cursors(merge, new PurgingCursor(top, purge));
+    }
+
+    /// The input bytes of the slice that have been read.
+    private long position() {
+        long position = -bytesBefore;
+        for (RunCursor source : sources) {
+            position += source.filePosition();
+        }
+        return position;
+    }
+
+    private boolean pump(Cursors open, int itemsPerStep) throws IOException {
+        RowCursor top = open.top();
+        MergeCursor merge = open.merge();
+        int bytes = 0;
+        long readTo = position() + BYTES_PER_STEP;
+        for (int left = itemsPerStep; left > 0 && bytes < BYTES_PER_STEP; left--) {
+            if (left % ITEMS_PER_LOOK == 0 && position() > readTo) {
+                return false; // most of it is left out
+            }
+            if (!top.nextWithin(itemsPerStep)) {
+                return false; // nothing that stays for a whole step
+            }
+            Kind kind = top.kind();
+            if (kind == Kind.END) {
+                return true;
+            }
+            if (kind == Kind.ROW) {
+                rowsBySources[merge.sourcesMerged()]++;
+            }
+            output.append(kind, top);
+            warmer.add(top);
+            bytes += top.keyLength() + top.valueLength();
+        }
+        return false;
+    }
+
+    /// Deletes its files unless they were published.
+    @Override
+    public void close() throws IOException {
+        try (output;
+                Closeable _ = () -> shadowing.forEach(SSTable::release);
+                outside) {
+            if (cursors != null) {
+                cursors.top().close();
+            }
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.helenus.engine.compaction.merge;
+
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.read.TokenSlice;
+import io.helenus.sstable.file.BlockExporter;
+import io.helenus.sstable.model.RowKeys;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+
+/// Estimates from their block indexes how the inputs of a merge are spread over the tokens. Does I/O.
+public record InputSizes(List<SSTable> files) {
+
+    /// Divides the ring into at most so many slices with about the same amount of input.
+    ///
+    /// @param shards where the output is cut anyway. If there are any, slices begin only there
+    public List<TokenSlice> slices(int parts, List<Long> shards) {
+        TokenSlice covered =
+                new TokenSlice(
+                        files.stream().mapToLong(InputSizes::firstToken).min().orElseThrow(),
+                        files.stream().mapToLong(InputSizes::lastToken).max().orElseThrow());
+        NavigableSet<Long> even = covered.boundaries(parts, bytes(), this::bytesBefore);
+        if (shards.isEmpty()) {
+            return TokenSlice.between(even);
+        }
+        NavigableSet<Long> allowed = new TreeSet<>(shards);
+        NavigableSet<Long> nearest = new TreeSet<>();
+        for (long token : even) {
+            long below = Objects.requireNonNullElse(allowed.floor(token), allowed.first());
+            long above = Objects.requireNonNullElse(allowed.ceiling(token), allowed.last());
+            nearest.add(Long.compareUnsigned(token - below, above - token) < 0 ? below : above);
+        }
+        return TokenSlice.between(nearest);
+    }
+
+    private long bytes() {
+        return files.stream().mapToLong(file -> file.file().bytes()).sum();
+    }
+
+    public long bytesIn(TokenSlice slice) {
+        long end = slice.last() == Long.MAX_VALUE ? bytes() : bytesBefore(slice.last() + 1);
+        return Math.max(0, end - bytesBefore(slice.first()));
+    }
+
+    public long bytesBefore(long token) {
+        long bytes = 0;
+        for (SSTable file : files) {
+            if (token > lastToken(file)) {
+                bytes += file.file().bytes();
+            } else if (token > firstToken(file)) {
+                try (BlockExporter blocks =
+                        new BlockExporter(file.reader(), file.table().settings().sstable())) {
+                    bytes += blocks.estimate(new byte[0], TokenSlice.keyBefore(token));
+                }
+            }
+        }
+        return bytes;
+    }
+
+    private static long firstToken(SSTable file) {
+        return RowKeys.token(file.file().firstKey(), 0);
+    }
+
+    private static long lastToken(SSTable file) {
+        return RowKeys.token(file.file().lastKey(), 0);
+    }
+}
