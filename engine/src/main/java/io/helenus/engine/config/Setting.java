@@ -369,7 +369,7 @@ public final class Setting<T> {
             derived(
                     "compaction_throughput",
                     rates(0, 1_000_000L * MIB, MIB),
-                    values -> Math.max(2, values.machine().storageThreads()) * 32 * MIB);
+                    values -> Math.max(2, values.machine().storageThreads()) * 32L * MIB);
     public static final Setting<Long> STREAM_THROUGHPUT_OUTBOUND =
             of("stream_throughput_outbound", rates(0, 1_000_000L * MIB, KIB), 0L);
     public static final Setting<Boolean> AUTO_REPAIR_ENABLED =
