@@ -15,6 +15,7 @@ import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Adds rows to one writer from one thread. A rejected row has no effect, and the appender remains usable.
@@ -40,6 +41,7 @@ public final class BulkAppender {
     private final @Nullable SortedSink sorted;
     private SortBuffer buffer; // stays empty where rows come in order
     private long rows;
+    private final @Nullable RecordPacker packer;
 
     BulkAppender(
             SSTableBulkWriter writer,
@@ -47,7 +49,9 @@ public final class BulkAppender {
             TimeUuids timeUuids,
             long nowSeconds,
             SortBuffer buffer,
-            @Nullable SortedSink sorted) {
+            @Nullable SortedSink sorted,
+            @Nullable RecordPacker packer) {
+        this.packer = packer;
         this.writer = writer;
         this.statements = statements;
         this.workspace = new Workspace(timeUuids);
@@ -135,6 +139,15 @@ public final class BulkAppender {
         write(number, timestamp, seconds, values);
     }
 
+    /// Describes the next row, for a writer of [whole records][SSTableBulkWriter.Builder#wholeRecords].
+    ///
+    /// @param sequence the record's position in the input of all appenders
+    /// @param times null if all cells have the timestamp and TTL of the statement
+    public void describeNext(long sequence, @Nullable CellTimes times) {
+        Objects.requireNonNull(packer, "The writer does not write whole records")
+                .describeNext(sequence, times);
+    }
+
     private void write(int number, long timestamp, long seconds, BoundValues values)
             throws IOException {
         BulkStatement statement = statements.get(number);
@@ -143,10 +156,17 @@ public final class BulkAppender {
         }
         workspace.evaluation.start(values, timestamp, seconds);
         EntryTarget entries = sorted != null ? sorted : buffer;
+        if (packer != null) {
+            packer.begin(values);
+            entries = packer;
+        }
         if (!statement.isOneEntry()) {
             addAll(statement, timestamp, seconds, entries);
         } else if (statement.plan().encode(workspace, timestamp, seconds, times, key, value)) {
             entries.add(key, value);
+        }
+        if (packer != null) {
+            packer.end(timestamp, seconds, buffer);
         }
         rows++;
         if (sorted == null && buffer.isFull()) {

@@ -1,7 +1,6 @@
 package io.helenus.engine.bulk;
 
 import io.helenus.sstable.model.ByteWriter;
-import io.helenus.sstable.model.RowReconciler;
 import java.util.Arrays;
 import java.util.List;
 
@@ -32,12 +31,17 @@ final class EntryMerge extends EntryCursor {
     private boolean isWinnerNew; // its entry was not emitted yet
     private final ByteWriter emittedKey = new ByteWriter(64);
     private final ByteWriter keyCopy = new ByteWriter(64);
-    private final RowReconciler reconciler = new RowReconciler();
+    private final EntryReconciler reconciler;
     private ByteWriter merged = new ByteWriter(0);
     private ByteWriter spare = new ByteWriter(0);
 
     /// @param from not stepped yet; no key comes twice in one of them
     EntryMerge(List<? extends EntryCursor> from) {
+        this(from, EntryReconciler.byCell());
+    }
+
+    EntryMerge(List<? extends EntryCursor> from, EntryReconciler reconciler) {
+        this.reconciler = reconciler;
         sources = from.toArray(EntryCursor[]::new);
         losers = new int[sources.length];
         depths = new int[sources.length];

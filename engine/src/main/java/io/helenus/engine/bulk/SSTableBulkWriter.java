@@ -62,7 +62,10 @@ public final class SSTableBulkWriter implements AutoCloseable {
         nowSeconds = environment.wallMicros().getAsLong() / 1_000_000;
         directory = BulkDirectory.create(environment.files(), target);
         BulkFiles files = new BulkFiles(environment, directory, table(), options.fileBytes);
-        boolean inOrder = options.sorted && statements.stream().allMatch(BulkStatement::isOneEntry);
+        boolean inOrder =
+                options.sorted
+                        && options.records == null
+                        && statements.stream().allMatch(BulkStatement::isOneEntry);
         sink =
                 inOrder
                         ? new SortedSink(files, tasks)
@@ -71,7 +74,8 @@ public final class SSTableBulkWriter implements AutoCloseable {
                                 tasks,
                                 options.appenders + 1,
                                 options.memoryBytes / (options.appenders + 1),
-                                environment.threads());
+                                environment.threads(),
+                                options.records);
     }
 
     /// Starts to say what is to be written.
@@ -115,7 +119,10 @@ public final class SSTableBulkWriter implements AutoCloseable {
                         timeUuids,
                         nowSeconds,
                         sink.takeBuffer(),
-                        sink instanceof SortedSink sorted ? sorted : null);
+                        sink instanceof SortedSink sorted ? sorted : null,
+                        options.records == null
+                                ? null
+                                : new RecordPacker(options.records.comparesValues()));
         appenders.add(appender);
         return appender;
     }
@@ -204,6 +211,7 @@ public final class SSTableBulkWriter implements AutoCloseable {
         private final List<String> furtherStatements = new ArrayList<>();
         private @Nullable Path directory;
         private boolean sorted;
+        private @Nullable KeyStatistics records;
         private long memoryBytes = MEMORY_DEFAULT;
         private long fileBytes = FILE_BYTES_DEFAULT;
         private int appenders = 1;
@@ -248,6 +256,15 @@ public final class SSTableBulkWriter implements AutoCloseable {
         /// with static columns or elements of collections are sorted all the same.
         public Builder sorted(boolean promise) {
             sorted = promise;
+            return this;
+        }
+
+        /// Keeps one of the rows with the same primary key whole, instead of merging their cells: the one with the highest
+        /// timestamp, and among those the highest [sequence number][BulkAppender#describeNext].
+        ///
+        /// @param statistics receives the duplicates and the partition sizes
+        public Builder wholeRecords(KeyStatistics statistics) {
+            records = statistics;
             return this;
         }
 

@@ -2,11 +2,11 @@ package io.helenus.engine.bulk;
 
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
-import io.helenus.sstable.model.RowReconciler;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// An in-memory buffer of entries, which are added in any order, sorted by key, and then read. Reusable. Used by one
 /// thread at a time.
@@ -44,6 +44,7 @@ final class SortBuffer implements EntryTarget {
     private long[] sortedTokens = new long[ENTRIES_FIRST];
     private long[] sortedPlaces = new long[ENTRIES_FIRST];
     private int count;
+    private @Nullable Cursor reused;
 
     /// @param limitBytes what it may hold, roughly
     SortBuffer(long limitBytes) {
@@ -268,7 +269,22 @@ final class SortBuffer implements EntryTarget {
     /// The entries of a range of tokens; sorted before. Several may be read at a time, by as many
     /// threads, as long as nothing is added.
     EntryCursor cursor(TokenSpan span) {
-        return new Cursor(firstAtOrAfter(span.from()), span.isToEnd() ? count : end(span));
+        return cursor(span, EntryReconciler.byCell());
+    }
+
+    EntryCursor cursor(TokenSpan span, EntryReconciler reconciler) {
+        return new Cursor(
+                firstAtOrAfter(span.from()), span.isToEnd() ? count : end(span), reconciler);
+    }
+
+    /// Sorts, and returns a cursor over all entries. Every call returns the same object.
+    EntryCursor sorted() {
+        sort();
+        Cursor cursor = reused != null ? reused : new Cursor(0, 0, EntryReconciler.byCell());
+        reused = cursor;
+        cursor.next = 0;
+        cursor.end = count;
+        return cursor;
     }
 
     private int end(TokenSpan span) {
@@ -291,13 +307,14 @@ final class SortBuffer implements EntryTarget {
 
     /// Reconciles neighbours with the same key.
     private final class Cursor extends EntryCursor {
-        private final int end;
-        private final RowReconciler reconciler = new RowReconciler();
+        private int end;
+        private final EntryReconciler reconciler;
         private ByteWriter merged = new ByteWriter(0);
         private ByteWriter spare = new ByteWriter(0);
         private int next;
 
-        Cursor(int from, int end) {
+        Cursor(int from, int end, EntryReconciler reconciler) {
+            this.reconciler = reconciler;
             next = from;
             this.end = end;
         }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /// The external sort: sorts and spills full buffers, and finally merges everything, with one token range for each
 /// thread.
@@ -26,6 +27,7 @@ final class SortingSink extends BulkSink {
     private final BulkFiles files;
     private final BulkTasks tasks;
     private final int threads;
+    private final @Nullable KeyStatistics records;
     private final int spillsMerged;
     private final List<Spill> spills = new ArrayList<>(); // guarded by itself
     private final List<SortBuffer> last = new ArrayList<>();
@@ -34,7 +36,19 @@ final class SortingSink extends BulkSink {
     private volatile boolean abandoned;
 
     SortingSink(BulkFiles files, BulkTasks tasks, int buffers, long bufferBytes, int threads) {
+        this(files, tasks, buffers, bufferBytes, threads, null);
+    }
+
+    /// @param records not null if the entries are [PackedRows]
+    SortingSink(
+            BulkFiles files,
+            BulkTasks tasks,
+            int buffers,
+            long bufferBytes,
+            int threads,
+            @Nullable KeyStatistics records) {
         super(tasks, buffers, bufferBytes);
+        this.records = records;
         this.files = files;
         this.tasks = tasks;
         this.threads = threads;
@@ -46,7 +60,7 @@ final class SortingSink extends BulkSink {
     void accept(SortBuffer full) throws IOException {
         tasks.start(() -> {
             full.sort();
-            try (EntryCursor cursor = full.cursor(TokenSpan.ALL)) {
+            try (EntryCursor cursor = full.cursor(TokenSpan.ALL, reconciler())) {
                 spill(cursor);
             }
             giveBack(full);
@@ -150,11 +164,15 @@ final class SortingSink extends BulkSink {
         }
     }
 
-    private static EntryMerge open(List<Spill> spills, List<SortBuffer> buffers, TokenSpan span) {
+    private EntryReconciler reconciler() {
+        return records == null ? EntryReconciler.byCell() : new PackedRows(records);
+    }
+
+    private EntryMerge open(List<Spill> spills, List<SortBuffer> buffers, TokenSpan span) {
         List<EntryCursor> sources = new ArrayList<>();
         spills.forEach(spill -> sources.add(spill.cursor(span)));
-        buffers.forEach(buffer -> sources.add(buffer.cursor(span)));
-        return new EntryMerge(sources);
+        buffers.forEach(buffer -> sources.add(buffer.cursor(span, reconciler())));
+        return new EntryMerge(sources, reconciler());
     }
 
     private void merge(List<TokenSpan> spans, BulkOutput output) throws IOException {
@@ -171,8 +189,11 @@ final class SortingSink extends BulkSink {
         synchronized (spills) {
             all = List.copyOf(spills);
         }
+        EntryCursor sorted = open(all, last, span);
         // The cursor around the merge leaves out what deletions shadow.
-        RowCursor[] merged = {new RangeDeletionSweep(open(all, last, span))};
+        RowCursor[] merged = {
+            new RangeDeletionSweep(records == null ? sorted : new RowUnpacker(sorted, records))
+        };
         try (MergeCursor cursor = new MergeCursor().open(merged, 1, false)) {
             int entries = 0;
             for (Kind kind = cursor.next(); kind != Kind.END; kind = cursor.next()) {

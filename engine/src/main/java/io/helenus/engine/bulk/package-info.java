@@ -23,6 +23,19 @@
 /// from those of the target table. [io.helenus.engine.bulk.SortingEntryWriter] offers it to callers that encode entries
 /// themselves, such as the decoder of Cassandra's SSTables, and also sorts their range deletions.
 ///
+/// # Whole records
+///
+/// An import keeps the last record of a key, even if timestamps are equal. [RecordPacker] therefore packs the entries of a row
+/// into one sort entry, [PackedRows] chooses between two of them, and [RowUnpacker] restores the entries for the SSTable.
+///
+/// | field     | type | meaning                                                                          |
+/// |-----------|------|----------------------------------------------------------------------------------|
+/// | flags     | u8   | see [PackedRows]                                                                 |
+/// | timestamp | i64  | the higher one wins                                                              |
+/// | sequence  | i64  | decides between equal timestamps                                                 |
+/// | digest    | i64  | optional: a hash of the record's values                                          |
+/// | body      | …    | a row's value, or for each entry: i32 key suffix length, i32 value length, both  |
+///
 /// # Output directory
 ///
 /// The files are written to a sibling of the output directory with the suffix `.incomplete`. It is renamed when all
