@@ -6,16 +6,21 @@ import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.util.json.Json;
 import io.helenus.shell.ClientSecurity;
+import io.helenus.tools.lib.celltimes.CellTimeSelection;
 import io.helenus.tools.lib.cli.ByteSize;
 import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.client.DriverSessions;
 import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.output.EscapingWriter;
 import io.helenus.tools.lib.output.ProgressReporter;
 import io.helenus.tools.lib.parquet.ParquetOutput;
+import io.helenus.tools.lib.records.Compression;
 import io.helenus.tools.lib.records.CsvDialect;
+import io.helenus.tools.lib.records.FileFormat;
 import io.helenus.tools.lib.records.Inputs;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +61,8 @@ final class ExportCommand extends BulkAction {
             names = "--output",
             required = true,
             paramLabel = "FILE|DIR",
-            description = "The output file, or directory with --split; it must not exist.")
+            description =
+                    "The output file, or directory with --split; it must not exist. '-' is standard output. A name that ends in .gz, .bz2, .zst or .zip is compressed.")
     private Path output = Path.of("");
 
     @Option(
@@ -72,7 +78,7 @@ final class ExportCommand extends BulkAction {
             names = "--format",
             paramLabel = "csv|json|parquet",
             description =
-                    "The output format (default: by the ending .json, .jsonl or .parquet, else csv).")
+                    "The output format (default: by the ending .tsv, .json, .jsonl, .ndjson or .parquet, else csv).")
     private Optional<InputOptions.Format> format = Optional.empty();
 
     @Option(
@@ -103,6 +109,12 @@ final class ExportCommand extends BulkAction {
             defaultValue = "0",
             description = "Maximum number of rows (default: all).")
     private long limit;
+
+    @Option(
+            names = "--keep-times",
+            description =
+                    "Add the fields writetime(COLUMN) and ttl(COLUMN), which an import applies.")
+    private boolean keepsTimes;
 
     @Mixin private CsvOptions csv = new CsvOptions();
 
@@ -165,9 +177,7 @@ final class ExportCommand extends BulkAction {
         if (output.toString().isEmpty()) {
             throw usage("--output is empty, must be a file or, with --split, a directory");
         }
-        if (output.toString().equals(Inputs.STANDARD)) {
-            throw usage("--output is -, must be a file: exports do not go to standard output");
-        }
+        checkOutput();
         Duration timeout = Duration.ofSeconds(requestTimeout);
         PagingOptions pages =
                 new PagingOptions(consistency, new Retries(node.retries(), err()::println));
@@ -176,7 +186,29 @@ final class ExportCommand extends BulkAction {
         try (CqlSession session = DriverSessions.connect(address, security, timeout)) {
             TableSchema schema = ExportJob.table(session, table);
             List<ColumnSchema> chosen = chosen(schema);
+            if (keepsTimes && schema.isCounter()) {
+                throw new BulkFailure(
+                        "--keep-times: %s has counters, which have no write time or TTL to keep"
+                                .formatted(table));
+            }
+            chosen = keepsTimes ? CellTimeSelection.withTimes(chosen) : chosen;
             checkInterruption();
+            if (isStream()) {
+                PrintWriter data =
+                        ProgressReporter.isOutputTerminal()
+                                ? out()
+                                : EscapingWriter.unescaped(out());
+                report(
+                        job.stream(
+                                session,
+                                new CellTimeSelection(schema, chosen),
+                                where,
+                                limit,
+                                textFormat(dialect, chosen),
+                                data),
+                        err());
+                return 0;
+            }
             try (ProgressReporter _ =
                     new ProgressReporter(err(), isTerminal(json), job::progress)) {
                 result =
@@ -192,12 +224,39 @@ final class ExportCommand extends BulkAction {
                                         2 * Runtime.getRuntime().availableProcessors()));
             }
         }
-        report(result);
+        report(result, out());
         return 0;
+    }
+
+    private boolean isStream() {
+        return output.toString().equals(Inputs.STANDARD);
+    }
+
+    private void checkOutput() {
+        boolean isParquet = format() == InputOptions.Format.PARQUET;
+        if (isStream() && (isParquet || split.isPresent())) {
+            throw usage(
+                    "--output is -, but %s cannot go to standard output"
+                            .formatted(isParquet ? "Parquet" : "--split"));
+        }
+        if (isParquet && Compression.ofName(output.toString()) != Compression.NONE) {
+            throw usage(
+                    "--output is %s, but Parquet has its own compression; end the name with .parquet"
+                            .formatted(output));
+        }
+        if (format.isEmpty()
+                && output.toString().matches("(?is).*\\.(xz|lz4|7z|tgz|xlsx?|avro|orc)")) {
+            throw usage(
+                    "--output is %s, a format that exports do not write; choose another name, or give --format"
+                            .formatted(output));
+        }
     }
 
     @Override
     String afterInterruption() {
+        if (isStream()) {
+            return "the export is incomplete";
+        }
         if (Files.exists(output)) {
             return "the export finished: %s is complete".formatted(output);
         }
@@ -207,31 +266,33 @@ final class ExportCommand extends BulkAction {
                 : "nothing was read";
     }
 
-    private void report(ExportJob.Result result) {
+    private void report(ExportJob.Result result, PrintWriter out) {
         if (json) {
-            out().println(
-                            Json.object()
-                                    .put("rows", result.rows())
-                                    .put("files", result.files())
-                                    .put("ranges_from_before", result.rangesKept())
-                                    .put("seconds", result.seconds())
-                                    .put("output", output.toString())
-                                    .prettyText());
+            out.println(
+                    Json.object()
+                            .put("rows", result.rows())
+                            .put("files", result.files())
+                            .put("ranges_from_before", result.rangesKept())
+                            .put("seconds", result.seconds())
+                            .put("output", output.toString())
+                            .prettyText());
             return;
         }
-        out().printf(Locale.ROOT, "Rows           %,d%n", result.rows());
+        out.printf(Locale.ROOT, "Rows           %,d%n", result.rows());
         if (split.isPresent()) {
-            out().printf(Locale.ROOT, "Files          %,d in %s%n", result.files(), output);
+            out.printf(Locale.ROOT, "Files          %,d in %s%n", result.files(), output);
         }
-        out().printf(
-                        Locale.ROOT,
-                        "Time           %.1f s, %,.0f rows/s%n",
-                        result.seconds(),
-                        result.rows() / Math.max(result.seconds(), 1e-9));
+        out.printf(
+                Locale.ROOT,
+                "Time           %.1f s, %,.0f rows/s%n",
+                result.seconds(),
+                result.rows() / Math.max(result.seconds(), 1e-9));
     }
 
     private CsvDialect dialect() {
-        char delimiter = csv.delimiter(this::usage);
+        boolean isTsv = FileFormat.ofName(output.toString()).equals(Optional.of(FileFormat.TSV));
+        char delimiter =
+                isTsv && !isGiven(CsvOptions.DELIMITER) ? '\t' : csv.delimiter(this::usage);
         if (delimiter == QUOTE) {
             throw usage("%s is %s, must not be a quote".formatted(CsvOptions.DELIMITER, delimiter));
         }
@@ -244,10 +305,19 @@ final class ExportCommand extends BulkAction {
         return new CsvDialect(delimiter, QUOTE, QUOTE, (char) 0, nullMarker);
     }
 
+    private RowFormat textFormat(CsvDialect dialect, List<ColumnSchema> chosen) {
+        return new RowFormat(
+                format(),
+                dialect,
+                chosen,
+                csv.escapesFormulas(),
+                String.valueOf(output.getFileName()));
+    }
+
     private ExportFormat exportFormat(CsvDialect dialect, List<ColumnSchema> chosen)
             throws BulkFailure {
         if (format() != InputOptions.Format.PARQUET) {
-            return new RowFormat(format(), dialect, chosen, csv.escapesFormulas());
+            return textFormat(dialect, chosen);
         }
         Optional<String> name = ParquetOutput.unsupportedName(chosen);
         if (name.isPresent()) {
@@ -259,15 +329,7 @@ final class ExportCommand extends BulkAction {
     }
 
     private InputOptions.Format format() {
-        return format.orElseGet(() -> {
-            String name = output.toString().toLowerCase(Locale.ROOT);
-            if (name.endsWith(".parquet")) {
-                return InputOptions.Format.PARQUET;
-            }
-            return name.endsWith(".json") || name.endsWith(".jsonl")
-                    ? InputOptions.Format.JSON
-                    : InputOptions.Format.CSV;
-        });
+        return format.orElseGet(() -> InputOptions.Format.ofName(output.toString()));
     }
 
     private List<ColumnSchema> chosen(TableSchema schema) throws BulkFailure {

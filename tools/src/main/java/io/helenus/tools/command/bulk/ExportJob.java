@@ -12,6 +12,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.tools.lib.celltimes.CellTimeSelection;
 import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.PagingOptions;
@@ -20,12 +21,14 @@ import io.helenus.tools.lib.scan.Parallel;
 import io.helenus.tools.lib.scan.Partitioner;
 import io.helenus.tools.lib.scan.RangeScan;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.PrintWriter;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -68,6 +71,11 @@ final class ExportJob {
 
     /// What came of it.
     record Result(long rows, int files, int rangesKept, double seconds) {}
+
+    /// Writes a result row, and returns the number of bytes.
+    private interface RowOutput {
+        int write(Row row, DataOutputStream out) throws IOException, BulkFailure;
+    }
 
     /// Carries a format's rejection of a row out of the scan.
     private static final class UnwritableRow extends RuntimeException {
@@ -135,15 +143,19 @@ final class ExportJob {
                 ProgressReporter.left(here, RANGES - rangesKept, startNanos));
     }
 
-    private static String query(TableSchema table, List<ColumnSchema> columns, String where) {
+    private static String query(CellTimeSelection selection, String where) {
+        TableSchema table = selection.table();
         String key =
                 table.partitionKey().stream()
                         .map(column -> RowPlan.quoted(column.name()))
                         .collect(Collectors.joining(", ", "token(", ")"));
         return "SELECT %s FROM %s.%s WHERE %s > ? AND %s <= ?%s"
                 .formatted(
-                        columns.stream()
-                                .map(column -> RowPlan.quoted(column.name()))
+                        selection.columns().stream()
+                                .map(column ->
+                                        selection.isDerived(column)
+                                                ? column.name()
+                                                : RowPlan.quoted(column.name()))
                                 .collect(Collectors.joining(", ")),
                         RowPlan.quoted(table.keyspace()),
                         RowPlan.quoted(table.name()),
@@ -165,7 +177,9 @@ final class ExportJob {
             throws IOException, BulkFailure, InterruptedException {
         startNanos = System.nanoTime();
         requireNew();
-        String query = query(table, columns, where);
+        CellTimeSelection selection = new CellTimeSelection(table, columns);
+        String query = query(selection, where);
+        RowOutput writer = (row, part) -> format.write(selection.values(row), part);
         String filtering = where.isEmpty() ? "" : " ALLOW FILTERING";
         PreparedStatement statement =
                 prepare(session, query + filtering); // before anything is made
@@ -191,9 +205,9 @@ final class ExportJob {
                                     + consistencyNote());
             try {
                 if (limit > 0) {
-                    inOrder(session, query, limit, format);
+                    inOrder(session, query, limit, writer);
                 } else {
-                    inParallel(statement, session, format, threads);
+                    inParallel(statement, session, writer, threads);
                     requireAll();
                 }
             } catch (UnwritableRow e) {
@@ -211,6 +225,52 @@ final class ExportJob {
             }
         }
         return new Result(rows.get(), files, kept, (System.nanoTime() - startNanos) / 1e9);
+    }
+
+    /// Writes the rows to a stream as they arrive, one range after another. It creates no files, so it cannot resume.
+    Result stream(
+            CqlSession session,
+            CellTimeSelection selection,
+            String where,
+            long limit,
+            RowFormat format,
+            PrintWriter out)
+            throws IOException, BulkFailure, InterruptedException {
+        startNanos = System.nanoTime();
+        PreparedStatement statement =
+                prepare(session, query(selection, where) + " LIMIT ? ALLOW FILTERING");
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        DataOutputStream buffer = new DataOutputStream(text);
+        RowOutput writer = (row, part) -> format.write(selection.values(row), part);
+        out.write(format.header());
+        try {
+            for (int range = 0; range < RANGES && (limit == 0 || rows.get() < limit); range++) {
+                int left =
+                        limit == 0
+                                ? Integer.MAX_VALUE
+                                : (int) Math.min(Integer.MAX_VALUE, limit - rows.get());
+                RangeScan scan =
+                        RangeScan.adaptive(
+                                session,
+                                statement.bind(bound(range), bound(range + 1), left),
+                                pages,
+                                PagingOptions.MAX_PAGE_ROWS);
+                while (scan.hasNext()) {
+                    text.reset();
+                    rows.addAndGet(scan.readPage(page -> write(page, writer, buffer)));
+                    out.write(text.toString(StandardCharsets.UTF_8));
+                    if (out.checkError()) {
+                        throw new BulkFailure(
+                                "standard output is closed or full; the export is incomplete");
+                    }
+                }
+            }
+        } catch (UnwritableRow e) {
+            throw new BulkFailure(String.valueOf(e.getMessage()), e);
+        } catch (DriverException e) {
+            throw new BulkFailure(DriverFailures.describe(e) + "; the export is incomplete", e);
+        }
+        return new Result(rows.get(), 0, 0, (System.nanoTime() - startNanos) / 1e9);
     }
 
     /// Ranges read at another level must not become part of this export. The default adds nothing, so that an export
@@ -306,7 +366,7 @@ final class ExportJob {
         return Long.parseLong(name.substring(name.indexOf('-') + 1));
     }
 
-    private void inOrder(CqlSession session, String query, long limit, ExportFormat format)
+    private void inOrder(CqlSession session, String query, long limit, RowOutput format)
             throws IOException, BulkFailure, InterruptedException {
         for (int i = 0; i < RANGES && rows.get() < limit; i++) {
             if (finished(i) == null) {
@@ -318,7 +378,7 @@ final class ExportJob {
     }
 
     private void inParallel(
-            PreparedStatement statement, CqlSession session, ExportFormat format, int threads)
+            PreparedStatement statement, CqlSession session, RowOutput format, int threads)
             throws IOException, InterruptedException {
         try {
             Parallel.export(
@@ -350,7 +410,7 @@ final class ExportJob {
     }
 
     private void export(
-            int range, PreparedStatement statement, CqlSession session, ExportFormat format)
+            int range, PreparedStatement statement, CqlSession session, RowOutput format)
             throws IOException, InterruptedException {
         Path temporary = parts.resolve(range + TEMPORARY_ENDING);
         long count = 0;
@@ -380,12 +440,12 @@ final class ExportJob {
         rangesDone.incrementAndGet();
     }
 
-    private static long write(AsyncResultSet page, ExportFormat format, DataOutputStream out)
+    private static long write(AsyncResultSet page, RowOutput format, DataOutputStream out)
             throws IOException, InterruptedException {
         long bytes = 0;
         for (Row row : page.currentPage()) {
             try {
-                bytes += format.write(values(row), out);
+                bytes += format.write(row, out);
             } catch (BulkFailure e) {
                 throw new UnwritableRow(e);
             }
@@ -394,21 +454,6 @@ final class ExportJob {
             }
         }
         return bytes;
-    }
-
-    private static List<byte @Nullable []> values(Row row) {
-        List<byte @Nullable []> values = new ArrayList<>(row.size());
-        for (int i = 0; i < row.size(); i++) {
-            ByteBuffer value = row.getBytesUnsafe(i);
-            if (value == null) {
-                values.add(null);
-                continue;
-            }
-            byte[] bytes = new byte[value.remaining()];
-            value.get(value.position(), bytes);
-            values.add(bytes);
-        }
-        return values;
     }
 
     /// Makes the output of all parts.

@@ -1,13 +1,14 @@
 package io.helenus.tools.command.bulk;
 
 import io.helenus.engine.bulk.BulkSchema;
-import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.server.bulkload.StreamSender;
+import io.helenus.engine.util.json.Json;
 import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.load.LoadResult;
 import io.helenus.tools.lib.load.LoadSettings;
 import io.helenus.tools.lib.load.SSTableLoader;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Option;
         name = "import",
         customSynopsis = "helenus bulk import --table KS.T --input FILE... [OPTION]...",
         description =
-                "Converts CSV, JSON or Parquet files to SSTables and streams them to all replicas of a table.",
+                "Converts CSV, JSON or Parquet files to SSTables and streams them to all replicas of a table. With --create, it first infers and creates the table.",
         sortOptions = false)
 final class ImportCommand extends BulkAction {
     @Option(
@@ -35,6 +37,7 @@ final class ImportCommand extends BulkAction {
             description = "The target table; double-quoted names are case-sensitive, as in CQL.")
     private TableOption table = new TableOption("", "");
 
+    @Mixin private CreateOptions create = new CreateOptions();
     @Mixin private InputOptions input = new InputOptions();
     @Mixin private WriteOptions options = new WriteOptions();
     @Mixin private LoadOptions target = new LoadOptions();
@@ -52,25 +55,32 @@ final class ImportCommand extends BulkAction {
         input.check(this::usage);
         options.check(this::usage);
         target.check(this::usage);
+        create.check(this::isGiven, this::usage);
+        InputFiles inputs =
+                new InputFiles(input, options.recordCharsMax(), standardInput(), this::usage);
+        if (create.isOn && !keys.arguments().isEmpty() && !inputs.pipes().isEmpty()) {
+            throw usage(
+                    "--create would copy the piped input to an unencrypted file; with an encryption key, --input must be files");
+        }
         LoadSettings settings = target.settings(table, keys.files(), err(), this::usage);
-        StreamSender.Table there = SSTableLoader.prepare(settings).table();
-        BulkSchema schema =
-                BulkSchema.of(
-                                there.definition(),
-                                () -> ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()))
-                        .numberedAs(table.keyspace(), table.name(), there.header());
-        TableSchema definition = schema.table(table.keyspace(), table.name());
         Optional<Path> work = target.work();
         Path parent = work.isPresent() ? work.get() : Files.createTempDirectory("helenus-import-");
         Path output = unusedOutput(parent);
         try {
             WriteOptions here = options.rejectingTo(Path.of(table.fileName() + ".rejected"));
+            CreateJob.Result created =
+                    create.isOn
+                            ? new CreateJob(create, inputs, here, settings, this::usage).run(output)
+                            : null;
             WriteJob.Result written =
-                    new WriteJob(input, here, this::usage, standardInput(), err())
-                            .run(schema, definition, settings.files(), output);
+                    created == null ? write(inputs, here, settings, output) : created.written();
+            if (created != null && !options.json()) {
+                out().println(created.ddl());
+                created.print(summary());
+            }
             List<Path> files = Files.exists(output) ? list(output) : List.of();
             LoadResult loaded = LoadResult.NOTHING;
-            if (!files.isEmpty()) {
+            if (!files.isEmpty() && !create.isDryRun) {
                 kept =
                         "the SSTables are kept; to go on: helenus bulk load --table %s --source %s %s"
                                 .formatted(
@@ -80,7 +90,7 @@ final class ImportCommand extends BulkAction {
                 loaded = LoadJob.run(settings, files, isTerminal(options.json()));
                 kept = "";
             }
-            report(written, loaded);
+            report(created, written, loaded);
             return WriteCommand.code(written);
         } catch (BulkFailure | IOException e) {
             if (kept.isEmpty()) {
@@ -106,13 +116,42 @@ final class ImportCommand extends BulkAction {
         return output;
     }
 
-    private void report(WriteJob.Result written, LoadResult loaded) {
+    private WriteJob.Result write(
+            InputFiles inputs, WriteOptions here, LoadSettings settings, Path output)
+            throws IOException, BulkFailure, InterruptedException {
+        StreamSender.Table there = SSTableLoader.prepare(settings).table();
+        BulkSchema schema =
+                BulkSchema.of(
+                                there.definition(),
+                                () -> ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()))
+                        .numberedAs(table.keyspace(), table.name(), there.header());
+        return new WriteJob(inputs, here, this::usage, err())
+                .run(
+                        schema,
+                        schema.table(table.keyspace(), table.name()),
+                        null,
+                        settings.files(),
+                        output);
+    }
+
+    /// The standard output of a dry run is only the DDL.
+    private PrintWriter summary() {
+        return create.isDryRun ? err() : out();
+    }
+
+    private void report(
+            CreateJob.@Nullable Result created, WriteJob.Result written, LoadResult loaded) {
         if (options.json()) {
-            out().println(LoadCommand.json(WriteCommand.json(written), loaded).prettyText());
+            Json.Members json = LoadCommand.json(WriteCommand.json(written), loaded);
+            out().println((created == null ? json : created.json(json)).prettyText());
             return;
         }
-        WriteCommand.print(written, out());
-        LoadCommand.print(loaded, out());
+        WriteCommand.print(written, summary());
+        if (create.isDryRun) {
+            summary().println("Dry run        nothing was created or loaded");
+        } else {
+            LoadCommand.print(loaded, out());
+        }
     }
 
     private static List<Path> list(Path directory) throws IOException {

@@ -25,8 +25,16 @@ final class Ingest {
     private static final long CHARS_WAITING_MAX = 16 << 20;
     private static final long PATIENCE_MILLIS = 100;
 
-    /// Of them, the last that a worker gets has no records.
-    private record Batch(List<RawRow> records, long chars, long firstTimestamp) {}
+    /// How the records of one file are mapped, and the header under which they are rejected.
+    record Source(RowPlan plan, String headerLine) {}
+
+    /// The last batch that a worker gets has no source.
+    private record Batch(
+            @Nullable Source source,
+            List<RawRow> records,
+            long chars,
+            long firstTimestamp,
+            long firstNumber) {}
 
     private final SSTableBulkWriter writer;
     private final RejectFile rejects;
@@ -72,7 +80,7 @@ final class Ingest {
     }
 
     /// Reads all of an input.
-    void readAll(Rows rows) throws IOException, BulkFailure, InterruptedException {
+    void readAll(Rows rows, Source source) throws IOException, BulkFailure, InterruptedException {
         List<RawRow> batch = new ArrayList<>(BATCH_RECORDS);
         long chars = 0;
         RawRow record = rows.next();
@@ -80,26 +88,28 @@ final class Ingest {
             batch.add(record);
             chars += record.text().length();
             if (batch.size() == BATCH_RECORDS || chars >= BATCH_CHARS) {
-                pass(batch, chars);
+                pass(source, batch, chars);
                 batch = new ArrayList<>(BATCH_RECORDS);
                 chars = 0;
             }
             record = rows.next();
         }
         if (!batch.isEmpty()) {
-            pass(batch, chars);
+            pass(source, batch, chars);
         }
     }
 
-    private void pass(List<RawRow> records, long chars)
+    private void pass(Source source, List<RawRow> records, long chars)
             throws IOException, BulkFailure, InterruptedException {
         Long fixed = timestamp;
         admit(chars);
         put(
                 new Batch(
+                        source,
                         records,
                         chars,
-                        fixed != null ? fixed : writer.reserveTimestamps(records.size())));
+                        fixed != null ? fixed : writer.reserveTimestamps(records.size()),
+                        read.get() + 1));
         read.addAndGet(records.size());
     }
 
@@ -139,7 +149,7 @@ final class Ingest {
     /// Returns when all that was read has been added or rejected.
     void finish() throws IOException, BulkFailure, InterruptedException {
         for (int i = 0; i < workers.size(); i++) {
-            put(new Batch(List.of(), 0, 0));
+            put(new Batch(null, List.of(), 0, 0, 0));
         }
         for (Thread worker : workers) {
             worker.join();
@@ -170,10 +180,11 @@ final class Ingest {
         try {
             while (failure.get() == null) {
                 Batch batch = waiting.take();
-                if (batch.records().isEmpty()) {
+                Source source = batch.source();
+                if (source == null) {
                     return;
                 }
-                add(batch, mapper, appender);
+                add(batch, source, mapper, appender);
                 release(batch.chars());
             }
         } catch (IOException | BulkFailure | RuntimeException e) {
@@ -186,12 +197,15 @@ final class Ingest {
         }
     }
 
-    private void add(Batch batch, RowMapper mapper, BulkAppender appender)
+    private void add(Batch batch, Source source, RowMapper mapper, BulkAppender appender)
             throws IOException, BulkFailure {
         long at = batch.firstTimestamp();
+        long number = batch.firstNumber();
         for (RawRow record : batch.records()) {
             try {
+                mapper.moveTo(source.plan(), number);
                 BoundValues values = mapper.map(record);
+                appender.describeNext(number, mapper.cellTimes());
                 long written = mapper.timestamp(at);
                 if (ttlFromTimestamp) {
                     appender.addAsOf(mapper.statement(), written, mapper.seconds(written), values);
@@ -202,16 +216,18 @@ final class Ingest {
                 if (e.endsAll()) {
                     throw new BulkFailure("%s: %s".formatted(record.place(), e.getMessage()));
                 }
-                reject(record, String.valueOf(e.getMessage()));
+                reject(source, record, String.valueOf(e.getMessage()));
             } catch (CqlException e) {
-                reject(record, String.valueOf(e.getMessage()));
+                reject(source, record, String.valueOf(e.getMessage()));
             }
+            number++;
             at += timestamp == null ? 1 : 0;
         }
     }
 
-    private void reject(RawRow record, String reason) throws IOException, BulkFailure {
-        if (rejects.add(record, reason) > errorsMax) {
+    private void reject(Source source, RawRow record, String reason)
+            throws IOException, BulkFailure {
+        if (rejects.add(source.headerLine(), record, reason) > errorsMax) {
             throw new BulkFailure(
                     "%s: %s (more than --max-errors %s; the records rejected so far are in %s)"
                             .formatted(record.place(), reason, errorsMax, rejects.path()));

@@ -1,27 +1,18 @@
 package io.helenus.tools.command.bulk;
 
-import io.helenus.engine.schema.ColumnSchema;
-import io.helenus.engine.schema.TableSchema;
+import io.helenus.shell.text.Encodings;
 import io.helenus.tools.lib.cli.ByteSize;
 import io.helenus.tools.lib.cli.Usage;
 import io.helenus.tools.lib.parquet.ParquetRows;
 import io.helenus.tools.lib.records.CsvDialect;
-import io.helenus.tools.lib.records.CsvRows;
+import io.helenus.tools.lib.records.CsvFile;
+import io.helenus.tools.lib.records.FileFormat;
 import io.helenus.tools.lib.records.InputDirectories;
 import io.helenus.tools.lib.records.Inputs;
-import io.helenus.tools.lib.records.JsonRows;
-import io.helenus.tools.lib.records.LineSkippingReader;
-import io.helenus.tools.lib.records.LocatedRows;
-import io.helenus.tools.lib.records.Rows;
-import io.helenus.tools.lib.records.UnreadableException;
 import io.helenus.tools.lib.values.EpochUnit;
 import io.helenus.tools.lib.values.TimeFormats;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.Reader;
 import java.nio.charset.Charset;
-import java.nio.charset.IllegalCharsetNameException;
-import java.nio.charset.UnsupportedCharsetException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -30,8 +21,10 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,6 +43,7 @@ final class InputOptions {
                     "--escape",
                     "--escape-in-quotes",
                     "--max-field",
+                    "--skip-spaces",
                     "--header",
                     CsvOptions.NULL,
                     CsvOptions.ESCAPE_FORMULAS);
@@ -58,6 +52,14 @@ final class InputOptions {
         CSV,
         JSON,
         PARQUET;
+
+        static Format ofName(String name) {
+            return switch (FileFormat.ofName(name).orElse(FileFormat.CSV)) {
+                case CSV, TSV -> CSV;
+                case JSON -> JSON;
+                case PARQUET -> PARQUET;
+            };
+        }
 
         String title() {
             return this == PARQUET ? "Parquet" : name();
@@ -81,7 +83,7 @@ final class InputOptions {
             paramLabel = "FILE",
             description =
                     "Input files, read in order; '-' is standard input, and a directory means all"
-                            + " files in it. Gzip and Zstandard are detected from the content.")
+                            + " files in it. Gzip, bzip2, Zstandard and ZIP are detected from the content.")
     private List<String> inputs = new ArrayList<>();
 
     private List<String> files = List.of(); // those of the inputs, once they were checked
@@ -96,20 +98,25 @@ final class InputOptions {
 
     @Mixin private CsvOptions csv = new CsvOptions();
 
-    private Optional<CsvDialect> found = Optional.empty(); // once the first file was seen
+    @Option(
+            names = "--skip-spaces",
+            negatable = true,
+            description =
+                    "Whether spaces after a CSV delimiter are ignored (default: if every delimiter has one).")
+    private Optional<Boolean> skipsSpaces = Optional.empty();
 
     @Option(
             names = "--quote",
             paramLabel = "CHAR",
             defaultValue = "\"",
-            description = "The CSV quote character (default: \").")
+            description = "The CSV quote character, or '' for none (default: \").")
     private String quote = "\"";
 
     @Option(
             names = "--escape",
             paramLabel = "CHAR",
             description =
-                    "The CSV escape character (default: quotes are doubled, unless a backslash precedes them).")
+                    "The CSV escape character, '' for none, or 'text' for the sequences of PostgreSQL and MySQL (default: detected).")
     private Optional<String> escape = Optional.empty();
 
     @Option(
@@ -138,7 +145,7 @@ final class InputOptions {
             names = "--skip-lines",
             paramLabel = "N",
             description =
-                    "Skip the first N lines of each file, such as a title above the header (default: 0).")
+                    "Skip the first N lines of each file (default: a title above the header is detected).")
     private int skippedLines;
 
     @Option(
@@ -220,58 +227,39 @@ final class InputOptions {
         return forms;
     }
 
-    /// Looks at the head of the first file for what no option says.
-    private Reader withFoundDialect(Reader reader, TableSchema table, Usage usage)
-            throws IOException {
-        if (format() != Format.CSV) {
-            return reader;
-        }
-        boolean hasNames = columns.isEmpty() && hasHeader();
-        DialectGuess guess =
-                new DialectGuess(
-                        hasNames ? table.columns().stream().map(ColumnSchema::name).toList() : null,
-                        columns.isEmpty() ? table.columns().size() : columns.size());
-        DialectGuess.Peeked peeked = new DialectGuess.Peeked(reader);
-        String head = peeked.head();
-        CsvDialect dialect = givenDialect(usage);
-        if (!isGiven(CsvOptions.DELIMITER)) {
-            dialect = guess.withDelimiter(head, dialect);
-        }
-        if (!isGiven("--escape") && !isGiven("--escape-in-quotes")) {
-            dialect = DialectGuess.withEscape(head, dialect);
-        }
-        found = Optional.of(dialect);
-        return peeked;
+    /// The settings that options fix, so that they are not detected.
+    Set<CsvFile.Setting> givenSettings() {
+        return Stream.of(CsvFile.Setting.values())
+                .filter(setting ->
+                        switch (setting) {
+                            case DELIMITER -> isGiven(CsvOptions.DELIMITER);
+                            case QUOTE -> isGiven("--quote");
+                            case ESCAPE -> escape.isPresent() || escapeInQuotes.isPresent();
+                            case NULL -> isGiven(CsvOptions.NULL);
+                            case SPACES -> skipsSpaces.isPresent();
+                            case TITLE -> isGiven("--skip-lines");
+                        })
+                .collect(Collectors.toSet());
     }
 
-    /// Whether the first file showed another delimiter than the usual one.
-    boolean hasFoundDelimiter(Usage usage) {
-        return dialect(usage).delimiter() != givenDialect(usage).delimiter();
+    int skippedLines() {
+        return skippedLines;
     }
 
-    /// Whether the first file showed backslashes before quotes.
-    boolean hasFoundEscape(Usage usage) {
-        return dialect(usage).escape() != givenDialect(usage).escape();
+    /// Whether only the content can tell the format.
+    boolean isFormatUnknown() {
+        return format.isEmpty()
+                && FileFormat.ofName(files.getFirst()).isEmpty()
+                && OF_CSV.stream().noneMatch(this::isGiven);
     }
 
-    RowMapper.Options mapping(Usage usage) {
+    RowMapper.Options mapping() {
         return new RowMapper.Options(
-                dialect(usage).nullMarker(),
-                nulls == Nulls.DELETE,
-                csv.escapesFormulas(),
-                header.isEmpty() && !hasHeader());
+                nulls == Nulls.DELETE, csv.escapesFormulas(), header.isEmpty() && !hasHeader());
     }
 
     Format format() {
-        return format.orElseGet(() -> {
-            String name = files.getFirst().toLowerCase(Locale.ROOT);
-            String plain = name.replaceFirst("\\.(gz|gzip|zst|zstd)$", "");
-            boolean isJson =
-                    plain.endsWith(".json")
-                            || plain.endsWith(".jsonl")
-                            || plain.endsWith(".ndjson");
-            return isJson ? Format.JSON : Format.CSV;
-        });
+        return format.orElseGet(() -> Format.ofName(files.getFirst()));
     }
 
     boolean hasHeader() {
@@ -294,9 +282,7 @@ final class InputOptions {
         }
         files = expand(usage);
         String first = files.getFirst();
-        if (format.isEmpty()
-                && (first.toLowerCase(Locale.ROOT).endsWith(".parquet")
-                        || ParquetRows.isParquet(Path.of(first)))) {
+        if (format.isEmpty() && ParquetRows.isParquet(Path.of(first))) {
             format = Optional.of(Format.PARQUET);
         }
         if (format() == Format.PARQUET) {
@@ -315,7 +301,7 @@ final class InputOptions {
         csv.requireOther("--quote", dialect.quote(), usage);
         csv.requireOther("--escape", dialect.escape(), usage);
         csv.requireOther("--comment", dialect.comment(), usage);
-        if (dialect.comment() == dialect.quote()) {
+        if (comment.isPresent() && dialect.comment() == dialect.quote()) {
             throw usage.wrong("--comment and --quote are both '%s'".formatted(quote));
         }
         if (inputs.stream().filter(Inputs.STANDARD::equals).count() > 1) {
@@ -335,7 +321,7 @@ final class InputOptions {
         }
     }
 
-    private boolean isGiven(String option) {
+    boolean isGiven(String option) {
         return command.commandLine().getParseResult().hasMatchedOption(option);
     }
 
@@ -380,35 +366,40 @@ final class InputOptions {
         return found.stream().map(Path::toString).toList();
     }
 
-    /// What the options say, and once the first file was opened, what it shows beyond that.
+    /// The given settings, and the defaults of those that each file may override.
     CsvDialect dialect(Usage usage) {
-        return found.orElseGet(() -> givenDialect(usage));
-    }
-
-    private CsvDialect givenDialect(Usage usage) {
-        char quoteChar = CsvOptions.character("--quote", quote, usage);
+        char quoteChar = characterOrNone("--quote", quote, usage);
+        boolean hasSequences = escape.filter("text"::equalsIgnoreCase).isPresent();
         if (escape.isPresent() && escapeInQuotes.isPresent()) {
             throw usage.wrong("--escape and --escape-in-quotes exclude each other");
         }
         CsvDialect given =
                 new CsvDialect(
-                        csv.delimiter(usage),
-                        quoteChar,
-                        escape.map(text -> CsvOptions.character("--escape", text, usage))
-                                .orElse(quoteChar),
-                        comment.map(text -> CsvOptions.character("--comment", text, usage))
-                                .orElse((char) 0),
-                        csv.nullMarker());
+                                csv.delimiter(usage),
+                                quoteChar,
+                                escape.filter(_ -> !hasSequences)
+                                        .map(text -> characterOrNone("--escape", text, usage))
+                                        .orElse(quoteChar),
+                                comment.map(text -> CsvOptions.character("--comment", text, usage))
+                                        .orElse((char) 0),
+                                csv.nullMarker())
+                        .withSkippedSpaces(skipsSpaces.orElse(false));
         return escapeInQuotes
                 .map(text -> CsvOptions.character("--escape-in-quotes", text, usage))
                 .map(given::withEscapeInQuotes)
-                .orElse(given);
+                .orElse(hasSequences ? given.withSequences() : given);
+    }
+
+    private static char characterOrNone(String option, String text, Usage usage) {
+        return text.isEmpty() || text.equalsIgnoreCase("none")
+                ? CsvDialect.NONE
+                : CsvOptions.character(option, text, usage);
     }
 
     Charset charset(Usage usage) {
         try {
-            return Charset.forName(charset);
-        } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
+            return Encodings.forName(charset);
+        } catch (IllegalArgumentException e) {
             throw usage.wrong("--charset %s is unknown".formatted(charset));
         }
     }
@@ -461,45 +452,5 @@ final class InputOptions {
                             .formatted(chars, most));
         }
         return (int) chars;
-    }
-
-    /// @param table if it is the first file, whose dialect may have to be found out; else null
-    Rows open(
-            String input,
-            Inputs opener,
-            InputStream standardInput,
-            int recordCharsMax,
-            @Nullable TableSchema table,
-            Usage usage)
-            throws IOException {
-        String name = input.equals(Inputs.STANDARD) ? "stdin" : input;
-        Reader reader = null;
-        Rows rows = null;
-        try {
-            reader = opener.open(input, standardInput);
-            if (skippedLines > 0) {
-                reader = new LineSkippingReader(reader, skippedLines);
-            }
-            if (table != null) {
-                reader = withFoundDialect(reader, table, usage);
-            }
-            CsvDialect dialect = dialect(usage);
-            rows =
-                    format() == Format.CSV
-                            ? new CsvRows(
-                                    name,
-                                    reader,
-                                    dialect,
-                                    fieldCharsMax(recordCharsMax, usage),
-                                    recordCharsMax)
-                            : new JsonRows(name, reader, dialect.comment(), recordCharsMax);
-            return new LocatedRows(name, rows);
-        } catch (UnreadableException e) {
-            throw new IOException("%s: cannot be read: %s".formatted(name, e.getMessage()), e);
-        } finally {
-            if (rows == null && reader != null) {
-                reader.close();
-            }
-        }
     }
 }

@@ -12,7 +12,6 @@ import io.helenus.tools.lib.load.LoadResult;
 import io.helenus.tools.lib.load.LoadSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.InetSocketAddress;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,18 +153,7 @@ final class LoadCommand extends BulkAction {
 
     private void createSchema(List<SourceTable> tables, LoadSettings cluster)
             throws IOException, BulkFailure, InterruptedException {
-        InetSocketAddress node = cluster.contact();
-        int port = cassandra.nativePort.orElse(CqlContact.DEFAULT_PORT);
-        try (CqlContact contact =
-                CqlContact.connect(
-                        new InetSocketAddress(node.getAddress(), port),
-                        cluster.connector().security())) {
-            // While both databases run on one host, the default port may still be Cassandra's.
-            if (cassandra.nativePort.isEmpty() && contact.storagePort() != node.getPort()) {
-                throw new BulkFailure(
-                        "the node on CQL port %s does not have storage_port %s: give --native-port"
-                                .formatted(port, node.getPort()));
-            }
+        try (CqlContact contact = LoadOptions.connect(cluster, cassandra.nativePort)) {
             SchemaCreator creator =
                     new SchemaCreator(contact.session(), cassandra.replication, err()::println);
             for (SourceTable source : tables) {

@@ -4,6 +4,7 @@ import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.tools.lib.cli.ByteSize;
 import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.cli.Usage;
+import io.helenus.tools.lib.client.CqlContact;
 import io.helenus.tools.lib.load.LoadSettings;
 import io.helenus.tools.lib.load.NodeConnector;
 import java.io.IOException;
@@ -82,6 +83,29 @@ final class LoadOptions {
                         : Path.of(System.getProperty("java.io.tmpdir")),
                 files,
                 err);
+    }
+
+    /// Opens a CQL session through the contact node of a load.
+    static CqlContact connect(LoadSettings cluster, Optional<Integer> nativePort)
+            throws IOException {
+        InetSocketAddress node = cluster.contact();
+        int port = nativePort.orElse(CqlContact.DEFAULT_PORT);
+        CqlContact contact =
+                CqlContact.connect(
+                        new InetSocketAddress(node.getAddress(), port),
+                        cluster.connector().security());
+        try {
+            // While both databases run on one host, the default port may still be Cassandra's.
+            if (nativePort.isEmpty() && contact.storagePort() != node.getPort()) {
+                throw new IOException(
+                        "the node on CQL port %s does not have storage_port %s: give --native-port"
+                                .formatted(port, node.getPort()));
+            }
+            return contact;
+        } catch (IOException | RuntimeException e) {
+            contact.close();
+            throw e;
+        }
     }
 
     /// The options that make another command reach the same nodes.

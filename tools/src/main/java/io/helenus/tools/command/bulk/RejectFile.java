@@ -9,23 +9,22 @@ import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 
 /// The file of rejected records. Each follows a line that begins with `#` and gives its position and the error, so the
-/// file is a valid input with `--comment #`. It is created at the first rejection. Any thread.
+/// file is a valid input with `--comment #`. It is created at the first rejection. Records with a second header go to
+/// a file with the suffix `.2`, and so on. Any thread.
 final class RejectFile implements AutoCloseable {
     private final Path path;
     private final Charset charset;
-    private final String header;
-    private @Nullable Writer writer;
+    private final SequencedMap<String, Writer> writers = new LinkedHashMap<>(); // by header
     private long count;
     private String first = "";
 
-    /// @param header the names of the columns, if records are CSV with a header, else empty
-    RejectFile(Path path, Charset charset, String header) {
+    RejectFile(Path path, Charset charset) {
         this.path = path;
         this.charset = charset;
-        this.header = header;
     }
 
     Path path() {
@@ -41,22 +40,31 @@ final class RejectFile implements AutoCloseable {
         return first;
     }
 
+    /// @param header the header line of the record's file, or empty
     /// @return how many there are with this one
-    synchronized long add(RawRow record, String reason) throws IOException {
+    synchronized long add(String header, RawRow record, String reason) throws IOException {
         try {
-            write(record, reason);
+            write(header, record, reason);
         } catch (IOException e) {
             throw FileFailures.named(path, e);
         }
         return ++count;
     }
 
-    private void write(RawRow record, String reason) throws IOException {
-        Writer open = writer;
+    private void write(String header, RawRow record, String reason) throws IOException {
+        Writer open = writers.get(header);
         if (open == null) {
+            Path file = writers.isEmpty() ? path : Path.of(path + "." + (writers.size() + 1));
+            if (!writers.isEmpty()) {
+                writers.firstEntry()
+                        .getValue()
+                        .write(
+                                "# records with another header are in %s\n"
+                                        .formatted(ControlCharacters.escape(file.toString())));
+            }
             // What a reason has and the charset has not becomes a question mark.
-            open = new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(path), charset));
-            writer = open;
+            open = new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), charset));
+            writers.put(header, open);
             if (!header.isEmpty()) {
                 open.write(header);
                 open.write('\n');
@@ -73,11 +81,9 @@ final class RejectFile implements AutoCloseable {
 
     @Override
     public synchronized void close() throws IOException {
-        Writer open = writer;
-        writer = null;
-        if (open != null) {
+        while (!writers.isEmpty()) {
             try {
-                open.close();
+                writers.pollFirstEntry().getValue().close();
             } catch (IOException e) {
                 throw FileFailures.named(path, e);
             }

@@ -2,19 +2,24 @@ package io.helenus.tools.command.bulk;
 
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.util.json.Json;
+import io.helenus.tools.lib.records.Compression;
 import io.helenus.tools.lib.records.CsvDialect;
+import io.helenus.tools.lib.records.FileFormat;
 import io.helenus.tools.lib.values.FormulaEscaping;
 import io.helenus.tools.lib.values.LiteralStyle;
 import io.helenus.tools.lib.values.ValueReader;
 import io.helenus.tools.lib.values.ValueWriter;
 import java.io.DataOutputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Writes rows as CSV or JSON lines that `write` reads back without loss. Immutable.
@@ -26,12 +31,16 @@ final class RowFormat implements ExportFormat {
     private final List<ColumnSchema> columns;
     private final ValueWriter values;
     private final boolean escapesFormulas;
+    private final String fileName;
 
+    /// @param fileName of the output, which determines the compression
     RowFormat(
             InputOptions.Format format,
             CsvDialect dialect,
             List<ColumnSchema> columns,
-            boolean escapesFormulas) {
+            boolean escapesFormulas,
+            String fileName) {
+        this.fileName = fileName;
         this.escapesFormulas = escapesFormulas;
         this.format = format;
         this.dialect = dialect;
@@ -42,7 +51,7 @@ final class RowFormat implements ExportFormat {
     }
 
     /// The line before the rows; empty for JSON.
-    private String header() {
+    String header() {
         if (format == InputOptions.Format.JSON) {
             return "";
         }
@@ -75,12 +84,17 @@ final class RowFormat implements ExportFormat {
 
     @Override
     public void join(List<Path> parts, Path file) throws IOException {
-        try (FileOutputStream out = new FileOutputStream(file.toFile())) {
+        try (OutputStream target = Files.newOutputStream(file);
+                OutputStream out =
+                        Compression.ofName(fileName)
+                                .compress(target, Compression.plainName(fileName))) {
             out.write(header().getBytes(StandardCharsets.UTF_8));
             for (Path part : parts) {
                 long _ = Files.copy(part, out);
             }
-            out.getFD().sync();
+        }
+        try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            written.force(true);
         }
     }
 
@@ -93,7 +107,7 @@ final class RowFormat implements ExportFormat {
                 new SplitFiles(
                         directory,
                         name,
-                        isJson ? ".json" : ".csv",
+                        ending(),
                         header,
                         isJson ? 0 : dialect.quote(),
                         fileBytes)) {
@@ -104,6 +118,13 @@ final class RowFormat implements ExportFormat {
             }
             return out.finish();
         }
+    }
+
+    private String ending() {
+        String csv =
+                FileFormat.ofName(fileName).equals(Optional.of(FileFormat.TSV)) ? ".tsv" : ".csv";
+        return (format == InputOptions.Format.JSON ? ".json" : csv)
+                + fileName.substring(Compression.plainName(fileName).length());
     }
 
     /// @throws BulkFailure if a value would be taken for null
@@ -154,12 +175,21 @@ final class RowFormat implements ExportFormat {
         return out.length() - start == marker.length() && out.indexOf(marker, start) == start;
     }
 
+    /// Whether an unquoted field would suggest that PostgreSQL or MySQL wrote the file.
+    private boolean resemblesTextFormat(int start, StringBuilder out) {
+        boolean isTabs = dialect.delimiter() == '\t';
+        String marker = isTabs ? "NULL" : "\\N";
+        return out.length() - start == marker.length() && out.indexOf(marker, start) == start
+                || isTabs && out.indexOf("\\", start) >= 0;
+    }
+
     /// Quotes the field that begins at an index, if it needs quotes.
     private void endField(int start, boolean isText, StringBuilder out) {
         if (escapesFormulas && isText) {
             FormulaEscaping.escape(out, start);
         }
         boolean isQuoted = isText && (out.length() == start || isNullMarker(start, out));
+        isQuoted |= resemblesTextFormat(start, out);
         for (int i = start; i < out.length() && !isQuoted; i++) {
             char c = out.charAt(i);
             isQuoted =

@@ -1,15 +1,21 @@
 package io.helenus.tools.command.bulk;
 
+import io.helenus.engine.bulk.CellTimes;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.tools.lib.celltimes.RecordTimes;
+import io.helenus.tools.lib.records.JsonRows;
 import io.helenus.tools.lib.records.RawRow;
 import io.helenus.tools.lib.values.BadRowException;
+import io.helenus.tools.lib.values.BlobForm;
 import io.helenus.tools.lib.values.ColumnForms;
 import io.helenus.tools.lib.values.FormSample;
 import io.helenus.tools.lib.values.FormulaEscaping;
 import io.helenus.tools.lib.values.ValueReader;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +32,7 @@ final class RowMapper implements ValueReader.Fields {
 
     static final int STATIC_STATEMENT = 1;
 
-    private final RowPlan plan;
+    private RowPlan plan;
     private final boolean mayBeStatic;
     private final Options options;
     private final ValueReader reader;
@@ -43,6 +49,16 @@ final class RowMapper implements ValueReader.Fields {
     private final TimeUnit timestampUnit;
     private int begun; // of the value that is being read
     private int statement;
+    private final RecordTimes cellTimes;
+    private final int rowNumberIndex; // or -1
+    private long recordNumber;
+
+    /// For JSON: the name under which each column was read, and the target of the current member.
+    private final String[] memberNames;
+
+    private String object = "";
+    private int memberIndex;
+    private RecordTimes.@Nullable Field memberTime;
 
     private final List<ColumnForms> forms;
     private final Set<String> passedOver;
@@ -52,11 +68,7 @@ final class RowMapper implements ValueReader.Fields {
     ///
     /// @param rejectsHeader whether a first line of column names is an error: it is if no option says
     ///     whether there is a header, and none is expected
-    record Options(
-            String nullMarker,
-            boolean deletesNulls,
-            boolean unescapesFormulas,
-            boolean rejectsHeader) {}
+    record Options(boolean deletesNulls, boolean unescapesFormulas, boolean rejectsHeader) {}
 
     /// @param forms of the columns of the plan
     /// @param passedOver takes the names of members of JSON that are no columns; any thread
@@ -82,6 +94,24 @@ final class RowMapper implements ValueReader.Fields {
         timestampIndex = times.timestamp() == null ? -1 : plan.columns().indexOf(times.timestamp());
         ttlIndex = times.ttl() == null ? -1 : plan.columns().indexOf(times.ttl());
         timestampUnit = times.unit();
+        cellTimes = new RecordTimes(plan.table());
+        memberNames = new String[lengths.length];
+        ColumnSchema rowNumber = plan.inputNames().rowNumber();
+        rowNumberIndex = rowNumber == null ? -1 : plan.columns().indexOf(rowNumber);
+    }
+
+    /// Prepares for a record.
+    ///
+    /// @param filePlan of the record's file; it has the same columns as the first
+    /// @param number of the record in the whole input, from 1
+    void moveTo(RowPlan filePlan, long number) {
+        plan = filePlan;
+        recordNumber = number;
+    }
+
+    /// The times that the last record has for single columns; null if it has none.
+    @Nullable CellTimes cellTimes() {
+        return cellTimes.isEmpty() ? null : cellTimes;
     }
 
     /// Adds the values of a record to samples, one for each column of the plan.
@@ -111,10 +141,17 @@ final class RowMapper implements ValueReader.Fields {
         }
         bytes.clear();
         Arrays.fill(lengths, MISSING);
+        cellTimes.clear();
         if (plan.fieldCount() > 0) {
             mapFields(record);
         } else {
-            reader.readObject(record.text(), bytes, this);
+            object = record.text();
+            reader.readObject(object, bytes, this);
+        }
+        if (rowNumberIndex >= 0) {
+            offsets[rowNumberIndex] = bytes.length();
+            lengths[rowNumberIndex] = Long.BYTES;
+            bytes.writeLong(recordNumber);
         }
         boolean isStatic = mayBeStatic && isStatic();
         statement = isStatic ? STATIC_STATEMENT : ROW_STATEMENT;
@@ -209,11 +246,18 @@ final class RowMapper implements ValueReader.Fields {
             int index = plan.columnOf(i);
             String field = record.field(i);
             if (index < 0) {
+                setTime(plan.timeOf(i), field.equals(record.nullMarker()) ? null : field);
                 continue;
             }
             ColumnSchema column = plan.columns().get(index);
             offsets[index] = bytes.length();
-            if (isNull(field, column.type(), record.isQuoted(i))) {
+            boolean isEmptyBlob =
+                    field.isEmpty()
+                            && record.isQuoted(i)
+                            && column.type() == NativeType.BLOB
+                            && forms.get(index).blobs() == BlobForm.BASE64;
+            if (!isEmptyBlob
+                    && isNull(field, column.type(), record.isQuoted(i), record.nullMarker())) {
                 lengths[index] = BoundValues.NULL;
                 continue;
             }
@@ -244,36 +288,83 @@ final class RowMapper implements ValueReader.Fields {
 
     /// Quotes make a text of what would be null; a number is null with quotes, too. Where null is an empty
     /// field, spaces are no number either.
-    private boolean isNull(String field, CqlType type, boolean quoted) {
+    private static boolean isNull(String field, CqlType type, boolean quoted, String nullMarker) {
         boolean isText = ValueReader.isText(type);
-        String nullMarker = options.nullMarker();
         return field.equals(nullMarker)
                 ? !quoted || !isText
-                : !isText && nullMarker.isEmpty() && field.isBlank();
+                : !isText
+                        && (nullMarker.isEmpty() && field.isBlank()
+                                || ValueReader.isMissing(type, field));
+    }
+
+    private void setTime(RecordTimes.@Nullable Field field, @Nullable String text)
+            throws BadRowException {
+        if (field != null && !plan.times().overrides(field)) {
+            cellTimes.set(field, text);
+        }
     }
 
     @Override
     public @Nullable CqlType type(String name) throws BadRowException {
+        InputNames names = plan.inputNames();
         int index = plan.index(name);
+        begun = bytes.length();
+        memberIndex = index;
         if (index < 0) {
-            boolean isNew = !plan.ignoresOthers() && !passedOver.contains(name);
-            if (isNew && passedOver.size() < PASSED_OVER_MAX) {
-                passedOver.add(name);
+            memberTime = names.timeField(name);
+            if (memberTime != null) {
+                return NativeType.TEXT;
             }
+            passOver(name);
             return null;
         }
         if (lengths[index] != MISSING) {
-            throw new BadRowException("column %s appears twice".formatted(name));
+            if (names.isStrict(name) == names.isStrict(memberNames[index])) {
+                throw new BadRowException("column %s appears twice".formatted(name));
+            }
+            if (!names.isStrict(name)) {
+                passOver(name);
+                return null;
+            }
+            passOver(memberNames[index]);
+        } else if (isShadowed(name, index)) {
+            passOver(name);
+            return null;
         }
-        begun = bytes.length();
+        memberNames[index] = name;
         expectColumn(index);
         return plan.columns().get(index).type();
     }
 
+    /// Whether a later member has the column's own name, as `id` may after `_id`, whose value need not fit the column.
+    private boolean isShadowed(String name, int index) {
+        String own = plan.columns().get(index).name();
+        return !name.equals(own)
+                && !plan.inputNames().isInferred()
+                && JsonRows.hasMember(object, own)
+                && !plan.inputNames().isStrict(name);
+    }
+
+    private void passOver(String name) {
+        if (!plan.ignoresOthers()
+                && !passedOver.contains(name)
+                && passedOver.size() < PASSED_OVER_MAX) {
+            passedOver.add(name);
+        }
+    }
+
     @Override
-    public void value(String name, boolean isNull) {
-        int index = plan.index(name);
-        offsets[index] = begun;
-        lengths[index] = isNull ? BoundValues.NULL : bytes.length() - begun;
+    public void value(String name, boolean isNull) throws BadRowException {
+        int length = bytes.length() - begun;
+        if (memberIndex < 0) {
+            setTime(
+                    memberTime,
+                    isNull
+                            ? null
+                            : new String(bytes.array(), begun, length, StandardCharsets.UTF_8));
+        } else {
+            offsets[memberIndex] = begun;
+            lengths[memberIndex] = isNull ? BoundValues.NULL : length;
+        }
     }
 }

@@ -4,12 +4,14 @@ import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.shell.format.ControlCharacters;
-import io.helenus.tools.lib.cli.TableOption;
+import io.helenus.tools.lib.celltimes.RecordTimes;
+import io.helenus.tools.lib.values.BadRowException;
 import io.helenus.tools.lib.values.InvisibleCharacters;
+import io.helenus.tools.lib.values.NameMatcher;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -23,22 +25,37 @@ final class RowPlan {
     private final TableSchema table;
     private final TimeColumns times;
     private final List<ColumnSchema> columns;
-    private final int[] fields;
+    private final InputNames names;
+    private final int[] indexes; // into the columns, for each column of the names
+    private final List<Field> fields;
+    private final int[] fieldColumns;
     private final boolean ignoresOthers;
-    private final List<String> passedOver;
+
+    /// A named input field, with a column or a cell time or neither.
+    private record Field(
+            String name, @Nullable ColumnSchema column, RecordTimes.@Nullable Field time) {}
 
     private RowPlan(
-            TimeColumns times,
+            InputNames names,
             List<ColumnSchema> columns,
-            int[] fields,
-            boolean ignoresOthers,
-            List<String> passedOver) {
-        this.times = times;
+            List<Field> fields,
+            boolean ignoresOthers) {
+        this.names = names;
+        times = names.times();
         table = times.table();
         this.columns = List.copyOf(columns);
-        this.fields = fields;
+        this.fields = List.copyOf(fields);
         this.ignoresOthers = ignoresOthers;
-        this.passedOver = List.copyOf(passedOver);
+        indexes = names.columns().stream().mapToInt(columns::indexOf).toArray();
+        fieldColumns =
+                fields.stream()
+                        .mapToInt(field ->
+                                field.column() == null ? -1 : columns.indexOf(field.column()))
+                        .toArray();
+    }
+
+    InputNames inputNames() {
+        return names;
     }
 
     TableSchema table() {
@@ -56,12 +73,16 @@ final class RowPlan {
 
     /// Of a record of CSV; 0 for JSON.
     int fieldCount() {
-        return fields.length;
+        return fieldColumns.length;
     }
 
     /// The column of a field, as an index into the columns; -1 for none.
     int columnOf(int field) {
-        return fields[field];
+        return fieldColumns[field];
+    }
+
+    RecordTimes.@Nullable Field timeOf(int field) {
+        return fields.get(field).time();
     }
 
     /// For JSON: whether members that are no columns are passed over.
@@ -71,64 +92,102 @@ final class RowPlan {
 
     /// Names in the header of a file that the table does not have.
     List<String> passedOver() {
-        return passedOver;
+        return fields.stream()
+                .filter(field -> field.column() == null && field.time() == null)
+                .map(field -> field.name().isBlank() ? "(no name)" : field.name().strip())
+                .filter(name -> !name.equals(PASSED_OVER))
+                .toList();
     }
 
-    /// @param names that a file begins with; those that are no columns are passed over
-    static RowPlan ofHeader(TimeColumns times, List<String> names) throws BulkFailure {
-        List<String> passedOver = new ArrayList<>();
-        List<String> known = new ArrayList<>();
-        for (String written : names) {
-            String name =
-                    times.column(written.strip()) == null
-                            ? InvisibleCharacters.strip(written)
-                            : written;
-            boolean isColumn = times.column(name.strip()) != null;
-            known.add(isColumn ? name : PASSED_OVER);
-            if (!isColumn && !name.strip().equals(PASSED_OVER)) {
-                passedOver.add(name.isBlank() ? "(no name)" : name.strip());
-            }
-        }
-        RowPlan plan;
+    /// @param header the names that a file begins with; those that are no columns are skipped
+    static RowPlan ofHeader(InputNames names, List<String> header) throws BulkFailure {
         try {
-            plan = ofCsv(times, known);
+            return of(names, fields(names, header));
         } catch (BulkFailure e) {
             throw new BulkFailure(
                     "%s; the file has the columns %s (--columns names them, --delimiter separates them, --skip-lines skips a title above them)"
                             .formatted(
                                     e.getMessage(),
                                     InvisibleCharacters.reveal(
-                                            ControlCharacters.escape(names.toString()))),
+                                            ControlCharacters.escape(header.toString()))),
                     e);
         }
-        return new RowPlan(times, plan.columns(), plan.fields, false, passedOver);
     }
 
-    /// @param names of the fields in order
-    static RowPlan ofCsv(TimeColumns times, List<String> names) throws BulkFailure {
-        TableSchema table = times.table();
-        List<ColumnSchema> columns = new ArrayList<>();
-        int[] fields = new int[names.size()];
-        Set<String> seen = new HashSet<>();
-        for (int i = 0; i < fields.length; i++) {
-            String name = names.get(i).strip();
-            ColumnSchema column = times.column(name);
-            if (column == null && name.equals(PASSED_OVER)) {
-                fields[i] = -1;
-                continue;
-            }
-            if (column == null) {
+    /// The plan for a further file, whose header may have the same columns in another order.
+    RowPlan reordered(String file, List<String> header) throws BulkFailure {
+        List<Field> others = fields(names, header);
+        if (!Set.copyOf(columnsOf(names, others)).equals(Set.copyOf(columns))) {
+            throw new BulkFailure(
+                    InvisibleCharacters.reveal(
+                            "%s has the columns %s, and the first file %s; import them separately"
+                                    .formatted(
+                                            file,
+                                            header,
+                                            fields.stream().map(Field::name).toList())));
+        }
+        return new RowPlan(names, columns, others, false);
+    }
+
+    /// @param given the names of the fields in order
+    static RowPlan ofCsv(InputNames names, List<String> given) throws BulkFailure {
+        TableSchema table = names.times().table();
+        List<Field> fields = fields(names, given);
+        for (int i = 0; i < fields.size(); i++) {
+            Field field = fields.get(i);
+            if (field.column() == null
+                    && field.time() == null
+                    && !field.name().strip().equals(PASSED_OVER)) {
                 throw new BulkFailure(
                         "field %s is for column '%s', which %s does not have; its columns are %s"
-                                .formatted(i + 1, name, table, names(table)));
+                                .formatted(i + 1, field.name().strip(), table, names(table)));
             }
-            if (!seen.add(column.name())) {
-                throw new BulkFailure("column %s appears twice".formatted(column.name()));
-            }
-            fields[i] = columns.size();
-            columns.add(column);
         }
-        requireKey(table, columns.stream().filter(times::isStored).toList());
+        return of(names, fields);
+    }
+
+    /// A name that only resembles a column's yields to that column's own, as `_id` does to `id`.
+    private static List<Field> fields(InputNames names, List<String> written) throws BulkFailure {
+        Set<Integer> taken =
+                written.stream()
+                        .filter(names::isStrict)
+                        .map(names::index)
+                        .collect(Collectors.toSet());
+        List<Field> fields = new ArrayList<>();
+        for (String name : written) {
+            ColumnSchema column =
+                    names.isStrict(name) || !taken.contains(names.index(name))
+                            ? names.column(name)
+                            : null;
+            try {
+                fields.add(new Field(name, column, column == null ? names.timeField(name) : null));
+            } catch (BadRowException e) {
+                throw new BulkFailure(ControlCharacters.escape(String.valueOf(e.getMessage())), e);
+            }
+        }
+        return fields;
+    }
+
+    private static List<ColumnSchema> columnsOf(InputNames names, List<Field> fields)
+            throws BulkFailure {
+        List<ColumnSchema> columns = new ArrayList<>();
+        for (Field field : fields) {
+            ColumnSchema column = field.column();
+            if (column != null) {
+                if (columns.contains(column)) {
+                    throw new BulkFailure("column %s appears twice".formatted(column.name()));
+                }
+                columns.add(column);
+            }
+        }
+        Optional.ofNullable(names.rowNumber()).ifPresent(columns::add);
+        return columns;
+    }
+
+    private static RowPlan of(InputNames names, List<Field> fields) throws BulkFailure {
+        TimeColumns times = names.times();
+        List<ColumnSchema> columns = columnsOf(names, fields);
+        requireKey(times.table(), columns.stream().filter(times::isStored).toList());
         for (ColumnSchema needed : times.all()) {
             if (!columns.contains(needed)) {
                 throw new BulkFailure(
@@ -136,26 +195,23 @@ final class RowPlan {
                                 .formatted(needed.name()));
             }
         }
-        return new RowPlan(times, columns, fields, false, List.of());
+        return new RowPlan(names, columns, fields, false);
     }
 
     /// @param chosen names of columns; empty for all of the table
-    static RowPlan ofJson(TimeColumns times, List<String> chosen) throws BulkFailure {
-        if (chosen.isEmpty()) {
-            List<ColumnSchema> all =
-                    Stream.concat(copyOrder(times.table()).stream(), times.all().stream())
-                            .distinct()
-                            .toList();
-            return new RowPlan(times, all, new int[0], false, List.of());
-        }
-        RowPlan plan = ofCsv(times, chosen);
-        return new RowPlan(times, plan.columns(), new int[0], true, List.of());
+    static RowPlan ofJson(InputNames names, List<String> chosen) throws BulkFailure {
+        return new RowPlan(
+                names,
+                chosen.isEmpty() ? names.columns() : ofCsv(names, chosen).columns(),
+                List.of(),
+                !chosen.isEmpty());
     }
 
-    /// As it is written, or as CQL has it: in double quotes, or in lower case without.
+    /// The column that an option names, by the rule of [NameMatcher].
     static @Nullable ColumnSchema column(TableSchema table, String name) {
-        ColumnSchema exact = table.column(name);
-        return exact != null ? exact : table.column(TableOption.stored(name));
+        List<ColumnSchema> all = copyOrder(table);
+        int index = new NameMatcher(all.stream().map(ColumnSchema::name).toList()).index(name);
+        return index < 0 ? null : all.get(index);
     }
 
     /// Static columns need the partition key only.
@@ -194,8 +250,8 @@ final class RowPlan {
 
     /// Index of the column with this name, or -1.
     int index(String name) {
-        ColumnSchema column = times.column(name);
-        return column == null ? -1 : columns.indexOf(column);
+        int index = names.index(name);
+        return index < 0 ? -1 : indexes[index];
     }
 
     /// Whether a column is one that a partition has without having rows.
@@ -219,7 +275,7 @@ final class RowPlan {
     }
 
     private String insert(List<ColumnSchema> written, OptionalInt ttl) {
-        String names =
+        String list =
                 written.stream()
                         .map(column -> quoted(column.name()))
                         .collect(Collectors.joining(", "));
@@ -229,7 +285,7 @@ final class RowPlan {
                 .formatted(
                         quoted(table.keyspace()),
                         quoted(table.name()),
-                        names,
+                        list,
                         markers,
                         times.ttl() != null ? " USING TTL ?" : fixedTtl);
     }

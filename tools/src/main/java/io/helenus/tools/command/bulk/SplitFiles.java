@@ -1,5 +1,6 @@
 package io.helenus.tools.command.bulk;
 
+import io.helenus.tools.lib.records.Compression;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,7 +70,12 @@ final class SplitFiles implements AutoCloseable {
         OutputStream open = out;
         if (open == null) {
             String file = ExportFormat.fileName(name, ++files, ending);
-            open = new BufferedOutputStream(Files.newOutputStream(directory.resolve(file)));
+            open =
+                    new BufferedOutputStream(
+                            Compression.ofName(file)
+                                    .compress(
+                                            Files.newOutputStream(directory.resolve(file)),
+                                            Compression.plainName(file)));
             out = open;
             open.write(header);
             written = header.length;

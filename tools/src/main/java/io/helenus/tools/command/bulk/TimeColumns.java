@@ -6,6 +6,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.tools.lib.celltimes.RecordTimes;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -18,8 +19,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param timestamp null if the write time is not in the input
 /// @param ttl null if the TTL is not in the input
+/// @param hasFixedTimestamp whether an option sets the timestamp of all rows
+/// @param hasFixedTtl whether an option sets the TTL of all rows
 record TimeColumns(
-        TableSchema table, @Nullable ColumnSchema timestamp, @Nullable ColumnSchema ttl) {
+        TableSchema table,
+        @Nullable ColumnSchema timestamp,
+        @Nullable ColumnSchema ttl,
+        boolean hasFixedTimestamp,
+        boolean hasFixedTtl) {
     private static final Set<CqlType> TIME_TYPES =
             Set.of(NativeType.TIMESTAMP, NativeType.TIMEUUID, NativeType.DATE, NativeType.BIGINT);
 
@@ -30,7 +37,11 @@ record TimeColumns(
     private static final long DATE_EPOCH = 1L << 31;
 
     static TimeColumns of(
-            TableSchema table, @Nullable String timestampName, @Nullable String ttlName)
+            TableSchema table,
+            @Nullable String timestampName,
+            @Nullable String ttlName,
+            boolean hasFixedTimestamp,
+            boolean hasFixedTtl)
             throws BulkFailure {
         ColumnSchema timestamp = resolve(table, timestampName, NativeType.BIGINT);
         ColumnSchema ttl = resolve(table, ttlName, NativeType.INT);
@@ -42,7 +53,7 @@ record TimeColumns(
         if (ttl != null && !ttl.type().equals(NativeType.INT)) {
             throw new BulkFailure("--ttl-column %s must be of type int".formatted(ttl.name()));
         }
-        return new TimeColumns(table, timestamp, ttl);
+        return new TimeColumns(table, timestamp, ttl, hasFixedTimestamp, hasFixedTtl);
     }
 
     private static @Nullable ColumnSchema resolve(
@@ -57,16 +68,9 @@ record TimeColumns(
                         0, name, ColumnKind.REGULAR, ColumnSchema.NO_POSITION, extraType, false);
     }
 
-    /// The table's column or the extra with a name; null if there is neither.
-    @Nullable ColumnSchema column(String name) {
-        ColumnSchema stored = RowPlan.column(table, name);
-        if (stored != null) {
-            return stored;
-        }
-        if (timestamp != null && timestamp.name().equalsIgnoreCase(name)) {
-            return timestamp;
-        }
-        return ttl != null && ttl.name().equalsIgnoreCase(name) ? ttl : null;
+    /// Whether an option takes precedence over a `ttl(v)` or `writetime(v)` field.
+    boolean overrides(RecordTimes.Field field) {
+        return field.isTtl() ? hasFixedTtl || ttl != null : hasFixedTimestamp || timestamp != null;
     }
 
     boolean isStored(ColumnSchema column) {

@@ -91,8 +91,16 @@ final class WriteCommand extends BulkAction {
                     "%s, for table %s: %s".formatted(schema, table, e.getMessage()), e);
         }
         WriteJob.Result result =
-                new WriteJob(input, options, this::usage, standardInput(), err())
-                        .run(definitions, target, keys.files(), output);
+                new WriteJob(
+                                new InputFiles(
+                                        input,
+                                        options.recordCharsMax(),
+                                        standardInput(),
+                                        this::usage),
+                                options,
+                                this::usage,
+                                err())
+                        .run(definitions, target, null, keys.files(), output);
         if (options.json()) {
             out().println(json(result).put("output", output.toString()).prettyText());
         } else {
@@ -122,6 +130,9 @@ final class WriteCommand extends BulkAction {
                 .put("rows_rejected", result.rejected().count())
                 .put("rows_stored", result.summary().rowsStored())
                 .put("partitions", result.summary().partitions())
+                .put("duplicate_keys", result.keys().duplicates())
+                .put("max_partition_rows", result.keys().partitionRowsMax())
+                .put("max_partition_bytes", result.keys().partitionBytesMax())
                 .put("sstables", result.summary().files().size())
                 .put("bytes", result.summary().bytes())
                 .put("spilled_bytes", result.summary().spilledBytes())
@@ -135,6 +146,7 @@ final class WriteCommand extends BulkAction {
                 .put("charset", result.readAs().charset())
                 .put("delimiter", result.readAs().delimiter())
                 .put("backslashes", result.readAs().hasBackslashes())
+                .putTexts("detected", result.readAs().syntax())
                 .putTexts("decimal_comma", result.readAs().inComma())
                 .putTexts("base64", result.readAs().inBase64())
                 .putTexts("passed_over", result.readAs().passedOver());
@@ -157,8 +169,11 @@ final class WriteCommand extends BulkAction {
         out.printf(
                 Locale.ROOT,
                 "%s%n",
-                result.same() > 0
-                        ? String.format(Locale.ROOT, " (%,d with a duplicate key)", result.same())
+                result.keys().duplicates() > 0
+                        ? String.format(
+                                Locale.ROOT,
+                                " (%,d with a duplicate key)",
+                                result.keys().duplicates())
                         : "");
         out.printf(
                 Locale.ROOT,
@@ -187,14 +202,7 @@ final class WriteCommand extends BulkAction {
         if (!readAs.charset().isEmpty()) {
             parts.add(readAs.charset());
         }
-        if (!readAs.delimiter().isEmpty()) {
-            parts.add(
-                    (readAs.delimiter().equals("\t") ? "tab" : readAs.delimiter())
-                            + " between fields");
-        }
-        if (readAs.hasBackslashes()) {
-            parts.add("backslashes before quotes");
-        }
+        parts.addAll(readAs.syntax());
         if (!readAs.inComma().isEmpty()) {
             parts.add("decimal commas in " + String.join(", ", readAs.inComma()));
         }

@@ -4,43 +4,49 @@ import io.helenus.engine.Helenus;
 import io.helenus.engine.bulk.BulkEnvironment;
 import io.helenus.engine.bulk.BulkSchema;
 import io.helenus.engine.bulk.BulkSummary;
+import io.helenus.engine.bulk.KeyStatistics;
 import io.helenus.engine.bulk.SSTableBulkWriter;
-import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.types.NativeType;
 import io.helenus.tools.lib.cli.Usage;
+import io.helenus.tools.lib.infer.InferredTable;
 import io.helenus.tools.lib.output.ProgressReporter;
 import io.helenus.tools.lib.parquet.ParquetRows;
+import io.helenus.tools.lib.records.CsvDialect;
+import io.helenus.tools.lib.records.CsvFile;
 import io.helenus.tools.lib.records.InputDirectories;
 import io.helenus.tools.lib.records.Inputs;
-import io.helenus.tools.lib.records.RawRow;
 import io.helenus.tools.lib.records.ReplayedRows;
 import io.helenus.tools.lib.records.Rows;
+import io.helenus.tools.lib.values.ColumnForms;
 import io.helenus.tools.lib.values.InvisibleCharacters;
+import io.helenus.tools.lib.values.NumberForm;
 import io.helenus.tools.lib.values.ValueReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Converts input files to a directory of SSTables: all of `write`, and the first step of `import`.
 final class WriteJob {
     private static final double NANOS_PER_SECOND = 1e9;
-    private static final Pattern JSON_START = Pattern.compile("\\s*[\\[{]\\s*([{\"]|$)");
 
     private final InputOptions input;
     private final WriteOptions options;
     private final Usage usage;
-    private final InputStream standardInput;
+    private final InputFiles inputs;
+    private final Set<String> passedOver = ConcurrentHashMap.newKeySet();
+    private final Set<String> detected = new LinkedHashSet<>();
     private final PrintWriter err;
 
     /// Records that were no rows.
@@ -51,10 +57,9 @@ final class WriteJob {
     /// What came of it.
     ///
     /// @param read records
-    /// @param same rows with the key of another; not known, and 0, if there are static columns
     record Result(
             long read,
-            long same,
+            KeyStatistics keys,
             Rejected rejected,
             ReadAs readAs,
             BulkSummary summary,
@@ -65,56 +70,58 @@ final class WriteJob {
     /// @param charset empty for the expected one
     /// @param delimiter empty for the expected one
     /// @param hasBackslashes whether they stand before quotes
+    /// @param syntax describes the detected settings of CSV
     /// @param passedOver names that are no columns
     record ReadAs(
             String charset,
             String delimiter,
             boolean hasBackslashes,
+            List<String> syntax,
             List<String> inComma,
             List<String> inBase64,
             List<String> passedOver) {}
 
-    WriteJob(
-            InputOptions input,
-            WriteOptions options,
-            Usage usage,
-            InputStream standardInput,
-            PrintWriter err) {
-        this.input = input;
+    /// Used once.
+    WriteJob(InputFiles inputs, WriteOptions options, Usage usage, PrintWriter err) {
+        this.inputs = inputs;
+        input = inputs.options();
         this.options = options;
         this.usage = usage;
-        this.standardInput = standardInput;
         this.err = err;
     }
 
     /// @param files for the SSTables and the spill files
-    Result run(BulkSchema schema, TableSchema table, StorageFiles files, Path output)
+    /// @param inferred null unless the table was inferred from the input
+    Result run(
+            BulkSchema schema,
+            TableSchema table,
+            @Nullable InferredTable inferred,
+            StorageFiles files,
+            Path output)
             throws IOException, BulkFailure, InterruptedException {
         long start = System.nanoTime();
-        Inputs opener = new Inputs(input.charset(usage));
-        List<String> names = input.inputs();
+        long bytesBefore = inputs.bytesRead();
+        InputNames names = new InputNames(options.timeColumns(table), inferred);
+        KeyStatistics keys = new KeyStatistics(names.isInferred());
         requireUsable(options.rejects(output), output);
-        try (Rows first = open(names.getFirst(), opener, table, true)) {
-            Charset charset = opener.lastCharset();
-            List<String> header = header(names.getFirst(), first);
-            RowPlan plan = plan(table, header);
+        try (InputFiles.Input first = open(input.inputs().getFirst(), names)) {
+            Charset charset = inputs.lastCharset();
+            RowPlan plan = plan(names, first);
             input.forms().requireColumns(plan);
             warnOfPartitionValues(plan);
-            ReplayedRows rows = new ReplayedRows(first);
+            ReplayedRows rows = new ReplayedRows(first.rows());
+            InputForms sampled = InputForms.of(rows.head(), plan, input.forms(), input.mapping());
             InputForms forms =
-                    InputForms.of(rows.head(), plan, input.forms(), input.mapping(usage));
-            Set<String> passedOver = ConcurrentHashMap.newKeySet();
-            passedOver.addAll(plan.passedOver());
+                    inferred == null ? sampled : withInferredNumbers(sampled, plan, inferred);
             int threads = Runtime.getRuntime().availableProcessors();
             BulkEnvironment environment = Helenus.bulkEnvironment(threads).withFiles(files);
-            RejectFile rejects =
-                    new RejectFile(
-                            options.rejects(output), input.charset(usage), headerLine(header));
+            RejectFile rejects = new RejectFile(options.rejects(output), input.charset(usage));
             try (rejects;
                     SSTableBulkWriter writer =
                             builder(environment, schema, plan)
                                     .directory(output)
                                     .appenders(threads)
+                                    .wholeRecords(keys)
                                     .open()) {
                 Ingest ingest =
                         new Ingest(
@@ -125,21 +132,44 @@ final class WriteJob {
                                 options.ttlFromTimestamp(),
                                 threads);
                 List<RowMapper> mappers =
-                        Stream.generate(() -> mapper(plan, forms, passedOver))
-                                .limit(threads)
-                                .toList();
-                BulkSummary summary = write(writer, ingest, mappers, header, rows, opener, table);
+                        Stream.generate(() -> mapper(plan, forms)).limit(threads).toList();
+                BulkSummary summary =
+                        write(
+                                writer,
+                                ingest,
+                                mappers,
+                                plan,
+                                new InputFiles.Input(rows, first.header(), first.csv()),
+                                bytesBefore);
                 double seconds = (System.nanoTime() - start) / NANOS_PER_SECOND;
-                long same = table.hasStatic() ? 0 : summary.rowsAdded() - summary.rowsStored();
                 return new Result(
                         ingest.read(),
-                        same,
+                        keys,
                         new Rejected(rejects.count(), rejects.path(), rejects.first()),
-                        readAs(charset, forms, passedOver),
+                        readAs(charset, forms, first.csv()),
                         summary,
                         seconds);
             }
         }
+    }
+
+    /// Inference has seen all numbers, and detection only the first.
+    private static InputForms withInferredNumbers(
+            InputForms sampled, RowPlan plan, InferredTable inferred) {
+        List<ColumnForms> forms = new ArrayList<>(sampled.columns());
+        List<String> inComma = new ArrayList<>(sampled.inComma());
+        for (InferredTable.Column column : inferred.columns()) {
+            NumberForm numbers = column.numbers();
+            int index = plan.index(column.field());
+            if (numbers != null && index >= 0) {
+                forms.set(index, new ColumnForms(numbers, forms.get(index).blobs()));
+                inComma.remove(column.name());
+                if (numbers.hasComma()) {
+                    inComma.add(column.name());
+                }
+            }
+        }
+        return new InputForms(forms, inComma, sampled.inBase64());
     }
 
     private void warnOfPartitionValues(RowPlan plan) {
@@ -202,10 +232,9 @@ final class WriteJob {
             SSTableBulkWriter writer,
             Ingest ingest,
             List<RowMapper> mappers,
-            List<String> header,
-            Rows first,
-            Inputs opener,
-            TableSchema table)
+            RowPlan plan,
+            InputFiles.Input first,
+            long bytesBefore)
             throws IOException, BulkFailure, InterruptedException {
         long total = input.totalBytes();
         long start = System.nanoTime();
@@ -214,22 +243,27 @@ final class WriteJob {
                 new ProgressReporter(
                         err,
                         options.isTerminal(),
-                        () -> reading(ingest.read(), opener.bytesRead(), total, start))) {
+                        () ->
+                                reading(
+                                        ingest.read(),
+                                        inputs.bytesRead() - bytesBefore,
+                                        total,
+                                        start))) {
             for (RowMapper mapper : mappers) {
                 ingest.start(mapper);
             }
-            ingest.readAll(first);
+            read(first, plan, ingest);
             List<String> names = input.inputs();
             for (String name : names.subList(1, names.size())) {
-                try (Rows rows = open(name, opener, table, false)) {
-                    List<String> other = header(name, rows);
-                    if (!other.equals(header)) {
+                try (InputFiles.Input next = open(name, plan.inputNames())) {
+                    boolean isByName = input.columns().isEmpty() && !next.header().isEmpty();
+                    if (!isByName && !next.header().equals(first.header())) {
                         throw new BulkFailure(
                                 InvisibleCharacters.reveal(
-                                        "%s has the columns %s, and the first file %s"
-                                                .formatted(name, other, header)));
+                                        "%s has the columns %s, and the first file %s; --columns needs the same order in all files"
+                                                .formatted(name, next.header(), first.header())));
                     }
-                    ingest.readAll(rows);
+                    read(next, isByName ? plan.reordered(name, next.header()) : plan, ingest);
                 }
             }
             ingest.finish();
@@ -242,6 +276,13 @@ final class WriteJob {
                 ingest.stop();
             }
         }
+    }
+
+    private void read(InputFiles.Input file, RowPlan plan, Ingest ingest)
+            throws IOException, BulkFailure, InterruptedException {
+        passedOver.addAll(plan.passedOver());
+        ingest.readAll(file.rows(), new Ingest.Source(plan, file.headerLine()));
+        detected.addAll(file.detected());
     }
 
     private static String reading(long rows, long bytes, long total, long startNanos) {
@@ -270,87 +311,55 @@ final class WriteJob {
                 ProgressReporter.left(entries, rows, startNanos));
     }
 
-    private RowMapper mapper(RowPlan plan, InputForms forms, Set<String> passedOver) {
+    private RowMapper mapper(RowPlan plan, InputForms forms) {
         return new RowMapper(
                 plan,
-                input.mapping(usage),
+                input.mapping(),
                 new ValueReader(input.times(usage), input.forms().booleans(usage)),
                 forms.columns(),
                 passedOver);
     }
 
-    private ReadAs readAs(Charset charset, InputForms forms, Set<String> passedOver) {
+    private ReadAs readAs(Charset charset, InputForms forms, @Nullable CsvFile first) {
+        CsvDialect given = input.dialect(usage);
+        CsvDialect found = first == null ? given : first.dialect();
         return new ReadAs(
                 charset.equals(input.charset(usage)) ? "" : charset.name(),
-                input.hasFoundDelimiter(usage)
-                        ? String.valueOf(input.dialect(usage).delimiter())
-                        : "",
-                input.hasFoundEscape(usage),
+                found.delimiter() == given.delimiter() ? "" : String.valueOf(found.delimiter()),
+                found.hasEscape() && !given.hasEscape(),
+                List.copyOf(detected),
                 forms.inComma(),
                 forms.inBase64(),
                 passedOver.stream().map(InvisibleCharacters::reveal).sorted().toList());
     }
 
-    private Rows open(String name, Inputs opener, TableSchema table, boolean isFirst)
-            throws IOException, BulkFailure {
-        if (input.format() == InputOptions.Format.PARQUET) {
-            RowPlan plan = RowPlan.ofJson(options.timeColumns(table), input.columns());
-            return new ParquetRows(
-                    name,
-                    field -> {
-                        int index = plan.index(field);
-                        return index < 0 ? null : plan.columns().get(index).type();
-                    });
+    private InputFiles.Input open(String name, InputNames names) throws IOException, BulkFailure {
+        if (input.format() != InputOptions.Format.PARQUET) {
+            return inputs.open(name, names);
         }
-        return input.open(
-                name,
-                opener,
-                standardInput,
-                options.recordCharsMax(),
-                isFirst ? table : null,
-                usage);
+        RowPlan plan = RowPlan.ofJson(names, input.columns());
+        Rows rows =
+                new ParquetRows(
+                        name,
+                        field -> {
+                            int index = plan.index(field);
+                            if (index >= 0) {
+                                return plan.columns().get(index).type();
+                            }
+                            return names.isTime(field) ? NativeType.TEXT : null;
+                        });
+        return new InputFiles.Input(rows, List.of(), null);
     }
 
-    private List<String> header(String name, Rows rows) throws IOException, BulkFailure {
-        if (!input.hasHeader()) {
-            return List.of();
-        }
-        RawRow record = rows.next();
-        if (record == null) {
-            throw new BulkFailure(
-                    "%s is empty: it has no header line"
-                            .formatted(name.equals(Inputs.STANDARD) ? "stdin" : name));
-        }
-        if (JSON_START.matcher(record.text()).lookingAt()) {
-            throw new BulkFailure(
-                    "%s: the header looks like JSON; use --format json".formatted(record.place()));
-        }
-        String problem = record.problem();
-        if (problem != null) {
-            throw new BulkFailure("%s: %s".formatted(record.place(), problem));
-        }
-        return IntStream.range(0, record.fieldCount()).mapToObj(record::field).toList();
-    }
-
-    private RowPlan plan(TableSchema table, List<String> header) throws BulkFailure {
-        TimeColumns times = options.timeColumns(table);
-        if (input.format() != InputOptions.Format.CSV) {
-            return RowPlan.ofJson(times, input.columns());
+    private RowPlan plan(InputNames names, InputFiles.Input first) throws BulkFailure {
+        if (first.csv() == null) {
+            return RowPlan.ofJson(names, input.columns());
         }
         if (!input.columns().isEmpty()) {
-            return RowPlan.ofCsv(times, input.columns());
+            return RowPlan.ofCsv(names, input.columns());
         }
-        return header.isEmpty()
-                ? RowPlan.ofCsv(
-                        times, RowPlan.copyOrder(table).stream().map(ColumnSchema::name).toList())
-                : RowPlan.ofHeader(times, header);
-    }
-
-    private String headerLine(List<String> header) {
-        return header.isEmpty()
-                ? ""
-                : String.join(
-                        String.valueOf(input.dialect(usage).delimiter()),
-                        header.stream().map(RowPlan::quoted).toList());
+        return first.header().isEmpty()
+                ? RowPlan.ofCsv(names, names.defaultOrder())
+                : RowPlan.ofHeader(names, first.header());
     }
 }

@@ -2,6 +2,7 @@ package io.helenus.tools.command.bulk;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.tools.lib.celltimes.RecordTimes;
 import io.helenus.tools.lib.cli.ByteSize;
 import io.helenus.tools.lib.cli.Usage;
 import java.lang.management.ManagementFactory;
@@ -19,7 +20,7 @@ final class WriteOptions {
     private static final int RECORD_SHARE = 32;
     private static final int RECORD_CHARS_LEAST = 1 << 20;
     private static final int RECORD_CHARS_MOST = 36 << 20; // the largest row, in hexadecimals
-    private static final int TTL_MAX = 20 * 365 * 24 * 60 * 60; // as in Cassandra
+    private static final int TTL_MAX = RecordTimes.TTL_MAX;
 
     @Option(
             names = "--memory",
@@ -173,7 +174,12 @@ final class WriteOptions {
     }
 
     TimeColumns timeColumns(TableSchema table) throws BulkFailure {
-        return TimeColumns.of(table, timestampColumn.orElse(null), ttlColumn.orElse(null));
+        return TimeColumns.of(
+                table,
+                timestampColumn.orElse(null),
+                ttlColumn.orElse(null),
+                timestamp.isPresent(),
+                ttl.isPresent());
     }
 
     boolean ttlFromTimestamp() {

@@ -5,6 +5,8 @@
 /// adds the rows to a [io.helenus.engine.bulk.SSTableBulkWriter]. An invalid record goes to the rejects file with
 /// its position and the reason. Every record that is read is either written or rejected.
 ///
+/// With `--create`, [CreateJob] first reads the whole input through [io.helenus.tools.lib.infer].
+///
 /// A record whose clustering and regular columns are all null or missing is a partition with only static columns.
 /// Exports contain such records, as SELECT results do.
 ///
@@ -14,15 +16,12 @@
 ///
 /// # Format detection
 ///
-/// Before the load, [InputForms] and [DialectGuess] sample the start of the first file (a thousand records, a
-/// quarter of a million characters) and detect the settings that no option specifies. The summary lists any
-/// non-default result.
+/// [io.helenus.tools.lib.records.CsvFile] detects the dialect of each file. [InputForms] samples the first thousand records of the
+/// first file for the notations that no option specifies. The summary lists any non-default result.
 ///
 /// | what                     | is detected from                                                              | option |
 /// |--------------------------|-------------------------------------------------------------------------------|-------|
 /// | encoding                 | a byte order mark, or the zeros of UTF-16                                     | `--charset` |
-/// | delimiter , ; tab \|     | names of columns, or how many there are, in the first record                  | `--delimiter` |
-/// | backslashes              | quotes within quotes that are not doubled                                     | `--escape-in-quotes` |
 /// | columns not in the table | their names; they are skipped                                                 | `--columns` |
 /// | decimal mark             | each column's numbers; if ambiguous, other columns' numbers that group digits | `--decimal` |
 /// | blobs in Base64          | each column's blobs                                                           | `--blob` |

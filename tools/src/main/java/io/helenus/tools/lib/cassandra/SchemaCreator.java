@@ -110,7 +110,7 @@ public final class SchemaCreator {
                         .formatted(
                                 CqlWords.identifier(keyspace),
                                 Objects.requireNonNullElseGet(
-                                        replication, this::defaultReplication));
+                                        replication, () -> defaultReplication(session)));
         for (SchemaFile.Statement statement : schema.statements()) {
             if (replication == null
                     && statement.parsed() instanceof CreateKeyspace create
@@ -122,7 +122,8 @@ public final class SchemaCreator {
         log.accept("Executed " + cql);
     }
 
-    private String defaultReplication() {
+    /// Up to three replicas in each data centre, as a CQL map.
+    public static String defaultReplication(CqlSession session) {
         Map<String, Integer> nodes = new TreeMap<>();
         for (Node node : session.getMetadata().getNodes().values()) {
             if (node.getDatacenter() != null) {

@@ -56,6 +56,12 @@ public final class ProgressReporter implements AutoCloseable {
                 : Optional.ofNullable(System.console()).map(Console::isTerminal).orElse(false);
     }
 
+    /// Whether standard output is a terminal. The JVM knows it only if standard input is one too, so the launcher reports it.
+    public static boolean isOutputTerminal() {
+        return Boolean.getBoolean("helenus.output-terminal")
+                || Optional.ofNullable(System.console()).map(Console::isTerminal).orElse(false);
+    }
+
     /// As in `[######    ] 60 %`.
     public static String bar(long done, long total) {
         int filled = (int) (BAR_WIDTH * done / Math.max(1, total));

@@ -18,6 +18,7 @@ import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.value.JavaValues;
 import io.helenus.engine.util.json.Json;
 import io.helenus.tools.lib.values.LiteralStyle;
+import io.helenus.tools.lib.values.NameMatcher;
 import io.helenus.tools.lib.values.ValueReader;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,7 @@ import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +51,7 @@ final class ParquetJson {
     }
 
     private final Map<Integer, ChronoUnit> durationUnits;
+    private final IdentityHashMap<UserType, NameMatcher> fieldNames = new IdentityHashMap<>();
 
     /// @param durationUnits by the index of the leaf column
     ParquetJson(Map<Integer, ChronoUnit> durationUnits) {
@@ -167,7 +170,9 @@ final class ParquetJson {
             }
             int index =
                     type instanceof UserType user
-                            ? user.fieldIndex(name)
+                            ? fieldNames
+                                    .computeIfAbsent(user, _ -> new NameMatcher(user.fieldNames()))
+                                    .index(name)
                             : type instanceof MapType ? 1 : i;
             write(struct.getValue(i), node.children().get(i), subType(type, index), out);
         }

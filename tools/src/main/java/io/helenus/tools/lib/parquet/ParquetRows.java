@@ -20,7 +20,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -117,6 +121,53 @@ public final class ParquetRows implements Rows {
     @Override
     public @Nullable RawRow next() throws IOException {
         try {
+            return advance() ? record(Objects.requireNonNull(rows)) : null;
+        } catch (RuntimeException e) {
+            read--;
+            throw unreadable(e);
+        }
+    }
+
+    /// The CQL type of each stored column, in the file's order.
+    public SequencedMap<String, String> columnTypes(ParquetTypes chooser) {
+        Set<Integer> durations =
+                ArrowDurations.units(file.getFileMetaData(), file.getFileSchema().getColumnCount())
+                        .keySet();
+        SequencedMap<String, String> found = new LinkedHashMap<>();
+        columns.forEach(column -> found.put(column.name(), chooser.of(column, durations)));
+        return found;
+    }
+
+    /// After [#advance]: the length of a string, 0 for null, and 1 for any other value.
+    public int valueLength(int column) throws IOException {
+        try {
+            RowReader reader = Objects.requireNonNull(rows);
+            if (reader.isNull(column)) {
+                return 0;
+            }
+            boolean isString =
+                    columns.get(column) instanceof SchemaNode.PrimitiveNode leaf
+                            && leaf.logicalType() instanceof LogicalType.StringType;
+            return isString && reader.getValue(column) instanceof String string
+                    ? string.length()
+                    : 1;
+        } catch (RuntimeException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /// After [#advance]: a text that is equal for equal numbers, strings and times.
+    public String valueText(int column) throws IOException {
+        try {
+            return String.valueOf(Objects.requireNonNull(rows).getValue(column));
+        } catch (RuntimeException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /// Moves to the next row without converting it.
+    public boolean advance() throws IOException {
+        try {
             if (rows == null) {
                 PageCheck.check(input, file.getFileMetaData());
                 rows = file.rowReader();
@@ -131,12 +182,11 @@ public final class ParquetRows implements Rows {
                     throw new IOException(
                             "it is damaged: its footer states %s rows".formatted(stated));
                 }
-                return null;
+                return false;
             }
             reader.next();
-            RawRow record = record(reader);
             read++;
-            return record;
+            return true;
         } catch (IOException | RuntimeException e) {
             throw unreadable(e);
         }
@@ -158,8 +208,7 @@ public final class ParquetRows implements Rows {
                 text.replace(start, text.length(), "null");
             }
         }
-        return RawRow.ofJson(
-                name, read + 1, text.append(partition).append('}').toString(), problem);
+        return RawRow.ofJson(name, read, text.append(partition).append('}').toString(), problem);
     }
 
     /// fastparquet stores a duration as a time of day, also if it is negative or longer than a day.

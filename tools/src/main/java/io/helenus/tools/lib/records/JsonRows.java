@@ -1,5 +1,10 @@
 package io.helenus.tools.lib.records;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.helenus.tools.lib.values.InvisibleCharacters;
 import java.io.IOException;
 import java.io.Reader;
@@ -35,6 +40,45 @@ public final class JsonRows implements Rows {
         isArray = first == '[';
         if (isArray) {
             take();
+        }
+    }
+
+    /// A parser for the text of a record. Like the value reader, it accepts the `NaN` that Python writes.
+    public static JsonParser parser(String object) throws IOException {
+        return Parsers.FACTORY.createParser(object);
+    }
+
+    /// Loaded only if an import needs it.
+    private static final class Parsers {
+        static final JsonFactory FACTORY =
+                JsonFactory.builder()
+                        .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+                        .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
+                        .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES)
+                        .streamReadConstraints(
+                                StreamReadConstraints.builder()
+                                        .maxStringLength(Integer.MAX_VALUE)
+                                        .build())
+                        .build();
+    }
+
+    /// Whether an object has a member with a name, before any syntax error.
+    public static boolean hasMember(String object, String name) {
+        if (!object.contains(name)) {
+            return false;
+        }
+        try (JsonParser in = parser(object)) {
+            in.nextToken();
+            while (in.nextToken() == JsonToken.FIELD_NAME) {
+                if (in.currentName().equals(name)) {
+                    return true;
+                }
+                in.nextToken();
+                in.skipChildren();
+            }
+            return false;
+        } catch (IOException _) {
+            return false;
         }
     }
 

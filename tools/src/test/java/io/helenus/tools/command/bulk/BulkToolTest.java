@@ -306,9 +306,10 @@ class BulkToolTest extends BulkToolFixture {
                         with(export, "--format=json", "--null", "-")),
                 new Wrong(
                         2,
-                        "--output is -, must be a file",
+                        "Parquet cannot go to standard output",
                         "export",
                         "--table=ks.cities",
+                        "--format=parquet",
                         "--output=-"));
     }
 

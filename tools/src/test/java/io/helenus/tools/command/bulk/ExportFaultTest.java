@@ -193,7 +193,8 @@ class ExportFaultTest {
                             InputOptions.Format.CSV,
                             new CsvDialect(',', '"', '"', (char) 0, ""),
                             table.selectOrder(),
-                            false);
+                            false,
+                            "short.csv");
             assertThatThrownBy(() -> job.run(failing, table, table.selectOrder(), "", 0, format, 4))
                     .hasCauseInstanceOf(OutOfMemoryError.class);
         }

@@ -125,8 +125,8 @@ class ForeignFilesTest {
                         "sep=;\r\nid; n; amt; txt\r\n1; 5; 2.5; a\r\n   \r\n2; ; ; \r\n ; ; ; \r\n",
                         "Rejected       0",
                         "n, amt, txt",
-                        "[n=5, amt=2.5, txt=' a']",
-                        "[n=null, amt=null, txt=' ']"),
+                        "[n=5, amt=2.5, txt='a']",
+                        "[n=null, amt=null, txt=null]"),
                 new Foreign(
                                 "excel.txt",
                                 "\uFEFFid\tamt\ttxt\r\n1\t1,5\tZürich\r\n2\t2\t\r\n",
@@ -283,6 +283,50 @@ class ForeignFilesTest {
                                 "n",
                                 "[n=5]")
                         .with("--skip-lines=3"),
+                new Foreign(
+                        "report.csv",
+                        "Report\nID,T x T\n1,a\n",
+                        "a title up to line 1",
+                        "txt",
+                        "[txt='a']"),
+                new Foreign(
+                                "stray.tsv",
+                                "id\ttxt\n1\t\"Open\n2\t12\"\n",
+                                "",
+                                "txt",
+                                "[txt='\"Open']",
+                                "[txt='12\"']")
+                        .with("--quote", ""),
+                new Foreign(
+                        "copy.csv",
+                        "id,txt\r\n1,{\\\"a\\\":1}\r\n",
+                        "COPY TO",
+                        "txt",
+                        "[txt='{\"a\":1}']"),
+                new Foreign(
+                                "postgres.txt",
+                                "1\t\\\\xcafe\ta\\tb\n2\t\\N\t\n",
+                                "PostgreSQL",
+                                "pic, txt",
+                                "[pic=0xcafe, txt='a\tb']",
+                                "[pic=null, txt='']")
+                        .with("--columns=id,pic,txt"),
+                new Foreign(
+                        "mongo.json",
+                        "{\"_id\": {\"$oid\": \"a\"}, \"id\": 1, \"txt\": 1776}",
+                        "_id",
+                        "txt",
+                        "[txt='1776']"),
+                new Foreign(
+                        "dynamo.json",
+                        """
+                        {"Item":{"id":{"N":"1"},"amt":{"N":"1.230"},"tags":{"SS":["a"]},"who":{"M":{"Name":{"S":"x"},"key":{"B":"cafe"}}}}}
+                        {"Items":[{"id":{"N":"2"},"amt":{"NULL":true},"flags":{"L":[{"BOOL":true}]}}],"Count":1}
+                        """,
+                        "",
+                        "amt, tags, who, flags",
+                        "[amt=1.230, tags={'a'}, who={name: 'x', key: 0x71a7de}, flags=null]",
+                        "[amt=null, tags=null, who=null, flags=[true]]"),
                 new Foreign("pasted.csv", "\u200bid,n\u00a0\n1,5\n", "", "n", "[n=5]"),
                 new Foreign(
                         "jq.json",
@@ -302,7 +346,8 @@ class ForeignFilesTest {
 
     static Stream<Unclear> refused() {
         return Stream.of(
-                new Unclear("Report\nid,n\n1,5\n", "--skip-lines"),
+                new Unclear("Report\nnr,x\n1,5\n", "--skip-lines"),
+                new Unclear("id\ttxt\n1\t\"Open\n2\tplain\n3\tdisc 12\"\n", "--quote ''"),
                 new Unclear("{\"id\":1,\"n\":5}\n", "--format json"),
                 new Unclear("PK\3\4", "Excel workbook"),
                 new Unclear("id,n\n1,\u22125\n", "'<U+2212 MINUS SIGN>5'"));

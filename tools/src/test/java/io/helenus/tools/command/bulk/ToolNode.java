@@ -4,12 +4,13 @@ import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.testing.Reserved;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -17,6 +18,7 @@ import java.util.List;
 final class ToolNode implements AutoCloseable {
     private final Helenus node;
     private final int storagePort;
+    private String input = "";
     private String out = "";
     private String err = "";
 
@@ -74,12 +76,17 @@ final class ToolNode implements AutoCloseable {
         int code =
                 BulkTool.run(
                         arguments,
-                        InputStream.nullInputStream(),
+                        new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                         new PrintWriter(outText),
                         new PrintWriter(errText));
         out = outText.toString();
         err = errText.toString();
         return code;
+    }
+
+    /// Sets the standard input of the following runs.
+    void input(String text) {
+        input = text;
     }
 
     String out() {

@@ -1,0 +1,214 @@
+package io.helenus.tools.command.bulk;
+
+import io.helenus.tools.lib.cli.Usage;
+import io.helenus.tools.lib.infer.InputProfile;
+import io.helenus.tools.lib.records.CsvDialect;
+import io.helenus.tools.lib.records.CsvFile;
+import io.helenus.tools.lib.records.DynamoRows;
+import io.helenus.tools.lib.records.FileFormat;
+import io.helenus.tools.lib.records.Inputs;
+import io.helenus.tools.lib.records.JsonRows;
+import io.helenus.tools.lib.records.LineSkippingReader;
+import io.helenus.tools.lib.records.LocatedRows;
+import io.helenus.tools.lib.records.OptionNames;
+import io.helenus.tools.lib.records.RawRow;
+import io.helenus.tools.lib.records.Rows;
+import io.helenus.tools.lib.records.UnreadableException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Opens the text inputs of one command, and remembers what was detected in them. One thread.
+
+final class InputFiles {
+    private static final Pattern JSON_START = Pattern.compile("\\s*[\\[{]\\s*([{\"]|$)");
+    private static final int SNIFFED_CHARS = 256;
+
+    private final InputOptions options;
+    private final Usage usage;
+    private final InputStream standardInput;
+    private final int recordCharsMax;
+    private final Inputs opener;
+    private final Map<String, Path> copies = new HashMap<>();
+    private boolean isJson;
+    private boolean isFirst = true;
+
+    /// An open input.
+    ///
+    /// @param header empty if the file has none
+    /// @param csv null for other formats
+    record Input(Rows rows, List<String> header, @Nullable CsvFile csv) implements AutoCloseable {
+        List<String> detected() {
+            return csv == null ? List.of() : csv.detected();
+        }
+
+        /// The header for a file of rejected records.
+        String headerLine() {
+            return csv == null
+                    ? ""
+                    : String.join(
+                            csv.dialect().delimiter() + (csv.dialect().skipsSpaces() ? " " : ""),
+                            header.stream().map(RowPlan::quoted).toList());
+        }
+
+        @Override
+        public void close() throws IOException {
+            rows.close();
+        }
+    }
+
+    InputFiles(InputOptions options, int recordCharsMax, InputStream standardInput, Usage usage) {
+        this.options = options;
+        this.recordCharsMax = recordCharsMax;
+        this.standardInput = standardInput;
+        this.usage = usage;
+        opener = new Inputs(options.charset(usage));
+        isJson = options.format() == InputOptions.Format.JSON;
+    }
+
+    InputOptions options() {
+        return options;
+    }
+
+    /// Any thread.
+    long bytesRead() {
+        return opener.bytesRead();
+    }
+
+    Charset lastCharset() {
+        return opener.lastCharset();
+    }
+
+    /// The inputs that can be read only once.
+    List<String> pipes() {
+        return options.inputs().stream()
+                .filter(name -> name.equals(Inputs.STANDARD) || !Files.isRegularFile(Path.of(name)))
+                .toList();
+    }
+
+    /// Copies the pipes to a directory, so that they can be opened repeatedly.
+    void spoolPipes(Path directory) throws IOException {
+        for (String name : pipes()) {
+            Path copy = directory.resolve("input-" + copies.size());
+            try (InputStream in =
+                    name.equals(Inputs.STANDARD)
+                            ? standardInput
+                            : Files.newInputStream(Path.of(name))) {
+                long _ = Files.copy(in, copy);
+            } catch (IOException e) {
+                throw FileFailures.named(copy, e);
+            }
+            copies.put(name, copy);
+        }
+    }
+
+    /// @param names null if there is no table yet
+    Input open(String input, @Nullable InputNames names) throws IOException, BulkFailure {
+        String name = input.equals(Inputs.STANDARD) ? "stdin" : input;
+        Reader reader = null;
+        Input opened = null;
+        try {
+            reader = opener.open(Objects.toString(copies.get(input), input), standardInput);
+            if (options.skippedLines() > 0) {
+                reader = new LineSkippingReader(reader, options.skippedLines());
+            }
+            if (isFirst && options.isFormatUnknown()) {
+                reader = new BufferedReader(reader);
+                isJson = beginsWithJson(reader);
+            }
+            isFirst = false;
+            // The passes that infer and load a table must split the file in the same way.
+            CsvFile.Expected expected =
+                    expected(names == null || names.isInferred() ? null : names);
+            opened = isJson ? json(name, reader, expected) : csv(name, reader, expected);
+            return opened;
+        } catch (UnreadableException e) {
+            throw new IOException("%s: cannot be read: %s".formatted(name, e.getMessage()), e);
+        } finally {
+            if (opened == null && reader != null) {
+                reader.close();
+            }
+        }
+    }
+
+    private CsvFile.Expected expected(@Nullable InputNames names) {
+        int listed = options.columns().size();
+        return names == null
+                ? new CsvFile.Expected(options.hasHeader(), _ -> false, listed)
+                : new CsvFile.Expected(
+                        options.hasHeader(),
+                        name -> names.index(name) >= 0,
+                        listed > 0 ? listed : names.times().table().columns().size());
+    }
+
+    private boolean beginsWithJson(Reader reader) throws IOException {
+        reader.mark(SNIFFED_CHARS);
+        StringBuilder start = new StringBuilder();
+        for (int c = reader.read();
+                c >= 0;
+                c = start.length() < SNIFFED_CHARS ? reader.read() : -1) {
+            start.append((char) c);
+        }
+        reader.reset();
+        return options.hasHeader() && JSON_START.matcher(start).lookingAt();
+    }
+
+    private Input json(String name, Reader reader, CsvFile.Expected expected) throws IOException {
+        Rows objects = new JsonRows(name, reader, options.dialect(usage).comment(), recordCharsMax);
+        return new Input(
+                new LocatedRows(name, new DynamoRows(objects, expected.isColumn())),
+                List.of(),
+                null);
+    }
+
+    private Input csv(String name, Reader reader, CsvFile.Expected expected)
+            throws IOException, BulkFailure {
+        CsvDialect dialect = options.dialect(usage);
+        Set<CsvFile.Setting> given = options.givenSettings();
+        if (!given.contains(CsvFile.Setting.DELIMITER)
+                && FileFormat.ofName(name).equals(Optional.of(FileFormat.TSV))) {
+            dialect = dialect.withDelimiter('\t');
+        }
+        CsvFile file =
+                new CsvFile(
+                        name,
+                        reader,
+                        dialect,
+                        given,
+                        expected,
+                        new CsvFile.Limits(
+                                options.fieldCharsMax(recordCharsMax, usage), recordCharsMax),
+                        OptionNames.BULK);
+        List<String> header = expected.hasHeader() ? header(name, file.header()) : List.of();
+        return new Input(
+                new LocatedRows(name, file),
+                expected.fields() == 0 ? InputProfile.distinct(header) : header,
+                file);
+    }
+
+    private static List<String> header(String name, @Nullable RawRow record) throws BulkFailure {
+        if (record == null) {
+            throw new BulkFailure("%s is empty: it has no header line".formatted(name));
+        }
+        if (JSON_START.matcher(record.text()).lookingAt()) {
+            throw new BulkFailure(
+                    "%s: the header looks like JSON; use --format json".formatted(record.place()));
+        }
+        if (record.problem() != null) {
+            throw new BulkFailure("%s: %s".formatted(record.place(), record.problem()));
+        }
+        return record.fields();
+    }
+}

@@ -1,0 +1,107 @@
+package io.helenus.tools.command.bulk;
+
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.tools.lib.celltimes.RecordTimes;
+import io.helenus.tools.lib.infer.InferredTable;
+import io.helenus.tools.lib.values.BadRowException;
+import io.helenus.tools.lib.values.CellTimeField;
+import io.helenus.tools.lib.values.NameMatcher;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Resolves the names of input fields to columns, or to the write times and TTLs of columns. Any thread.
+
+final class InputNames {
+    private final TimeColumns times;
+    private final List<ColumnSchema> columns;
+    private final NameMatcher matcher;
+    private final Map<String, String> aliases = new LinkedHashMap<>(); // columns by field
+    private final @Nullable ColumnSchema rowNumber;
+
+    /// @param inferred null unless the table was inferred from the input
+    InputNames(TimeColumns times, @Nullable InferredTable inferred) {
+        this.times = times;
+        if (inferred != null) {
+            inferred.columns().forEach(column -> aliases.put(column.field(), column.name()));
+        }
+        rowNumber = inferred == null ? null : times.table().column(inferred.rowNumber());
+        columns =
+                Stream.concat(RowPlan.copyOrder(times.table()).stream(), times.all().stream())
+                        .distinct()
+                        .toList();
+        matcher = new NameMatcher(columns.stream().map(ColumnSchema::name).toList());
+    }
+
+    TimeColumns times() {
+        return times;
+    }
+
+    /// The table's columns in the order of `COPY`, and the extras.
+    List<ColumnSchema> columns() {
+        return columns;
+    }
+
+    @Nullable ColumnSchema rowNumber() {
+        return rowNumber;
+    }
+
+    /// The fields of a file without a header.
+    List<String> defaultOrder() {
+        return isInferred()
+                ? List.copyOf(aliases.keySet())
+                : RowPlan.copyOrder(times.table()).stream().map(ColumnSchema::name).toList();
+    }
+
+    boolean isInferred() {
+        return !aliases.isEmpty();
+    }
+
+    /// The position in [#columns], or -1.
+    int index(String name) {
+        return parseTime(name) != null ? -1 : matcher.index(aliases.getOrDefault(name, name));
+    }
+
+    @Nullable ColumnSchema column(String name) {
+        int index = index(name);
+        return index < 0 ? null : columns.get(index);
+    }
+
+    /// Whether a name is a column's own, and does not merely resemble it.
+    boolean isStrict(String name) {
+        return aliases.containsKey(name) || matcher.isStrict(name);
+    }
+
+    private @Nullable CellTimeField parseTime(String name) {
+        return name.indexOf('(') < 0 || isStrict(name) ? null : CellTimeField.parse(name);
+    }
+
+    /// Resolves a name that is no column's.
+    ///
+    /// @return null if the field can be skipped
+    /// @throws BadRowException if skipping it would lose a column, or times
+    RecordTimes.@Nullable Field timeField(String name) throws BadRowException {
+        CellTimeField field = parseTime(name);
+        if (field == null) {
+            int _ = matcher.unambiguousIndex(name);
+            return null;
+        }
+        ColumnSchema column = column(field.column());
+        if (column == null && (field.column().equals("*") || field.column().contains(","))) {
+            throw new BadRowException(
+                    "%s names no single column; %s applies it to the whole row"
+                            .formatted(
+                                    name, field.isTtl() ? "--ttl-column" : "--timestamp-column"));
+        }
+        return column == null || column.isPrimaryKey() || !times.isStored(column)
+                ? null
+                : new RecordTimes.Field(column, field.isTtl());
+    }
+
+    /// Whether a name has the form of a write time or TTL.
+    boolean isTime(String name) {
+        return parseTime(name) != null;
+    }
+}

@@ -1,0 +1,351 @@
+package io.helenus.tools.lib.infer;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import io.helenus.tools.lib.cli.TableOption;
+import io.helenus.tools.lib.infer.ColumnProfile.Shape;
+import io.helenus.tools.lib.parquet.ParquetRows;
+import io.helenus.tools.lib.parquet.ParquetTypes;
+import io.helenus.tools.lib.records.InputDirectories;
+import io.helenus.tools.lib.records.JsonRows;
+import io.helenus.tools.lib.records.RawRow;
+import io.helenus.tools.lib.records.Rows;
+import io.helenus.tools.lib.values.BooleanWords;
+import io.helenus.tools.lib.values.CellTimeField;
+import io.helenus.tools.lib.values.NameMatcher;
+import io.helenus.tools.lib.values.NumberForm;
+import io.helenus.tools.lib.values.TimeFormats;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Reads all records of an input, and infers a table from them. It skips malformed records, which the import rejects. One thread.
+public final class InputProfile {
+    private static final int COLUMNS_MAX = 2000;
+
+    /// The options of the import that affect the table.
+    ///
+    /// @param key as it is written; null to propose one
+    /// @param types CQL types by the written name of a column
+    /// @param isChosen whether a field is imported
+    /// @param numbers the notation that is set for a field, or null
+    /// @param memoryBytes for the sample from which a key is proposed
+    public record Options(
+            TableOption table,
+            @Nullable PrimaryKey key,
+            Map<String, String> types,
+            Predicate<String> isChosen,
+            TimeFormats times,
+            BooleanWords booleans,
+            Function<String, @Nullable NumberForm> numbers,
+            long memoryBytes) {}
+
+    private final Options options;
+    private final ScalarTypes scalars;
+    private final KeySample sample;
+    private final ParquetTypes parquetTypes;
+    private final Map<String, ColumnProfile> columns = new LinkedHashMap<>();
+    private boolean allowsDecimalCommas;
+    private String firstProblem = "";
+
+    public InputProfile(Options options) {
+        this.options = options;
+        scalars = new ScalarTypes(options.times(), options.booleans());
+        sample = new KeySample(options.key() == null ? options.memoryBytes() : 0);
+        parquetTypes = new ParquetTypes(options.table().keyspace(), options.table().name());
+    }
+
+    /// Appends `_2`, `_3` and so on to repeated names.
+    public static List<String> distinct(List<String> names) {
+        Set<String> all = new HashSet<>(names);
+        Set<String> distinct = new LinkedHashSet<>();
+        for (String name : names) {
+            if (!distinct.add(name)) {
+                int suffix = 2;
+                while (!all.add(name + "_" + suffix)) {
+                    suffix++;
+                }
+                distinct.add(name + "_" + suffix);
+            }
+        }
+        return List.copyOf(distinct);
+    }
+
+    private ColumnProfile column(String field) throws InferenceException {
+        ColumnProfile column = columns.get(field);
+        if (column == null) {
+            if (columns.size() == COLUMNS_MAX) {
+                throw new InferenceException(
+                        "the input has more than %s different fields, such as '%s'; create the table first"
+                                .formatted(COLUMNS_MAX, field));
+            }
+            column = new ColumnProfile(field, columns.size(), options.numbers().apply(field));
+            columns.put(field, column);
+        }
+        return column;
+    }
+
+    /// @param names of the fields; empty to number them
+    public void addCsv(Rows rows, List<String> names, char delimiter) throws IOException {
+        allowsDecimalCommas |= delimiter != ',';
+        RawRow record = rows.next();
+        ColumnProfile[] fields =
+                new ColumnProfile
+                        [names.isEmpty() && record != null ? record.fieldCount() : names.size()];
+        for (int i = 0; i < fields.length; i++) {
+            fields[i] = column(names.isEmpty() ? "column_" + (i + 1) : names.get(i));
+        }
+        for (; record != null; record = rows.next()) {
+            if (record.problem() == null && record.fieldCount() == fields.length) {
+                addFields(record, fields);
+            } else {
+                skip(
+                        record,
+                        "it has %s fields instead of %s"
+                                .formatted(record.fieldCount(), fields.length));
+            }
+        }
+    }
+
+    private void addFields(RawRow record, ColumnProfile[] fields) throws IOException {
+        for (int i = 0; i < fields.length; i++) {
+            String text = record.field(i);
+            if (record.isQuoted(i) || !text.equals(record.nullMarker())) {
+                fields[i].addField(text, record, scalars);
+                sample.add(fields[i].index(), text);
+            }
+        }
+        endRecord();
+    }
+
+    private void skip(RawRow record, String problem) {
+        if (firstProblem.isEmpty()) {
+            firstProblem =
+                    "; %s: %s"
+                            .formatted(
+                                    record.place(),
+                                    Objects.requireNonNullElse(record.problem(), problem));
+        }
+    }
+
+    private void endRecord() throws InterruptedIOException {
+        sample.endRecord(columns.size());
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException();
+        }
+    }
+
+    public void addJson(Rows rows) throws IOException {
+        for (RawRow record = rows.next(); record != null; record = rows.next()) {
+            addObject(record);
+        }
+    }
+
+    private void addObject(RawRow record) throws IOException {
+        try (JsonParser in = JsonRows.parser(record.text())) {
+            if (record.problem() != null || in.nextToken() != JsonToken.START_OBJECT) {
+                skip(record, "it is not a JSON object");
+                return;
+            }
+            for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
+                ColumnProfile column = column(name);
+                JsonToken token = in.nextToken();
+                if (token.isStructStart()) {
+                    addCollection(column, in, record);
+                } else if (token != JsonToken.VALUE_NULL) {
+                    column.addShape(Shape.SCALAR);
+                    column.addKeyValue(in.getTextLength());
+                    addScalar(column, in, record);
+                    sample.add(column.index(), in.getText());
+                }
+            }
+            endRecord();
+        } catch (JsonProcessingException e) {
+            skip(record, e.getOriginalMessage());
+        }
+    }
+
+    /// Only an array or object whose scalars are of one kind becomes a collection.
+    private void addCollection(ColumnProfile column, JsonParser in, RawRow record)
+            throws IOException {
+        column.addShape(in.isExpectedStartArrayToken() ? Shape.LIST : Shape.MAP);
+        boolean hasStrings = false;
+        boolean hasOthers = false;
+        for (JsonToken token = in.nextValue(); !token.isStructEnd(); token = in.nextValue()) {
+            hasStrings |= token == JsonToken.VALUE_STRING;
+            hasOthers |= token != JsonToken.VALUE_STRING;
+            if (token.isStructStart() || token == JsonToken.VALUE_NULL || hasStrings && hasOthers) {
+                column.addShape(Shape.MIXED);
+                in.skipChildren();
+            } else {
+                addScalar(column, in, record);
+            }
+        }
+    }
+
+    private void addScalar(ColumnProfile column, JsonParser in, RawRow record) throws IOException {
+        String text = in.getText();
+        if (in.hasToken(JsonToken.VALUE_STRING)) {
+            column.addString(text, record, scalars);
+        } else if (in.currentToken().isBoolean()) {
+            column.narrow(ScalarTypes.BOOLEAN, text, record);
+        } else {
+            int types = ScalarTypes.number(text);
+            column.narrow(types == 0 ? ScalarTypes.DECIMAL : types, text, record);
+        }
+    }
+
+    /// Takes the types from the file's schema, and reads its rows only to propose a key.
+    public void addParquet(String file) throws IOException {
+        try (ParquetRows rows = new ParquetRows(file, _ -> null)) {
+            List<ColumnProfile> stored = new ArrayList<>();
+            for (Map.Entry<String, String> entry : rows.columnTypes(parquetTypes).entrySet()) {
+                ColumnProfile column = column(entry.getKey());
+                String before = column.declaredType();
+                boolean isSet =
+                        new NameMatcher(List.copyOf(options.types().keySet())).index(column.field())
+                                >= 0;
+                if (before != null && !before.equals(entry.getValue()) && !isSet) {
+                    throw new InferenceException(
+                            "%s: column %s is %s, but %s in an earlier file; choose with --type"
+                                    .formatted(file, column.field(), entry.getValue(), before));
+                }
+                column.declare(entry.getValue());
+                stored.add(column);
+            }
+            Map<ColumnProfile, String> directories = directoryValues(file, stored);
+            while (options.key() == null && rows.advance()) {
+                for (int i = 0; i < stored.size(); i++) {
+                    int length = rows.valueLength(i);
+                    stored.get(i).addKeyValue(length);
+                    if (length > 0 && sample.isSampling()) {
+                        sample.add(stored.get(i).index(), rows.valueText(i));
+                    }
+                }
+                directories.forEach((column, value) -> {
+                    column.addKeyValue(value.length());
+                    sample.add(column.index(), value);
+                });
+                endRecord();
+            }
+        }
+    }
+
+    private Map<ColumnProfile, String> directoryValues(String file, List<ColumnProfile> stored)
+            throws IOException {
+        Map<ColumnProfile, String> values = new LinkedHashMap<>();
+        Map<String, @Nullable String> named = InputDirectories.partitionValues(Path.of(file));
+        for (String name : named.keySet()) {
+            if (stored.stream().noneMatch(column -> column.field().equalsIgnoreCase(name))) {
+                ColumnProfile column = column(name);
+                String value = named.get(name);
+                if (value != null) {
+                    column.narrow(
+                            scalars.of(value, ScalarTypes.ALL),
+                            value,
+                            RawRow.ofJson(file, 1, "", null));
+                    values.put(column, value);
+                }
+            }
+        }
+        return values;
+    }
+
+    /// Call once, after all input.
+    public InferredTable table() throws InferenceException {
+        List<ColumnProfile> kept = storedColumns();
+        if (kept.isEmpty() || sample.records() == 0 && kept.getFirst().declaredType() == null) {
+            throw new InferenceException(
+                    "the input has no valid record to infer a table from" + firstProblem);
+        }
+        List<String> names = names(kept);
+        for (Map.Entry<String, String> type : options.types().entrySet()) {
+            kept.get(resolve("--type", type.getKey(), names.subList(0, kept.size())))
+                    .declare(type.getValue());
+        }
+        boolean usesCommas =
+                allowsDecimalCommas && kept.stream().anyMatch(ColumnProfile::hasDecimalComma);
+        List<InferredTable.Column> result = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        KeyChooser chooser = new KeyChooser(sample);
+        for (int i = 0; i < kept.size(); i++) {
+            ColumnProfile column = kept.get(i);
+            column.resolveMark(usesCommas);
+            result.add(
+                    new InferredTable.Column(
+                            column.field(), names.get(i), column.type(), column.numbers()));
+            column.note(names.get(i)).ifPresent(notes::add);
+            chooser.consider(names.get(i), column);
+        }
+        return new InferredTable(
+                options.table(),
+                result,
+                key(chooser, names),
+                parquetTypes.statements(),
+                names.getLast(),
+                notes);
+    }
+
+    /// The chosen columns, except the write times and TTLs of others.
+    private List<ColumnProfile> storedColumns() {
+        NameMatcher fields = new NameMatcher(List.copyOf(columns.keySet()));
+        return columns.values().stream()
+                .filter(column -> {
+                    CellTimeField time = CellTimeField.parse(column.field());
+                    return options.isChosen().test(column.field())
+                            && (time == null || fields.index(time.column()) < 0);
+                })
+                .toList();
+    }
+
+    /// The names of the columns, and last that of the row number. A field that needs no renaming keeps its name.
+    private static List<String> names(List<ColumnProfile> kept) {
+        List<String> fields = kept.stream().map(ColumnProfile::field).toList();
+        List<String> names = new ArrayList<>();
+        for (String field : fields) {
+            String name = NameMatcher.snakeCase(field);
+            if (name.isEmpty()) {
+                name = "column_" + (names.size() + 1);
+            }
+            names.add(!name.equals(field) && fields.contains(name) ? name + "_2" : name);
+        }
+        names.add("row_number");
+        return distinct(names);
+    }
+
+    private PrimaryKey key(KeyChooser chooser, List<String> names) throws InferenceException {
+        PrimaryKey given = options.key();
+        if (given == null) {
+            return chooser.choose().orElse(new PrimaryKey(List.of(names.getLast()), 1));
+        }
+        List<String> key = new ArrayList<>();
+        for (String written : given.columns()) {
+            key.add(names.get(resolve("--key", written, names)));
+        }
+        return new PrimaryKey(key, given.partitionColumns());
+    }
+
+    private int resolve(String option, String written, List<String> names)
+            throws InferenceException {
+        int exact = storedColumns().stream().map(ColumnProfile::field).toList().indexOf(written);
+        int index = exact >= 0 ? exact : new NameMatcher(names).index(written);
+        if (index < 0) {
+            throw new InferenceException(
+                    "%s: there is no column %s; the columns are %s"
+                            .formatted(option, written, String.join(", ", names)));
+        }
+        return index;
+    }
+}
