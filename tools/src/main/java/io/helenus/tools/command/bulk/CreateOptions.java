@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-/// The options of `helenus bulk import --create`.
 import picocli.CommandLine.Option;
 
+/// The options of `helenus bulk import --create`.
 final class CreateOptions {
     @Option(
             names = "--create",
