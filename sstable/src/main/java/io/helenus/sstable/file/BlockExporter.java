@@ -4,6 +4,7 @@ import io.helenus.sstable.codec.ZstdDictionary;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Exports the data blocks of a key range for a [BlockImporter]. Blocks inside the range are checksummed and copied as
@@ -30,6 +31,11 @@ public final class BlockExporter implements AutoCloseable {
         this.options = options;
         indexFetcher.readAhead(0); // its pages lie far apart
         unsentDictionary = reader.dictionary();
+    }
+
+    /// @param listener gets the size of each large block before memory is allocated for it; may block or throw
+    public void onLargeBlock(LongConsumer listener) {
+        dataFetcher.onLargeBlock((_, bytes) -> listener.accept(bytes));
     }
 
     /// For an exporter that continues the output of another one.

@@ -68,6 +68,8 @@ final class BlockFetcher {
 
     private @Nullable ObjIntConsumer<SSTableReader> largeBlockListener;
 
+    @Nullable DeferredValues deferred;
+
     BlockFetcher() {
         this(new ReadBuffer());
     }
@@ -85,7 +87,10 @@ final class BlockFetcher {
         largeBlockListener = listener;
     }
 
-    private void announce(SSTableReader reader, int blockBytes) {
+    void announce(SSTableReader reader, int blockBytes) {
+        if (blockBytes > READ_AHEAD_BYTES && deferred != null) {
+            deferred.beforeLargeBlock(blockBytes);
+        }
         if (blockBytes > READ_AHEAD_BYTES && largeBlockListener != null) {
             largeBlockListener.accept(reader, blockBytes);
         }
@@ -135,6 +140,18 @@ final class BlockFetcher {
         return true;
     }
 
+    /// Ends the use of the current block, and returns it at the start of an array that never changes.
+    @SuppressWarnings("ReferenceEquality") // whether the array is this object's
+    byte[] detach() {
+        boolean isInSlab = bytes != scratch && length < bytes.length;
+        byte[] block = isInSlab ? Arrays.copyOfRange(bytes, start, start + length) : bytes;
+        cached.release();
+        scratch = NOTHING;
+        bytes = NOTHING;
+        length = 0;
+        return block;
+    }
+
     /// Ends the use of the current block, but keeps the buffers.
     void release() {
         cached.release();
@@ -166,6 +183,7 @@ final class BlockFetcher {
             scan(reader, offset, fileLength);
         } else if (cache.get(cached)) {
             takeCached();
+            announce(reader, length);
         } else {
             if (mode == ReadMode.CACHED) {
                 readNow(reader, offset, fileLength, false);
@@ -296,6 +314,9 @@ final class BlockFetcher {
         bytes = target;
         length = rawLength;
         this.start = 0;
+        if (raw.length > READ_AHEAD_BYTES && windowReader == null) {
+            raw = NOTHING; // another cursor may replace the shared buffer
+        }
     }
 
     private byte[] target(int rawLength, boolean fresh) {

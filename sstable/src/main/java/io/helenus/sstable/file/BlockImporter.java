@@ -6,6 +6,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import net.jpountz.lz4.LZ4Exception;
 import org.jspecify.annotations.Nullable;
 
@@ -17,12 +18,19 @@ public final class BlockImporter {
 
     private final SSTableWriter writer;
     private final BlockIterator items = new BlockIterator();
+    private final LongConsumer blockListener;
     private byte[] raw = new byte[0];
     private @Nullable ZstdDictionary dictionary;
 
     /// @param writer that gets nothing else
     public BlockImporter(SSTableWriter writer) {
+        this(writer, _ -> {});
+    }
+
+    /// @param blockListener gets the size of a block before memory is allocated for it; may block or throw
+    public BlockImporter(SSTableWriter writer, LongConsumer blockListener) {
         this.writer = writer;
+        this.blockListener = blockListener;
     }
 
     /// Appends exported blocks, whose keys follow all earlier ones.
@@ -50,6 +58,10 @@ public final class BlockImporter {
             items.reset(RowCursor.NO_DELETION, 0);
             writer.appendBlock(items, blocks, payloadAt, payload, rawLength, codec);
         }
+        if (raw.length > BlockFetcher.READ_AHEAD_BYTES) {
+            raw = new byte[0];
+            items.view.clear();
+        }
     }
 
     private void importDictionary(byte[] stored, int length) {
@@ -66,7 +78,8 @@ public final class BlockImporter {
             throw malformed(codec, length, rawLength);
         }
         if (raw.length < rawLength) {
-            raw = new byte[rawLength + rawLength / 4];
+            blockListener.accept(rawLength);
+            raw = new byte[rawLength + Math.min(rawLength / 4, BlockFetcher.READ_AHEAD_BYTES)];
         }
         int decoded =
                 switch (codec) {

@@ -45,9 +45,9 @@ final class BlockIterator {
 
     /// The interval being walked backward: per item key start, key length, code, value start, value
     /// length; and all its keys.
-    private int[] window = new int[WINDOW_FIELDS * 16];
+    private int[] window = new int[WINDOW_FIELDS];
 
-    private byte[] windowKeys = new byte[512];
+    private byte[] windowKeys = new byte[0];
     private int windowRestart;
     private int windowCount;
     private int windowIndex;

@@ -48,7 +48,8 @@ public final class ReadBuffer {
         return true;
     }
 
-    void trim() {
+    /// Frees the memory that a large block has taken.
+    public void trim() {
         if (buffer.capacity() > BYTES_KEPT_MAX) {
             buffer = ByteBuffer.allocate(0);
         }

@@ -5,6 +5,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CursorItem;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// not pin the reader; the caller must.
 public final class SSTableCursor extends AbstractCursor {
     public static final int READ_AHEAD_BYTES_MAX = BlockFetcher.READ_AHEAD_BYTES;
+
+    private static final int LONG_BOUND_BYTES = 1 << 10;
 
     private final BlockFetcher indexFetcher;
     private final BlockFetcher dataFetcher;
@@ -47,6 +50,9 @@ public final class SSTableCursor extends AbstractCursor {
     /// Leading bytes that the last key compared with the end has in common with it.
     private int endShared;
 
+    /// Whether the data block is a stub; see [DeferredValues].
+    private boolean isStub;
+
     public SSTableCursor() {
         this(new ReadBuffer());
     }
@@ -70,6 +76,21 @@ public final class SSTableCursor extends AbstractCursor {
         dataFetcher.onLargeBlock(listener);
     }
 
+    /// Calls that listener as if the open file had such a block.
+    public void reportLargeBlock(long bytes) {
+        dataFetcher.announce(openReader(), Math.toIntExact(bytes));
+    }
+
+    /// Leaves large values on disk until they are accessed. Call it before the first step.
+    ///
+    /// @param shared by the cursors of a merge
+    public SSTableCursor deferValues(DeferredValues shared) {
+        if (dataFetcher.deferred != shared) { // saves a write barrier
+            dataFetcher.deferred = shared;
+        }
+        return this;
+    }
+
     /// Goes before the first item from `start` (inclusive) up to `end` (exclusive), or in reverse.
     ///
     /// @param startLength 0 to begin with the first item of the file
@@ -89,8 +110,8 @@ public final class SSTableCursor extends AbstractCursor {
         this.reverse = reverse;
         this.start.clear().writeBytes(start, startOffset, startLength);
         this.end.clear();
-        hasEnd = end != null;
-        if (end != null) {
+        hasEnd = end != null && (reverse || !isLongAndPastFile(end, endOffset, endLength));
+        if (end != null && hasEnd) {
             this.end.writeBytes(end, endOffset, endLength);
         }
         mustSeek = true;
@@ -100,6 +121,15 @@ public final class SSTableCursor extends AbstractCursor {
         kind = Kind.END;
         noDeletion();
         return this;
+    }
+
+    /// The end of the ring has 64 KiB, which a scan must not copy for each of its files.
+    private boolean isLongAndPastFile(byte[] key, int offset, int length) {
+        if (length <= LONG_BOUND_BYTES) {
+            return false;
+        }
+        byte[] last = openReader().metadata().lastKey();
+        return RowKeys.compare(last, 0, last.length, key, offset, length) < 0;
     }
 
     /// After opening over a part of one partition: if the file says that it has nothing of any partition
@@ -206,7 +236,7 @@ public final class SSTableCursor extends AbstractCursor {
 
     @Override
     public void nextInto(CursorItem item) {
-        item.set(next(), this);
+        item.setOrDefer(next(), this);
     }
 
     @Override
@@ -446,6 +476,10 @@ public final class SSTableCursor extends AbstractCursor {
         SSTableReader opened = openReader();
         if (!target.view.holds(opened, offset)) {
             target.view.clear(); // its bytes may be the buffer that the fetch overwrites
+            if (fetcher.deferred != null) {
+                isStub = fetcher.deferred.fetch(fetcher, opened, page, mode, target.view);
+                return;
+            }
             if (target == data) {
                 fetcher.fetchData(opened, offset, length, mode);
             } else {
@@ -499,17 +533,31 @@ public final class SSTableCursor extends AbstractCursor {
     }
 
     @Override
+    public boolean isValueDeferred() {
+        return isStub
+                && kind != Kind.BOUNDARY
+                && kind != Kind.END
+                && DeferredValues.isAtLastItem(data);
+    }
+
+    @Override
     public byte[] valueArray() {
-        return data.view.bytes;
+        return isValueDeferred()
+                ? Objects.requireNonNull(dataFetcher.deferred)
+                        .load(dataFetcher, openReader(), page, mode)
+                : data.view.bytes;
     }
 
     @Override
     public int valueOffset() {
-        return data.valueOffset;
+        return isValueDeferred() ? DeferredValues.valueOffset(data.view) : data.valueOffset;
     }
 
     @Override
     public int valueLength() {
+        if (isValueDeferred()) {
+            return DeferredValues.valueLength(data.view);
+        }
         return kind == Kind.BOUNDARY ? 0 : data.valueLength;
     }
 

@@ -42,6 +42,9 @@ public final class SSTableReader implements AutoCloseable {
     private final AtomicInteger references = new AtomicInteger(1);
     private volatile boolean closed;
 
+    /// Whether the block cache may have stubs of this file; see [DeferredValues].
+    volatile boolean hasStubs;
+
     /// @throws CorruptSSTableException if header, footer or statistics are damaged
     /// @throws SSTableVersionException if a later version wrote the file
     public static SSTableReader open(SSTableFiles files, Path path, BlockCache cache)

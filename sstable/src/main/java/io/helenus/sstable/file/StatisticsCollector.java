@@ -3,6 +3,7 @@ package io.helenus.sstable.file;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.Cells;
 import io.helenus.sstable.model.CounterShards;
+import io.helenus.sstable.model.DropTimeHistogram;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 

@@ -4,6 +4,7 @@
 /// [io.helenus.sstable.file.SSTableVerifier] checks all of it, and [io.helenus.sstable.file.SSTableRecovery] opens
 /// one that has lost its header, index or footer. [io.helenus.sstable.file.BlockExporter] and
 /// [io.helenus.sstable.file.BlockImporter] copy a key range into a new file block by block, for streaming.
+/// [io.helenus.sstable.file.DeferredValues] bounds the large values that the cursors of a merge hold.
 ///
 /// Writers, cursors and point lookups are each confined to one thread; a reader is shared. Files are accessed
 /// through [io.helenus.sstable.file.SSTableFiles] with positional reads, never memory-mapped. Data blocks, index

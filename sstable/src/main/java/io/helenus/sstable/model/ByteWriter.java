@@ -186,13 +186,18 @@ public final class ByteWriter {
         int needed = Math.addExact(length, count);
         // A charged writer grows by less, because its spare capacity counts against a limit.
         int step = listener != null && array.length > DOUBLED_MAX ? array.length / 4 : array.length;
-        int capacity = Math.max(needed, (int) Math.min((long) array.length + step, MAX));
+        // A few bytes usually follow a large value, and must not double the array.
+        long wanted =
+                Math.max((long) array.length + step, count > LARGE_BYTES ? needed + TAIL_BYTES : 0);
+        int capacity = Math.max(needed, (int) Math.min(wanted, MAX));
         if (listener != null) {
             listener.beforeGrowth(capacity - array.length);
         }
         array = Arrays.copyOf(array, capacity);
     }
 
+    private static final int LARGE_BYTES = 128 << 10;
+    private static final long TAIL_BYTES = 4 << 10;
     private static final int DOUBLED_MAX = 4 << 20;
     private static final int MAX = Integer.MAX_VALUE - 16;
 

@@ -10,6 +10,9 @@ public class CursorItem {
     /// Whether a deletion is in force just before the item.
     boolean isCovered;
 
+    /// Whether the value needs [RowCursor#loadValueInto].
+    boolean isDeferred;
+
     byte[] keyArray = NOTHING;
     int keyOffset;
     int keyLength;
@@ -22,13 +25,24 @@ public class CursorItem {
     /// Takes the item that a cursor has moved to.
     ///
     /// @param moved what [RowCursor#next] returned
-    @SuppressWarnings("ReferenceEquality") // saves a write barrier
     public final void set(RowCursor.Kind moved, RowCursor cursor) {
+        set(moved, cursor, false);
+    }
+
+    /// The same, without a value that the cursor has deferred.
+    public final void setOrDefer(RowCursor.Kind moved, RowCursor cursor) {
+        set(moved, cursor, cursor.isValueDeferred());
+    }
+
+    @SuppressWarnings("ReferenceEquality") // saves a write barrier
+    private void set(RowCursor.Kind moved, RowCursor cursor, boolean defers) {
+        isDeferred = defers;
         if (kind != moved) {
             kind = moved;
         }
         isCovered = cursor.beforeTimestamp() != RowCursor.NO_DELETION;
         if (moved == RowCursor.Kind.END) {
+            clearValue();
             return;
         }
         if (keyArray != cursor.keyArray()) {
@@ -36,8 +50,8 @@ public class CursorItem {
         }
         keyOffset = cursor.keyOffset();
         keyLength = cursor.keyLength();
-        if (moved == RowCursor.Kind.BOUNDARY) {
-            setValue(NOTHING, 0, 0);
+        if (moved == RowCursor.Kind.BOUNDARY || defers) {
+            clearValue();
         } else {
             setValue(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength());
         }
@@ -50,6 +64,10 @@ public class CursorItem {
         }
         valueOffset = offset;
         valueLength = length;
+    }
+
+    final void clearValue() {
+        setValue(NOTHING, 0, 0);
     }
 
     /// Releases the cursor's arrays.

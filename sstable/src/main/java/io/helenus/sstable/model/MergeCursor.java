@@ -1,5 +1,6 @@
 package io.helenus.sstable.model;
 
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Merges several cursors that run in the same direction. Entries with the same key are reconciled, and entries
@@ -20,6 +21,12 @@ public final class MergeCursor extends AbstractCursor {
         /// Whether the next source in the queue has the same key.
         boolean isTied;
 
+        /// Its position in `covered`, while it is there.
+        int coveredAt;
+
+        /// Within [MergeCursor#deletionInForce]: the deletion after its item counts.
+        boolean isPassed;
+
         RowCursor cursor() {
             RowCursor open = cursor;
             if (open == null) {
@@ -28,6 +35,11 @@ public final class MergeCursor extends AbstractCursor {
             return open;
         }
     }
+
+    /// A closed cursor keeps no buffer of this size.
+    private static final int LARGE_BYTES = 128 << 10;
+
+    private static final int SHIFTED_SINGLY_MAX = 16;
 
     private Source[] sources = {};
     private int sourceCount;
@@ -42,6 +54,8 @@ public final class MergeCursor extends AbstractCursor {
     private int emittedCount;
 
     /// Sources with a deletion in force.
+    private Source[] covered = {};
+
     private int coveredCount;
 
     private boolean started;
@@ -58,8 +72,11 @@ public final class MergeCursor extends AbstractCursor {
 
     private long stepsLeft;
 
-    private final RowReconciler reconciler = new RowReconciler();
-    private final RowView row = new RowView();
+    private @Nullable LongConsumer largeEntryListener;
+    private boolean hasSeenLargeEntry;
+
+    private RowReconciler reconciler = new RowReconciler();
+    private RowView row = new RowView();
     private ByteWriter merged = new ByteWriter(256);
     private ByteWriter scratch = new ByteWriter(256);
 
@@ -71,6 +88,7 @@ public final class MergeCursor extends AbstractCursor {
                 sources[i] = new Source();
             }
             queue = new Source[count];
+            covered = new Source[count];
         }
         for (int i = 0; i < count; i++) {
             sources[i].cursor = from[i];
@@ -90,6 +108,14 @@ public final class MergeCursor extends AbstractCursor {
         columnDeletedTo = NO_DELETION;
         stepsLeft = Long.MAX_VALUE;
         return this;
+    }
+
+    /// @param listener gets the size of a large entry before that is assembled from several sources; may block or throw
+    @SuppressWarnings("ReferenceEquality") // saves a write barrier
+    public void onLargeEntry(LongConsumer listener) {
+        if (largeEntryListener != listener) {
+            largeEntryListener = listener;
+        }
     }
 
     /// Makes the walk end with a [BlockNotCachedException] after so many steps of its sources, those
@@ -188,7 +214,7 @@ public final class MergeCursor extends AbstractCursor {
         boolean wasCovered = source.isCovered;
         source.cursor().nextInto(source);
         if (source.isCovered != wasCovered) {
-            coveredCount += wasCovered ? -1 : 1;
+            updateCovered(source);
         }
         if (source.kind == Kind.END) {
             return false;
@@ -198,6 +224,17 @@ public final class MergeCursor extends AbstractCursor {
                         ? ByteWriter.getLong(source.keyArray, source.keyOffset)
                         : 0;
         return true;
+    }
+
+    private void updateCovered(Source source) {
+        if (source.isCovered) {
+            source.coveredAt = coveredCount;
+            covered[coveredCount++] = source;
+        } else {
+            Source last = covered[--coveredCount];
+            last.coveredAt = source.coveredAt;
+            covered[last.coveredAt] = last;
+        }
     }
 
     /// Moves a source back in the queue, to before the first one whose key does not precede its own.
@@ -218,8 +255,12 @@ public final class MergeCursor extends AbstractCursor {
             }
         }
         source.isTied = isTied;
-        for (int i = position + 1; i < low; i++) {
-            queue[i - 1] = queue[i];
+        if (low - position > SHIFTED_SINGLY_MAX) {
+            System.arraycopy(queue, position + 1, queue, position, low - position - 1);
+        } else {
+            for (int i = position + 1; i < low; i++) {
+                queue[i - 1] = queue[i];
+            }
         }
         queue[low - 1] = source;
     }
@@ -263,8 +304,18 @@ public final class MergeCursor extends AbstractCursor {
     }
 
     private boolean emitEntry() {
+        if (current.isDeferred) {
+            loadValue(queue[head]);
+        }
         for (int i = 1; i < emittedCount; i++) {
-            reconcile(queue[head + i]);
+            Source other = queue[head + i];
+            if (other.isDeferred) {
+                loadValue(other);
+                reconcile(other);
+                other.clearValue();
+            } else {
+                reconcile(other);
+            }
         }
         if (coveredCount == 0
                 && kind == Kind.ROW
@@ -275,6 +326,11 @@ public final class MergeCursor extends AbstractCursor {
             return true;
         }
         return applyDeletions();
+    }
+
+    private void loadValue(Source source) {
+        hasSeenLargeEntry = true;
+        source.cursor().loadValueInto(source);
     }
 
     /// @return whether anything remains of the current entry
@@ -325,6 +381,9 @@ public final class MergeCursor extends AbstractCursor {
         if (order > 0) {
             current.setValue(array, offset, length);
         } else if (order == 0) {
+            if (length > LARGE_BYTES - current.valueLength) {
+                beforeLargeEntry(Math.addExact(length, current.valueLength));
+            }
             reconciler.merge(
                     current.valueArray,
                     current.valueOffset,
@@ -334,6 +393,17 @@ public final class MergeCursor extends AbstractCursor {
                     length,
                     scratch.clear());
             takeScratch();
+        }
+    }
+
+    private void beforeLargeEntry(int bytes) {
+        hasSeenLargeEntry = true;
+        if (largeEntryListener != null) {
+            largeEntryListener.accept(bytes);
+        }
+        if (scratch.array().length < bytes) {
+            scratch.release(); // or it would be copied, and double
+            scratch.ensure(bytes);
         }
     }
 
@@ -349,23 +419,21 @@ public final class MergeCursor extends AbstractCursor {
     private void deletionInForce(boolean afterEmitted) {
         afterTimestamp = NO_DELETION;
         afterTime = 0;
-        for (int i = 0; i < sourceCount; i++) {
-            RowCursor source = sources[i].cursor();
-            if (afterEmitted && isEmitted(sources[i])) {
-                take(source.afterTimestamp(), source.afterDeletionTime());
-            } else {
+        int passed = afterEmitted ? emittedCount : 0;
+        for (int i = 0; i < passed; i++) {
+            Source source = queue[head + i];
+            source.isPassed = true;
+            take(source.cursor().afterTimestamp(), source.cursor().afterDeletionTime());
+        }
+        for (int i = 0; i < coveredCount; i++) {
+            if (!covered[i].isPassed) {
+                RowCursor source = covered[i].cursor();
                 take(source.beforeTimestamp(), source.beforeDeletionTime());
             }
         }
-    }
-
-    private boolean isEmitted(Source source) {
-        for (int i = 0; i < emittedCount; i++) {
-            if (queue[head + i] == source) {
-                return true;
-            }
+        for (int i = 0; i < passed; i++) {
+            queue[head + i].isPassed = false;
         }
-        return false;
     }
 
     private void take(long timestamp, int time) {
@@ -488,6 +556,14 @@ public final class MergeCursor extends AbstractCursor {
             sources[i].cursor = null;
             sources[i].clear();
         }
+        if (hasSeenLargeEntry) {
+            hasSeenLargeEntry = false;
+            merged.release();
+            scratch.release();
+            reconciler = new RowReconciler();
+            row = new RowView();
+        }
+        coveredCount = 0;
         sourceCount = 0;
         head = 0;
         emittedCount = 0;

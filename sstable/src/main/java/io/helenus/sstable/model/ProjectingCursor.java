@@ -9,8 +9,8 @@ final class ProjectingCursor extends FilterCursor {
     private final Projection projection;
     private final boolean omitsElements;
     private final long nowSeconds;
-    private final RowView row = new RowView();
-    private final ElementView element = new ElementView();
+    private RowView row = new RowView();
+    private ElementView element = new ElementView();
     private final RowWriter writer = new RowWriter();
 
     /// Row key and column id of the unneeded collection that was seen last.
@@ -36,18 +36,48 @@ final class ProjectingCursor extends FilterCursor {
                 return false;
             }
             takeKindAndDeletions();
-            if (kind == Kind.END) {
-                return true;
-            }
-            takeValue();
-            if (kind == Kind.ROW && source.valueLength() > Projection.VALUE_BYTES_KEPT) {
-                projectRow();
-            }
-            if (kind != Kind.ELEMENT || projectElement()) {
+            if (kind == Kind.END || project()) {
                 return true;
             }
         }
         return false;
+    }
+
+    @Override
+    public void nextInto(CursorItem item) {
+        if (omitsElements) {
+            item.set(next(), this);
+            return;
+        }
+        source.nextInto(item);
+        takeKindAndDeletions();
+        if (kind != Kind.END && !item.isDeferred) {
+            projectInto(item);
+        }
+    }
+
+    @Override
+    public void loadValueInto(CursorItem item) {
+        projectInto(item);
+        // Only the item may refer to the large array.
+        setValue(NOTHING, 0, 0);
+        rewritten.release();
+        row = new RowView();
+        element = new ElementView();
+    }
+
+    private void projectInto(CursorItem item) {
+        boolean _ = project();
+        item.setValue(valueArray, valueOffset, valueLength);
+    }
+
+    /// @return false if the whole item is omitted
+    private boolean project() {
+        takeValue();
+        if (kind == Kind.ROW && source.valueLength() > Projection.VALUE_BYTES_KEPT) {
+            projectRow();
+        }
+        return kind != Kind.ELEMENT || projectElement();
     }
 
     private void projectRow() {

@@ -53,6 +53,16 @@ public interface RowCursor extends AutoCloseable {
         item.set(next(), this);
     }
 
+    /// Whether the current value is large and may have to be read from disk. A merge accesses it only when it emits the key.
+    default boolean isValueDeferred() {
+        return false;
+    }
+
+    /// Gives an item the value that [#nextInto] has deferred.
+    default void loadValueInto(CursorItem item) {
+        item.setValue(valueArray(), valueOffset(), valueLength());
+    }
+
     /// What [#next] returned last.
     Kind kind();
 

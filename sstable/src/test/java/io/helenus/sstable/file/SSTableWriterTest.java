@@ -7,6 +7,7 @@ import io.helenus.sstable.file.Items.Bytes;
 import io.helenus.sstable.file.Items.Deletion;
 import io.helenus.sstable.file.Items.Item;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.DropTimeHistogram;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.RowKeys;

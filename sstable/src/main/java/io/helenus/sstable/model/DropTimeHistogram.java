@@ -1,12 +1,11 @@
-package io.helenus.sstable.file;
+package io.helenus.sstable.model;
 
-import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
 
 /// A histogram of the times at which tombstones and expiring cells can be dropped. All bins have the same width. When
 /// there are too many, the width doubles and adjacent bins are merged, so a sum over whole bins stays exact.
-final class DropTimeHistogram {
-    static final int BINS_MAX = 128;
+public final class DropTimeHistogram {
+    public static final int BINS_MAX = 128;
     private static final int FIRST_WIDTH_SECONDS = 60;
 
     private int width = FIRST_WIDTH_SECONDS;
@@ -16,7 +15,7 @@ final class DropTimeHistogram {
     private int last;
 
     /// @param time unsigned seconds
-    void add(int time) {
+    public void add(int time) {
         long bin = Integer.toUnsignedLong(time) / width;
         if (last < size && bins[last] == bin) {
             counts[last]++;
@@ -56,7 +55,7 @@ final class DropTimeHistogram {
         last = 0;
     }
 
-    void write(ByteWriter out) {
+    public void write(ByteWriter out) {
         out.writeInt(width).writeInt(size);
         for (int i = 0; i < size; i++) {
             out.writeInt((int) bins[i]).writeLong(counts[i]);
