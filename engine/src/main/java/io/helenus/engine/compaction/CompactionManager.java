@@ -83,8 +83,7 @@ public final class CompactionManager implements Compactions {
         Path history =
                 storage.options().dataDirectory().resolveSibling(CompactionHistory.FILE_NAME);
         records = new CompactionRecords(environment, new CompactionHistory(files, history));
-        Path attempts = history.resolveSibling(OversizedMerges.DIRECTORY);
-        oversized = new OversizedMerges(files, attempts, environment.memoryBytes());
+        oversized = new OversizedMerges(storage, files, environment.memoryBytes());
         planner = new CompactionPlanner(environment, oversized);
         diskSpace = new DiskSpaceBudget(this::bytesAhead, environment);
         admission = new CompactionAdmission(new MergeMemory(environment.memoryBytes()), diskSpace);
@@ -200,6 +199,7 @@ public final class CompactionManager implements Compactions {
                 isMemoryAwaited = false;
             }
             try {
+                oversized.sweep();
                 startRequested();
                 startCandidates();
             } catch (RuntimeException | Error e) {

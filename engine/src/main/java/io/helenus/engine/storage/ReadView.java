@@ -1,5 +1,7 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.budget.BlockMemory;
+import io.helenus.engine.storage.budget.Job;
 import io.helenus.engine.storage.lifecycle.FileRuns;
 import io.helenus.engine.storage.lifecycle.TableFile;
 import io.helenus.engine.storage.lifecycle.View;
@@ -15,11 +17,13 @@ import io.helenus.engine.storage.read.ScanMemory;
 import io.helenus.engine.storage.read.UndroppedCursor;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.DeferredValues;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.file.SSTablePoint;
 import io.helenus.sstable.file.SSTablePrefetcher;
 import io.helenus.sstable.file.SSTableReader;
+import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.PartitionBatch;
@@ -29,6 +33,7 @@ import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// A pinned view of a table for reading. Its set of memtables and SSTables stays the same, and none of them is freed,
@@ -43,6 +48,9 @@ public final class ReadView implements AutoCloseable {
 
     /// The blocks of a smaller table stay in the CPU's caches.
     private static final int PREFETCHED_FILE_BYTES_MIN = 2 << 20;
+
+    /// The cursors of so many SSTables hold megabytes.
+    private static final int MANY_SOURCES = 256;
 
     private final ReadContext context;
     private final ViewPins pins;
@@ -70,6 +78,12 @@ public final class ReadView implements AutoCloseable {
     private @Nullable MergeCursor merge;
     private long scanBytes;
 
+    private final LongConsumer onLargeRow = this::reserve;
+    private final DeferredValues deferred = new DeferredValues(onLargeRow);
+    private @Nullable Job job;
+    private boolean mayWait;
+    private BlockMemory.@Nullable Reservation reservation;
+
     ReadView(ReadContext context, ViewPins pins, ViewPins.Slot slot) {
         this.context = context;
         this.pins = pins;
@@ -79,6 +93,7 @@ public final class ReadView implements AutoCloseable {
     ReadView open(TableStore of) {
         table = of;
         projection = null;
+        job = null;
         // Ranges become missing before their file leaves, and present after its replacements come.
         MissingRanges before = of.missingRanges();
         view = pins.pin(slot, of.tracker());
@@ -97,6 +112,29 @@ public final class ReadView implements AutoCloseable {
     /// @param applied null to omit nothing
     public void project(@Nullable Projection applied) {
         projection = applied;
+    }
+
+    /// Attributes the large rows of this view's cursors to a background job.
+    ///
+    /// @param reader null for a request
+    public void readFor(@Nullable Job reader) {
+        job = reader;
+    }
+
+    private void reserve(long rowBytes) {
+        if (rowBytes >= BlockMemory.LARGE_BYTES) {
+            reservation().cover(rowBytes);
+        }
+    }
+
+    private BlockMemory.Reservation reservation() {
+        if (!mayWait) {
+            throw BlockNotCachedException.INSTANCE;
+        }
+        if (reservation == null) {
+            reservation = table().engine().blockReservation(job, table());
+        }
+        return reservation;
     }
 
     public TableStore table() {
@@ -219,6 +257,12 @@ public final class ReadView implements AutoCloseable {
         }
         MergeCursor walk = merge == null ? context.takeMergeCursor() : merge;
         merge = walk;
+        mayWait = mode != ReadMode.CACHED;
+        deferred.shareAmong(count);
+        if (count >= MANY_SOURCES) {
+            reservation().coverCursors(ScanMemory.heldBytes(view().sstables, count));
+        }
+        walk.onLargeEntry(onLargeRow);
         walk.open(sources, count, reversed);
         RowCursor limited = mode == ReadMode.CACHED ? walk.limitSteps(LOOP_STEPS_MAX) : walk;
         DroppedCells dropped = hidden;
@@ -304,7 +348,7 @@ public final class ReadView implements AutoCloseable {
     private SSTableCursor nextSSTableCursor(@Nullable TableFile sstable) {
         walked.add(sstable);
         if (sstablesInWalk == sstableCursors.size()) {
-            sstableCursors.add(context.takeSSTableCursor());
+            sstableCursors.add(context.takeSSTableCursor().deferValues(deferred));
         }
         return sstableCursors.get(sstablesInWalk++);
     }
@@ -498,6 +542,11 @@ public final class ReadView implements AutoCloseable {
         merge = null;
         context.giveBack(this, memtableCursors, holders, sstableCursors, last);
         pins.unpin(slot);
+        deferred.clear();
+        if (reservation != null) {
+            reservation.close();
+            reservation = null;
+        }
     }
 
     void unregister() {

@@ -7,6 +7,9 @@ import io.helenus.commitlog.CommitLogStats;
 import io.helenus.commitlog.LogPosition;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.ReplayReport;
+import io.helenus.engine.storage.budget.BlockMemory;
+import io.helenus.engine.storage.budget.Job;
+import io.helenus.engine.storage.budget.JobAttempts;
 import io.helenus.engine.storage.directory.Generations;
 import io.helenus.engine.storage.directory.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
@@ -61,6 +64,8 @@ public final class StorageEngine implements AutoCloseable {
     private final StorageOptions options;
     private final StorageEnvironment environment;
     private final ScanMemory scanMemory;
+    private final JobAttempts attempts;
+    private final BlockMemory blockMemory;
     private final MemtableMemory memory;
     private final FlushScheduler flushes;
     private final StoragePacer pacer;
@@ -89,6 +94,13 @@ public final class StorageEngine implements AutoCloseable {
             StorageOptions options, StorageEnvironment environment, BlockCache blockCache) {
         this.options = options;
         scanMemory = new ScanMemory(options.scanBytesMax());
+        attempts =
+                new JobAttempts(
+                        environment.files(),
+                        options.dataDirectory().resolveSibling(JobAttempts.DIRECTORY),
+                        BlockMemory.budgetBytes(options.heapBytes()),
+                        environment.nanoClock());
+        blockMemory = new BlockMemory(options.heapBytes(), attempts);
         this.environment = environment;
         resources =
                 new StorageResources(
@@ -294,6 +306,7 @@ public final class StorageEngine implements AutoCloseable {
             throw new IllegalStateException("Storage has been started");
         }
         snapshots.tidy();
+        attempts.load();
         log = opened;
         replayWorkers = workers;
         LogReplay replay =
@@ -331,6 +344,15 @@ public final class StorageEngine implements AutoCloseable {
     /// Bytes that scans hold now.
     public long scanBytes() {
         return scanMemory.bytes();
+    }
+
+    /// See [BlockMemory#reservation].
+    public BlockMemory.Reservation blockReservation(@Nullable Job job, TableStore table) {
+        return blockMemory.reservation(job, attemptsKey(table));
+    }
+
+    private static JobAttempts.Table attemptsKey(TableStore table) {
+        return new JobAttempts.Table(table.name().id(), table.incarnation(), table.toString());
     }
 
     /// For one thread.
@@ -466,6 +488,9 @@ public final class StorageEngine implements AutoCloseable {
     /// Retries failed flushes and starts periodic ones. Call it about once a second, on a thread that may lock.
     public void tick() {
         flushes.tick();
+        attempts.tick(
+                executor(),
+                () -> tables.values().stream().map(StorageEngine::attemptsKey).toList());
     }
 
     /// Lets go of what the log has of a table that was dropped while a write was on its way.
@@ -614,6 +639,7 @@ public final class StorageEngine implements AutoCloseable {
             }
         }
         tables.clear();
+        attempts.close();
         if (failure != null) {
             throw failure;
         }

@@ -8,8 +8,13 @@ import java.util.Objects;
 /// @param dataDirectory holds a directory per keyspace
 /// @param memtableBytesMax share of the node's memory that memtables may use; half of it starts flushes
 /// @param scanBytesMax share that scans may use, beside the block cache
+/// @param heapBytes from which the memory for large rows follows
 public record StorageOptions(
-        Path dataDirectory, long memtableBytesMax, long scanBytesMax, Parallelism parallelism) {
+        Path dataDirectory,
+        long memtableBytesMax,
+        long scanBytesMax,
+        Parallelism parallelism,
+        long heapBytes) {
 
     /// How many token ranges of one flush or compaction may be written at a time.
     ///
@@ -20,6 +25,16 @@ public record StorageOptions(
 
     public StorageOptions(Path dataDirectory, long memtableBytesMax, long scanBytesMax) {
         this(dataDirectory, memtableBytesMax, scanBytesMax, Parallelism.NONE);
+    }
+
+    public StorageOptions(
+            Path dataDirectory, long memtableBytesMax, long scanBytesMax, Parallelism parallelism) {
+        this(
+                dataDirectory,
+                memtableBytesMax,
+                scanBytesMax,
+                parallelism,
+                Runtime.getRuntime().maxMemory());
     }
 
     public StorageOptions {

@@ -1,5 +1,7 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.budget.BlockMemory;
+import io.helenus.engine.storage.budget.Job;
 import io.helenus.engine.storage.index.IndexedTable;
 import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.engine.storage.lifecycle.TableFile;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /// Connects a table's tracker and index builds to the engine and its [StorageListener].
 record TableEvents(TableStore table, StorageEngine engine)
@@ -52,6 +55,11 @@ record TableEvents(TableStore table, StorageEngine engine)
     @Override
     public void noteDamage(CorruptSSTableException damage) {
         engine.noteDamage(damage);
+    }
+
+    @Override
+    public BlockMemory.Reservation blockReservation(@Nullable Job job) {
+        return engine.blockReservation(job, table);
     }
 
     @Override

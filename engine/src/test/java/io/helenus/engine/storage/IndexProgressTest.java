@@ -29,20 +29,37 @@ class IndexProgressTest {
         public void collect(IndexedEntry entry, PostingCollector out) {}
     }
 
+    private static TableSettings indexed() {
+        TableSettings small = TestNode.smallBlocks();
+        return new TableSettings(
+                small.sstable(),
+                small.schemaHeader(),
+                null,
+                true,
+                0,
+                small.backup(),
+                List.of(new Nothing(0)),
+                false);
+    }
+
+    @Test
+    void staysCompleteAfterTheFirstWrite() throws IOException {
+        OneTable table = new OneTable(new Random(1), TestNode.smallBlocks());
+        table.node.start();
+        table.put(1, 1, 1, "value");
+        table.flush();
+        table.store().alter(indexed());
+        table.store().indexes().completeAll();
+        table.node.runExecutor();
+
+        table.put(1, 2, 1, "value");
+        assertThat(table.store().indexes().isComplete(0)).isTrue();
+        table.node.close();
+    }
+
     @Test
     void goesFromFileToFile() throws IOException {
-        TableSettings small = TestNode.smallBlocks();
-        TableSettings settings =
-                new TableSettings(
-                        small.sstable(),
-                        small.schemaHeader(),
-                        null,
-                        true,
-                        0,
-                        small.backup(),
-                        List.of(new Nothing(0)),
-                        false);
-        OneTable table = new OneTable(new Random(1), settings);
+        OneTable table = new OneTable(new Random(1), indexed());
         table.node.start();
         for (int file = 1; file <= 2; file++) {
             for (int row = 0; row < 20 * file; row++) {

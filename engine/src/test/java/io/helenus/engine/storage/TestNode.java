@@ -45,6 +45,7 @@ public final class TestNode implements AutoCloseable {
     WallClock wallMicros = () -> 1_000_000 + nanos.get() / 1000;
     long memtableBytesMax = 64 << 20;
     StorageOptions.Parallelism parallelism = StorageOptions.Parallelism.NONE;
+    long heapBytes = 1L << 30;
     long cacheBytes = 1 << 20;
     SyncMode syncMode = SyncMode.PERIODIC;
     int segmentBytes = 64 << 10;
@@ -97,7 +98,11 @@ public final class TestNode implements AutoCloseable {
         StorageEngine opened =
                 new StorageEngine(
                         new StorageOptions(
-                                root.resolve("data"), memtableBytesMax, 16 << 20, parallelism),
+                                root.resolve("data"),
+                                memtableBytesMax,
+                                16 << 20,
+                                parallelism,
+                                heapBytes),
                         environment,
                         new BlockCache(cacheBytes));
         engine = opened;

@@ -19,6 +19,7 @@ import io.helenus.engine.schema.TableRestore.Parallel;
 import io.helenus.engine.schema.TableRestore.Share;
 import io.helenus.engine.schema.TableRestore.Status;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.budget.Job;
 import io.helenus.engine.storage.encryption.MissingKeyException;
 import io.helenus.engine.storage.files.ResourceShortage;
 import io.helenus.engine.storage.objectstore.ObjectNotFoundException;
@@ -331,7 +332,8 @@ final class RestoreJob {
                         table.isCounter(),
                         isMerge ? new ColumnMapping(source, table) : null),
                 new Pace(limit == 0 ? 0 : Math.max(1, limit / nodes / jobs()), environment, waiter),
-                waiter);
+                waiter,
+                stored.store().engine().blockReservation(Job.RESTORE, stored.store()));
     }
 
     /// How many jobs share this node's part of the rate limit.

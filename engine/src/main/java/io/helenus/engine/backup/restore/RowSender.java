@@ -3,8 +3,10 @@ package io.helenus.engine.backup.restore;
 import io.helenus.engine.backup.archive.read.ArchivePart;
 import io.helenus.engine.backup.archive.read.TokenFilter;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.maintenance.streaming.RangeSet;
 import io.helenus.engine.replication.replica.protocol.MutationSplitter;
+import io.helenus.engine.storage.budget.BlockMemory;
 import io.helenus.engine.storage.mutation.CursorMutations;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 
 /// Writes the source's rows of some token ranges to the restored table, in batches of which only a few are in flight. One
 /// thread; it blocks while storage or the replicas are behind.
@@ -45,6 +48,7 @@ final class RowSender implements ArchivePart.Sink {
     private final MutationRewriter rewriter;
     private final Pace pace;
     private final Waiter waiter;
+    private final BlockMemory.Reservation memory;
     private final int batchBytesMax;
     private final Queue<Batch> inFlight = new ArrayDeque<>();
     private List<ByteWriter> batch = new ArrayList<>();
@@ -57,7 +61,9 @@ final class RowSender implements ArchivePart.Sink {
             RangeSet ranges,
             MutationRewriter rewriter,
             Pace pace,
-            Waiter waiter) {
+            Waiter waiter,
+            BlockMemory.Reservation memory) {
+        this.memory = memory;
         this.writer = writer;
         this.bytesMax = bytesMax;
         this.rewriter = rewriter;
@@ -69,14 +75,28 @@ final class RowSender implements ArchivePart.Sink {
 
     @Override
     public void rows(RowCursor rows) throws IOException {
-        new CursorMutations(0, batchBytesMax / 2, each -> add(each.array(), 0, each.length()))
-                .encode(tokens.filter(rows));
+        try (memory) {
+            new CursorMutations(0, batchBytesMax / 2, each -> add(each.array(), 0, each.length()))
+                    .encode(tokens.filter(rows));
+        }
+    }
+
+    @Override
+    public void beforeLargeBlock(long bytes) {
+        try {
+            memory.cover(bytes);
+        } catch (RejectedExecutionException e) {
+            throw new CqlException(ErrorCode.OVERLOADED, String.valueOf(e.getMessage()));
+        }
     }
 
     @Override
     public void mutation(byte[] array, int offset, int length) throws IOException {
         if (tokens.contains(TokenFilter.token(array, offset, length))) {
-            add(array, offset, length);
+            try (memory) {
+                beforeLargeBlock(length);
+                add(array, offset, length);
+            }
         }
     }
 
@@ -92,6 +112,10 @@ final class RowSender implements ArchivePart.Sink {
             batch.add(part);
             batchBytes += FRAMING_BYTES + part.length();
         }
+        if (length >= BlockMemory.LARGE_BYTES) {
+            drain(); // the reservation is for one row
+        }
+        memory.close();
     }
 
     /// Returns when all rows so far are written.

@@ -5,6 +5,8 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.lifecycle.FileRuns;
 import io.helenus.engine.storage.read.RunCursor;
 import io.helenus.engine.storage.read.TokenSlice;
+import io.helenus.sstable.file.DeferredValues;
+import io.helenus.sstable.file.ReadBuffer;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.RowCursor;
@@ -42,14 +44,24 @@ public final class MergeInputs {
             ObjIntConsumer<SSTableCursor> watcher) {
         FileRuns runs = FileRuns.of(files);
         RowCursor[] cursors = new RowCursor[runs.count()];
+        MergeCursor merge = new MergeCursor();
+        ReadBuffer buffer = new ReadBuffer();
+        DeferredValues deferred = new DeferredValues(_ -> {});
+        deferred.shareAmong(cursors.length);
         for (int run = 0; run < cursors.length; run++) {
-            SSTableCursor blocks = new SSTableCursor().readAhead(readAheadBytes(cursors.length));
+            SSTableCursor blocks =
+                    new SSTableCursor(buffer)
+                            .deferValues(deferred)
+                            .readAhead(readAheadBytes(cursors.length));
             watcher.accept(blocks, run);
+            if (run == 0) {
+                merge.onLargeEntry(blocks::reportLargeBlock); // a block of the output
+            }
             RunCursor cursor = RunCursor.scan(runs, run, slice, blocks);
             cursors[run] = cursor;
             opened.add(cursor);
         }
-        return new MergeCursor().open(cursors, cursors.length, false);
+        return merge.open(cursors, cursors.length, false);
     }
 
     /// Retains the SSTables outside a compaction that may shadow its data.

@@ -3,9 +3,11 @@ package io.helenus.engine.compaction.merge;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.lifecycle.FileRuns;
 import io.helenus.engine.storage.lifecycle.TableFile;
+import io.helenus.sstable.file.DeferredValues;
 import io.helenus.sstable.file.SSTableMetadata;
 import io.helenus.sstable.file.SSTableReader;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,9 @@ public final class MergeMemory {
 
     private static final int OUTPUT_BYTES = 300 << 10;
     private static final int RUNS_MIN = 2;
+
+    /// Long keys enlarge a block to half of this.
+    private static final int HELD_BLOCK_BYTES = 2 << 20;
 
     private final long budgetBytes;
 
@@ -63,7 +68,8 @@ public final class MergeMemory {
 
     private boolean fits(List<SSTable> files, int outputs) {
         long[] blocks = blocksOfRuns(files);
-        return blocks.length <= RUNS_MIN || needed(blocks, outputs) <= budgetBytes;
+        return isIrreducible(blocks, heldMax(files))
+                || needed(blocks, heldMax(files), outputs) <= budgetBytes;
     }
 
     /// The largest known block of each run.
@@ -88,20 +94,40 @@ public final class MergeMemory {
                 largeBlocks.getOrDefault(file.reader(), 0L));
     }
 
-    private static long needed(long[] blocks, int outputs) {
+    private static long needed(long[] blocks, long heldMax, int outputs) {
         if (blocks.length == 0) {
             return 0;
         }
+        long largest = Arrays.stream(blocks).max().orElseThrow();
+        double copies = COPIES_PER_MERGE + (largest > heldMax ? COPIES_PER_RUN : 0);
+        return heldByRuns(blocks, heldMax)
+                + (long) (largest * copies)
+                + (long) outputs * OUTPUT_BYTES;
+    }
+
+    /// The part of the memory that fewer inputs would reduce.
+    private static long heldByRuns(long[] blocks, long heldMax) {
+        long share = DeferredValues.shareBytes(blocks.length);
         long sum = 0;
-        long largest = 0;
         for (long block : blocks) {
-            sum += block;
-            largest = Math.max(largest, block);
+            sum += block > heldMax ? Math.min(block, share) : block;
         }
         return (long) (sum * COPIES_PER_RUN)
-                + largest * COPIES_PER_MERGE
-                + (long) blocks.length * MergeInputs.readAheadBytes(blocks.length)
-                + (long) outputs * OUTPUT_BYTES;
+                + (long) blocks.length * MergeInputs.readAheadBytes(blocks.length);
+    }
+
+    /// The largest block that a run may have to hold whole. A larger one ends with a value that is deferred.
+    private static long heldMax(List<SSTable> files) {
+        long blockBytes =
+                files.isEmpty() ? 0 : files.getFirst().table().settings().sstable().blockBytes();
+        return Math.max(HELD_BLOCK_BYTES, 2 * blockBytes);
+    }
+
+    /// Whether a merge that exceeds the budget would gain little from fewer inputs.
+    private boolean isIrreducible(long[] blocks, long heldMax) {
+        return blocks.length <= RUNS_MIN
+                || (Arrays.stream(blocks).anyMatch(block -> block > heldMax)
+                        && heldByRuns(blocks, heldMax) <= budgetBytes);
     }
 
     /// Reserves memory for a merge of files that [#fitting] has chosen.
@@ -110,7 +136,7 @@ public final class MergeMemory {
     /// @return null if it has to wait for a running merge
     public synchronized @Nullable Reservation reserve(List<SSTable> files, int outputs) {
         long[] blocks = blocksOfRuns(files);
-        long bytes = needed(blocks, outputs);
+        long bytes = needed(blocks, heldMax(files), outputs);
         if (bytes > 0 && reservedBytes > 0 && reservedBytes + bytes > budgetBytes) {
             return null;
         }
@@ -144,9 +170,10 @@ public final class MergeMemory {
                     return;
                 }
                 blocks[run] = blockBytes;
-                long more = needed(blocks, outputs) - bytes;
+                long more = needed(blocks, heldMax(files), outputs) - bytes;
                 boolean isAlone = reservedBytes == bytes;
-                if (reservedBytes + more > budgetBytes && !(isAlone && blocks.length <= RUNS_MIN)) {
+                if (reservedBytes + more > budgetBytes
+                        && !(isAlone && isIrreducible(blocks, heldMax(files)))) {
                     // The other inputs probably have such blocks too, and each would end another
                     // attempt.
                     expectLargeBlocksIn(files);

@@ -1,11 +1,14 @@
 package io.helenus.engine.compaction.merge;
 
 import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.files.StorageFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,6 +24,7 @@ public final class OversizedMerges {
     /// One interruption may have another cause.
     private static final int ATTEMPTS_MAX = 2;
 
+    private final StorageEngine storage;
     private final StorageFiles files;
     private final Path directory;
     private final long budgetBytes;
@@ -32,9 +36,10 @@ public final class OversizedMerges {
     /// The files that earlier processes have left; null until the first use.
     private volatile @Nullable Set<String> leftOver;
 
-    public OversizedMerges(StorageFiles files, Path directory, long budgetBytes) {
+    public OversizedMerges(StorageEngine storage, StorageFiles files, long budgetBytes) {
+        this.storage = storage;
         this.files = files;
-        this.directory = directory;
+        directory = storage.options().dataDirectory().resolveSibling(DIRECTORY);
         this.budgetBytes = budgetBytes;
     }
 
@@ -108,6 +113,32 @@ public final class OversizedMerges {
         for (SSTable file : inputs) {
             for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
                 files.delete(directory.resolve(name(file, attempt)));
+            }
+        }
+    }
+
+    /// Deletes the markers of earlier processes whose SSTables were compacted, truncated or dropped, or whose budget has changed.
+    public void sweep() {
+        if (leftOver().isEmpty()) {
+            return;
+        }
+        Set<String> stale = new TreeSet<>(leftOver());
+        for (TableStore table : storage.tables()) {
+            String id = table.name().id().toString();
+            if (stale.stream().anyMatch(name -> name.startsWith(id))) {
+                for (SSTable file : table.sstables()) {
+                    for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+                        stale.remove(name(file, attempt));
+                    }
+                }
+            }
+        }
+        for (String name : stale) {
+            leftOver().remove(name);
+            try {
+                files.delete(directory.resolve(name));
+            } catch (IOException e) {
+                LOG.warn("Cannot delete {} in {}", name, directory, e);
             }
         }
     }

@@ -14,14 +14,15 @@
 /// its average block size, so a merge reserves memory for that, and enlarges the reservation before it allocates a larger
 /// block. If the budget has no more, the merge ends and is planned again with the size that it has found.
 ///
-/// A merge of two runs cannot take fewer. If it exceeds the budget it is *oversized*, and runs alone.
+/// Values of several megabytes are read one at a time ([io.helenus.sstable.file.DeferredValues]), so only the largest counts.
+/// Fewer inputs do not help such a merge, or one of two runs. If it exceeds the budget it is *oversized*, and runs alone.
 ///
 /// # `compaction_attempts`
 ///
 /// This directory in the data directory has an empty file `<table id>_<generation>_<budget>_<attempt>` for each input of a
 /// running oversized merge, so a file at startup means that the process ended during one. After two such attempts with the
 /// same budget, automatic compaction skips the SSTable, and those of all other oversized merges of its table. Nothing is
-/// fsynced, and deleting the files is safe.
+/// fsynced, and deleting the files is safe. They are deleted within a minute after their SSTable.
 @NullMarked
 package io.helenus.engine.compaction.merge;
 

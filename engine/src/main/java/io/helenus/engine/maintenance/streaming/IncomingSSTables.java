@@ -1,14 +1,18 @@
 package io.helenus.engine.maintenance.streaming;
 
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.SSTableDraft;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.budget.BlockMemory;
+import io.helenus.engine.storage.budget.Job;
 import io.helenus.sstable.file.BlockImporter;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /// Builds SSTables from exported blocks and adds them to a table all at once. Create it before the source's files are
@@ -17,6 +21,7 @@ public final class IncomingSSTables implements AutoCloseable {
     private record OpenFile(SSTableDraft draft, BlockImporter importer) {}
 
     private final TableStore table;
+    private final BlockMemory.Reservation memory;
     private final long startNanos;
     private final long incarnation;
     private final List<SSTable> finished = new ArrayList<>();
@@ -25,6 +30,7 @@ public final class IncomingSSTables implements AutoCloseable {
 
     public IncomingSSTables(TableStore table) {
         this.table = table;
+        memory = table.engine().blockReservation(Job.STREAMING, table);
         startNanos = table.engine().nanoTime();
         incarnation = table.incarnation();
     }
@@ -36,7 +42,11 @@ public final class IncomingSSTables implements AutoCloseable {
         byte[] position = SSTableSlice.NO_POSITION;
         do {
             transfer.requireWanted();
-            position = slice.read(position, chunk.clear());
+            try {
+                position = slice.read(position, chunk.clear());
+            } catch (RejectedExecutionException | CqlException e) {
+                throw withoutMemory(e);
+            }
             append(chunk.array(), chunk.length());
         } while (position.length > 0);
         endFile();
@@ -47,16 +57,27 @@ public final class IncomingSSTables implements AutoCloseable {
         schemaHeader = header;
     }
 
-    void append(byte[] blocks, int length) throws IOException {
+    void append(byte[] blocks, int length) throws IOException, TransferException {
         if (length == 0) {
             return; // an SSTable is never empty
         }
         if (open == null) {
             SSTableDraft draft = newDraft();
-            open = new OpenFile(draft, new BlockImporter(draft.writer()));
+            open = new OpenFile(draft, new BlockImporter(draft.writer(), memory::cover));
             draft.writer().describeAs(schemaHeader);
         }
-        open.importer().append(blocks, 0, length);
+        try (memory) {
+            open.importer().append(blocks, 0, length);
+        } catch (RejectedExecutionException | CqlException e) {
+            throw withoutMemory(e);
+        }
+    }
+
+    private static TransferException withoutMemory(RuntimeException refusal) {
+        return new TransferException(
+                refusal instanceof CqlException ? Reason.REJECTED : Reason.TRANSIENT,
+                String.valueOf(refusal.getMessage()),
+                refusal);
     }
 
     private SSTableDraft newDraft() throws IOException {

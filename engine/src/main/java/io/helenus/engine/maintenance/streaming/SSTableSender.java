@@ -122,7 +122,7 @@ final class SSTableSender {
         try {
             awaitEpoch(message.epoch());
             messenger.respond(from, message, handler.handle(from, message.payload()));
-        } catch (NotNowException | ColdReadException e) {
+        } catch (NotNowException | ColdReadException | RejectedExecutionException e) {
             messenger.fail(from, message, TransferMessages.NOT_NOW, String.valueOf(e.getMessage()));
         } catch (CorruptSSTableException e) {
             environment.storage().noteDamage(e);

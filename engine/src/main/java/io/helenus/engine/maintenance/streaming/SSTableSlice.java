@@ -2,6 +2,7 @@ package io.helenus.engine.maintenance.streaming;
 
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.budget.Job;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.file.BlockExporter;
 import io.helenus.sstable.file.CorruptSSTableException;
@@ -63,8 +64,10 @@ public record SSTableSlice(SSTable file, RangeSet ranges) {
     /// @throws CorruptSSTableException if a block in the ranges is damaged
     byte[] read(byte[] position, ByteWriter out) {
         out.ensure((int) Math.min(CHUNK_BYTES + SPARE_BYTES, file.file().bytes()));
-        try (BlockExporter blocks =
-                new BlockExporter(file.reader(), file.table().settings().sstable())) {
+        try (var memory = file.table().engine().blockReservation(Job.STREAMING, file.table());
+                BlockExporter blocks =
+                        new BlockExporter(file.reader(), file.table().settings().sstable())) {
+            blocks.onLargeBlock(memory::cover);
             if (position.length > 0) {
                 blocks.omitDictionary();
             }

@@ -13,6 +13,7 @@ import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.budget.Job;
 import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.index.format.PositionCursor;
 import io.helenus.engine.storage.index.format.PositionIterator;
@@ -150,6 +151,7 @@ public final class ReplicaReader {
                 () -> projection != null && projection.omittedBytes() > OMITTED_BYTES_MAX;
         try (ReadView view = table.read(buffers.context)) {
             view.project(projection);
+            view.readFor(question.grace().equals(GracePeriod.OF_SYNC) ? Job.REPAIR : null);
             for (KeyRange range : question.ranges()) {
                 int left = question.bytesMax() - out.length();
                 if ((left <= 0 || hasReadEnough.getAsBoolean()) && out.length() > 0) {

@@ -15,6 +15,12 @@ final class ExistingRows implements BaseRows.Visitor {
 
     private static final int BYTES_MAX = 256 << 10;
 
+    /// Each step seeks in every sorted run, so it grows with their number.
+    private static final int RUNS_PER_SCALE = 64;
+
+    private static final int SCALE_MAX = 16;
+
+    private final int scale;
     private final BaseKey key;
     private final List<ViewRows> views;
     private final byte[] from;
@@ -32,7 +38,13 @@ final class ExistingRows implements BaseRows.Visitor {
 
     /// @param from key of the first row or element, or a prefix of it
     ExistingRows(
-            BaseKey key, List<ViewRows> views, byte[] from, long schemaEpoch, long nowSeconds) {
+            BaseKey key,
+            List<ViewRows> views,
+            byte[] from,
+            long schemaEpoch,
+            long nowSeconds,
+            int sortedRuns) {
+        scale = Math.clamp(sortedRuns / RUNS_PER_SCALE, 1, SCALE_MAX);
         this.from = from;
         this.key = key;
         this.views = views;
@@ -43,7 +55,7 @@ final class ExistingRows implements BaseRows.Visitor {
 
     @Override
     public boolean row(byte[] of, BaseRow row) {
-        if (rows >= ROWS_MAX || bytes >= BYTES_MAX) {
+        if (rows >= scale * ROWS_MAX || bytes >= scale * BYTES_MAX) {
             return false;
         }
         if (!Arrays.equals(of, partition)) {

@@ -6,6 +6,7 @@ import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
+import io.helenus.engine.storage.budget.Job;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
@@ -67,8 +68,10 @@ public final class TableViews implements AttachedViews {
                         wanted.stream().map(mapping -> new ViewRows(mapping, key)).toList(),
                         from,
                         schemaEpoch,
-                        nowSeconds);
+                        nowSeconds,
+                        table.tracker().view().runs.count());
         try (ReadView view = table.read(context)) {
+            view.readFor(Job.VIEW_BUILD);
             try (RowCursor cursor =
                     view.cursor(from, 0, from.length, null, 0, 0, false, ReadMode.SCAN)) {
                 var _ = reader.read(cursor, rows);

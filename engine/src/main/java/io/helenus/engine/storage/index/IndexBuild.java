@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.index;
 
+import io.helenus.engine.storage.budget.BlockMemory;
 import io.helenus.engine.storage.directory.ComponentDraft;
 import io.helenus.engine.storage.index.format.IndexFile;
 import io.helenus.engine.storage.index.format.IndexedEntry;
@@ -7,6 +8,8 @@ import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.engine.storage.index.format.PostingSorter;
 import io.helenus.engine.storage.lifecycle.TableFile;
 import io.helenus.engine.storage.manifest.Component;
+import io.helenus.sstable.file.DeferredValues;
+import io.helenus.sstable.file.ReadBuffer;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.RowCursor;
@@ -31,14 +34,23 @@ public final class IndexBuild implements AutoCloseable {
     private final TableFile sstable;
     private final List<Part> parts = new ArrayList<>();
     private final List<Component> finished = new ArrayList<>();
-    private final IndexedEntry entry = new IndexedEntry();
-    private final SSTableCursor cursor = new SSTableCursor();
+    private final BlockMemory.Reservation memory;
+    private final DeferredValues deferred;
+    private final ReadBuffer buffer = new ReadBuffer();
+    private final SSTableCursor cursor;
     private boolean scanned;
     private long bytesScanned;
     private @Nullable ComponentDraft draft;
     private @Nullable IndexFile file;
 
-    IndexBuild(IndexParts ofTable, TableFile sstable, List<IndexedTerms> missing) {
+    IndexBuild(
+            IndexParts ofTable,
+            TableFile sstable,
+            List<IndexedTerms> missing,
+            BlockMemory.Reservation memory) {
+        this.memory = memory;
+        deferred = new DeferredValues(memory::coverWithoutWaiting);
+        cursor = new SSTableCursor(buffer).deferValues(deferred);
         this.ofTable = ofTable;
         this.sstable = sstable;
         for (IndexedTerms index : missing) {
@@ -62,7 +74,13 @@ public final class IndexBuild implements AutoCloseable {
             return true;
         }
         if (!scanned) {
-            scan(items);
+            try (memory) {
+                scan(items);
+            } finally { // the builds of many tables take turns, so none keeps a large row between
+                // steps
+                deferred.clear();
+                buffer.trim();
+            }
             return false;
         }
         Part part = parts.get(finished.size());
@@ -94,7 +112,8 @@ public final class IndexBuild implements AutoCloseable {
     }
 
     private void scan(int items) {
-        for (int i = 0; i < items; i++) {
+        IndexedEntry entry = new IndexedEntry();
+        for (int i = 0; i < items && !memory.isHeld(); i++) {
             RowCursor.Kind kind = cursor.next();
             if (kind == RowCursor.Kind.END) {
                 scanned = true;

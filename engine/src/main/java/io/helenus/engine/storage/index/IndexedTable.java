@@ -1,11 +1,14 @@
 package io.helenus.engine.storage.index;
 
+import io.helenus.engine.storage.budget.BlockMemory;
+import io.helenus.engine.storage.budget.Job;
 import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.engine.storage.lifecycle.TableFile;
 import io.helenus.sstable.file.CorruptSSTableException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /// What index builds need of their table, beyond its files. Its string form is the table's name. Any thread.
 public interface IndexedTable {
@@ -19,6 +22,9 @@ public interface IndexedTable {
 
     /// Marks the SSTable or index part in which a build met corruption.
     void noteDamage(CorruptSSTableException damage);
+
+    /// See [BlockMemory#reservation].
+    BlockMemory.Reservation blockReservation(@Nullable Job job);
 
     void onIndexed(TableFile sstable);
 

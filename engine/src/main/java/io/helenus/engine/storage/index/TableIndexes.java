@@ -1,15 +1,20 @@
 package io.helenus.engine.storage.index;
 
 import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.storage.budget.BlockMemory;
+import io.helenus.engine.storage.budget.Job;
 import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.engine.storage.lifecycle.TableFile;
 import io.helenus.engine.storage.lifecycle.Tracker;
 import io.helenus.engine.storage.lifecycle.View;
 import io.helenus.engine.storage.memtable.CountedMemtable;
+import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.sstable.file.CorruptSSTableException;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,6 +29,9 @@ public final class TableIndexes {
     /// A table with less is indexed while its schema changes.
     private static final long BYTES_AT_ONCE = 4 << 20;
 
+    /// Each file costs some fsyncs, for which all schema changes would wait.
+    private static final int FILES_AT_ONCE = 64;
+
     private final Tracker tracker;
     private final IndexedTable table;
     private final IndexParts parts;
@@ -36,6 +44,7 @@ public final class TableIndexes {
     private volatile @Nullable TableFile building;
     private volatile long scanned; // bytes of it
     private @Nullable GraphDraft linking;
+    private final Queue<TableFile> unvisited = new ArrayDeque<>(); // in this pass over the table
     private final List<CompletableFuture<Void>> rebuilds = new ArrayList<>();
 
     public TableIndexes(Tracker tracker, IndexedTable table, IndexParts parts) {
@@ -64,7 +73,9 @@ public final class TableIndexes {
     /// @return null if it lacks nothing
     public @Nullable IndexBuild begin(TableFile sstable) {
         List<IndexedTerms> missing = missing(sstable);
-        return missing.isEmpty() ? null : new IndexBuild(parts, sstable, missing);
+        return missing.isEmpty()
+                ? null
+                : new IndexBuild(parts, sstable, missing, table.blockReservation(null));
     }
 
     public void complete(TableFile sstable) throws IOException {
@@ -131,7 +142,7 @@ public final class TableIndexes {
         for (TableFile sstable : tracker.sstables()) {
             bytes += sstable.file().bytes();
         }
-        if (bytes <= BYTES_AT_ONCE) {
+        if (bytes <= BYTES_AT_ONCE && tracker.sstables().size() <= FILES_AT_ONCE) {
             return true;
         }
         completeAll();
@@ -240,6 +251,7 @@ public final class TableIndexes {
             endRebuilds(e);
         } finally {
             if (!hasMore) {
+                unvisited.clear();
                 giveUp();
                 giveUpLinking();
             }
@@ -307,10 +319,13 @@ public final class TableIndexes {
         }
     }
 
+    /// The active memtable counts even while it is empty: its first write would make a finished index unavailable.
     private boolean isAnyMemtableWithout() {
-        for (CountedMemtable each : tracker.view().memtables) {
+        CountedMemtable[] memtables = tracker.view().memtables;
+        for (int i = 0; i < memtables.length; i++) {
+            Memtable memtable = memtables[i].memtable();
             for (IndexedTerms index : table.indexes()) {
-                if (!each.memtable().isEmpty() && each.memtable().indexOf(index.id()) < 0) {
+                if ((i == 0 || !memtable.isEmpty()) && memtable.indexOf(index.id()) < 0) {
                     return true;
                 }
             }
@@ -319,12 +334,24 @@ public final class TableIndexes {
     }
 
     private @Nullable IndexBuild beginNext() {
-        for (TableFile sstable : tracker.sstables()) {
+        IndexBuild next = beginUnvisited();
+        if (next == null) {
+            unvisited.addAll(tracker.sstables());
+            next = beginUnvisited();
+        }
+        return next;
+    }
+
+    private @Nullable IndexBuild beginUnvisited() {
+        while (!unvisited.isEmpty()) {
+            TableFile sstable = unvisited.remove();
             if (!sstable.isDamaged()
                     && !missing(sstable).isEmpty()
                     && !tracker.retain(List.of(sstable)).isEmpty()) {
                 building = sstable;
-                return begin(sstable);
+                BlockMemory.Reservation memory = table.blockReservation(Job.INDEX_BUILD);
+                memory.requireNotSuspended();
+                return new IndexBuild(parts, sstable, missing(sstable), memory);
             }
         }
         return null;

@@ -9,6 +9,7 @@ import io.helenus.engine.storage.write.ReplayableWrites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -150,7 +151,8 @@ public final class Tracker {
     public <F extends TableFile> List<F> retain(Collection<F> wanted) {
         synchronized (viewLock) {
             List<F> kept = new ArrayList<>(wanted);
-            kept.retainAll(List.of(view.sstables));
+            List<TableFile> live = Arrays.asList(view.sstables);
+            kept.retainAll(kept.size() > 1 ? new HashSet<>(live) : live);
             kept.forEach(TableFile::retain);
             return kept;
         }

@@ -46,6 +46,9 @@ public final class CursorMutations {
                         rows.valueArray(),
                         rows.valueOffset(),
                         rows.valueLength());
+                if (to.length() >= targetBytes) {
+                    endMutation(); // before the cursor reads another large block
+                }
                 continue;
             }
             if (rows.beforeTimestamp() != RowCursor.NO_DELETION) {

@@ -164,7 +164,12 @@ public final class RunCursor extends ForwardingCursor {
 
     @Override
     public void nextInto(CursorItem item) {
-        item.set(next(), cursor);
+        item.setOrDefer(next(), cursor);
+    }
+
+    @Override
+    public boolean isValueDeferred() {
+        return cursor.isValueDeferred();
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.helenus.engine.storage.read;
 
+import io.helenus.engine.storage.lifecycle.TableFile;
 import io.helenus.sstable.file.SSTableCursor;
+import io.helenus.sstable.file.SSTableMetadata;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// The memory budget of a node's scans, which bypass the block cache. The current block and index page of each open
@@ -11,6 +13,7 @@ public final class ScanMemory {
     private static final int CURSOR_BYTES = 40 << 10;
 
     private static final int READ_AHEAD_BYTES_MIN = 32 << 10;
+    private static final int EMPTY_CURSOR_BYTES = 4 << 10;
     private static final int SHARES = 4;
 
     private final long bytesMax;
@@ -33,6 +36,20 @@ public final class ScanMemory {
         }
         taken.addAndGet((long) files * readAhead);
         return readAhead;
+    }
+
+    /// What so many cursors on some of these files hold without reading ahead, by the files' average block sizes.
+    public static long heldBytes(TableFile[] files, int cursors) {
+        long blockBytes = 0;
+        for (TableFile file : files) {
+            if (file.isOpen()) {
+                SSTableMetadata metadata = file.reader().metadata();
+                blockBytes +=
+                        Math.min(
+                                metadata.rawBytes() / Math.max(1, metadata.blocks()), CURSOR_BYTES);
+            }
+        }
+        return cursors * (EMPTY_CURSOR_BYTES + blockBytes / Math.max(1, files.length));
     }
 
     /// What a scan has taken.

@@ -89,6 +89,14 @@ public final class RequestAccount implements Account, AutoCloseable {
         bytes = needed;
     }
 
+    /// Reserves memory for stored data without adding it to later charges. Above the limit of a request, it reserves that limit.
+    public void reserveUpTo(long more, String what) {
+        long needed = Math.min(bytes + more, budget.requestBytesMax());
+        if (needed > granted) {
+            grow(needed, what);
+        }
+    }
+
     private void grow(long needed, String what) {
         long max = budget.requestBytesMax();
         if (needed > max) {

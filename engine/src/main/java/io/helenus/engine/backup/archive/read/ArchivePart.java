@@ -15,6 +15,9 @@ public interface ArchivePart {
         void rows(RowCursor cursor) throws IOException;
 
         void mutation(byte[] array, int offset, int length) throws IOException;
+
+        /// Is called before the cursor of [#rows] allocates a large block. May block or throw.
+        default void beforeLargeBlock(long bytes) {}
     }
 
     /// Where [#fetch] puts the part.

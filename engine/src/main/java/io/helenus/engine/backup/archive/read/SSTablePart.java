@@ -8,6 +8,7 @@ import io.helenus.engine.storage.objectstore.ObjectStoreException;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.CorruptFileException;
 import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.DeferredValues;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.file.SSTableReader;
@@ -119,6 +120,8 @@ record SSTablePart(
                         new TokenFilter(ranges)
                                 .filter(
                                         new SSTableCursor()
+                                                .deferValues(
+                                                        new DeferredValues(sink::beforeLargeBlock))
                                                 .openAll(sstable, false, ReadMode.SCAN))) {
             sink.rows(rows);
         }

@@ -2,6 +2,7 @@ package io.helenus.engine.maintenance.repair.merkle;
 
 import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.storage.ReadView;
+import io.helenus.engine.storage.budget.Job;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.Cells;
@@ -104,6 +105,7 @@ final class PageScanner {
     /// @param ranges ascending
     /// @return the bound at which the page ends; empty if it covers all ranges
     byte[] scan(ReadView view, List<KeyRange> ranges) {
+        view.readFor(Job.REPAIR);
         for (KeyRange range : ranges) {
             try (RowCursor cursor =
                     view.cursor(

@@ -192,7 +192,8 @@ public final class RepairServer {
                 environment.storage().noteDamage(damage);
             }
             throw new ReplicaSyncException(
-                    Reason.REJECTED, e.getMessage() == null ? e.toString() : e.getMessage());
+                    e instanceof RejectedExecutionException ? Reason.UNREACHABLE : Reason.REJECTED,
+                    e.getMessage() == null ? e.toString() : e.getMessage());
         }
     }
 
