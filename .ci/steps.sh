@@ -270,6 +270,9 @@ step_kafka() { test/cluster/kafka_connect.py; }
 extended_step large-requests 600 'generated requests with enlarged parts, on a small heap'
 step_large_requests() { test/cluster/large_requests.py; }
 
+extended_step stored-shapes 3000 'extreme shapes of stored data through every background job, on a small heap'
+step_stored_shapes() { test/cluster/stored_shapes.py; }
+
 extended_step chart 300 'the Helm chart, and three nodes with its settings'
 step_chart() { test/cluster/chart.py 127.0.74.; }
 

@@ -65,13 +65,13 @@ def wait_until(what: str, condition: Callable[[], object], seconds: int = DEADLI
         time.sleep(0.1)
 
 
-def admin(address: str, login: tuple[str, str], path: str, body: object = None) -> Any:
+def admin(address: str, login: tuple[str, str], path: str, body: object = None, seconds: int = 240) -> Any:
     """Sends a request to a node's admin port: a POST if it has a body."""
     basic = base64.b64encode(":".join(login).encode()).decode()
     headers = {"Authorization": f"Basic {basic}", "Content-Type": "application/json"}
     data = None if body is None else json.dumps(body).encode()
     request = urllib.request.Request(f"http://{address}:7199/v1/{path}", data, headers)
-    with HTTP.open(request, timeout=240) as response:
+    with HTTP.open(request, timeout=seconds) as response:
         return json.load(response)
 
 

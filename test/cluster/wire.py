@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 ERROR, STARTUP, QUERY, PREPARE, EXECUTE, BATCH, AUTH_RESPONSE = 0, 1, 7, 9, 10, 13, 15
-QUORUM = 4
+QUORUM, ALL, LOCAL_ONE = 4, 5, 10
 TRACING_FLAG, WARNING_FLAG = 2, 8
 REQUEST_SECONDS = 120
 HEADER = struct.Struct(">BBhBi")
@@ -62,17 +62,21 @@ class Response:
 
 
 class Connection:
-    """Logs in over TLS, and counts the bytes in both directions."""
+    """Uses TLS if it has an authority, and counts the bytes in both directions."""
 
-    def __init__(self, address: str, authority: Path, login: tuple[str, str]) -> None:
-        context = ssl.create_default_context(cafile=authority)
-        context.check_hostname = False
-        self.socket = context.wrap_socket(socket.create_connection((address, 9042), timeout=REQUEST_SECONDS))
+    def __init__(self, address: str, authority: Path | None = None,
+                 login: tuple[str, str] | None = None) -> None:
+        self.socket = socket.create_connection((address, 9042), timeout=REQUEST_SECONDS)
+        if authority:
+            context = ssl.create_default_context(cafile=authority)
+            context.check_hostname = False
+            self.socket = context.wrap_socket(self.socket)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.input = self.socket.makefile("rb")
         self.bytes = 0
-        self.request(STARTUP, short(1) + string("CQL_VERSION") + string("3.0.0"))
-        response = self.request(AUTH_RESPONSE, sized(f"\0{login[0]}\0{login[1]}".encode()))
+        response = self.request(STARTUP, short(1) + string("CQL_VERSION") + string("3.0.0"))
+        if login:
+            response = self.request(AUTH_RESPONSE, sized(f"\0{login[0]}\0{login[1]}".encode()))
         assert response.error is None, response.message
 
     def send(self, opcode: int, body: bytes, stream: int = 0, flags: int = 0) -> None:
