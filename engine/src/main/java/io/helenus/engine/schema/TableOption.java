@@ -91,7 +91,7 @@ final class TableOption<T> {
     static final TableOption<String> MEMTABLE =
             of("memtable", TableOptions.MEMTABLE_DEFAULT, _ -> TableOptions.MEMTABLE_DEFAULT)
                     .syntax(text(TableOption::memtable), v -> v)
-                    .summary("Only the default is accepted.")
+                    .summary("No effect; `'trie'` and `'skiplist'` are accepted too.")
                     .presence(Presence.STORED_IF_SET);
     static final TableOption<Double> CRC_CHECK_CHANCE =
             of("crc_check_chance", 1.0, TableOptions::crcCheckChance).summary("No effect.");

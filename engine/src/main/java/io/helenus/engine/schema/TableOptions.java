@@ -8,6 +8,7 @@ import io.helenus.engine.schema.options.ColdStorageOption;
 import io.helenus.engine.schema.options.CompactionParams;
 import io.helenus.engine.schema.options.CompressionParams;
 import io.helenus.engine.schema.options.ConflictResolution;
+import io.helenus.engine.schema.options.ForeignOptions;
 import io.helenus.engine.schema.options.PartitionRateLimit;
 import io.helenus.engine.schema.options.Properties;
 import io.helenus.engine.schema.options.ReadRepair;
@@ -110,7 +111,8 @@ public record TableOptions(
     /// These options, changed by the properties of a `WITH` clause.
     ///
     /// @throws CqlException with Cassandra's message if a property is unknown or invalid
-    public TableOptions with(Properties properties, boolean isNewTable, Consumer<String> warnings) {
+    public TableOptions with(Properties given, boolean isNewTable, Consumer<String> warnings) {
+        Properties properties = ForeignOptions.ofTable(given, warnings);
         properties.requireKnown(STATEMENT_NAMES);
         for (String name : OBSOLETE) {
             if (properties.has(name)) {

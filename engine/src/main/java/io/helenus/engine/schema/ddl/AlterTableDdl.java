@@ -51,6 +51,14 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
                 keyspaceName, "ALTER", "<table " + keyspaceName + "." + name + ">");
         KeyspaceSchema keyspace = schema.keyspace(keyspaceName);
         TableSchema table = keyspace == null ? null : keyspace.table(name);
+        if (table == null
+                && alter.change() instanceof SchemaStatement.AlterProperties
+                && isScyllaCdcLog(keyspaceName, name)) {
+            warnings.accept(
+                    "The options of %s have no effect: a change feed has no log table, and is read with SELECT ... FROM CHANGES OF."
+                            .formatted(name));
+            return null;
+        }
         if (keyspace == null || table == null) {
             return DdlChecks.skipOrFail(
                     alter.ifExists(), "Table '%s.%s' doesn't exist".formatted(keyspaceName, name));
@@ -84,6 +92,12 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
             case SchemaStatement.AlterColumnCheck check -> check(table, check);
             case SchemaStatement.DropCompactStorage _ -> dropCompactStorage(table);
         };
+    }
+
+    /// ScyllaDB's `DESCRIBE` follows a table that has CDC with an `ALTER TABLE` of its log.
+    private boolean isScyllaCdcLog(String keyspace, String name) {
+        TableSchema base = schema.table(keyspace, name.replaceFirst("_scylla_cdc_log$", ""));
+        return base != null && base.changeLog() != null;
     }
 
     private @Nullable SchemaTransformation add(

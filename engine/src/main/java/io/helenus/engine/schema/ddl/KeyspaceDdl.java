@@ -8,6 +8,7 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaTransformation;
+import io.helenus.engine.schema.options.ForeignOptions;
 import io.helenus.engine.schema.options.Properties;
 import java.util.Map;
 import java.util.Set;
@@ -87,7 +88,9 @@ record KeyspaceDdl(Schema schema, DdlContext context, Consumer<String> warnings)
         return DdlChecks.skipOrFail(ifExists, "Keyspace '" + name + "' doesn't exist");
     }
 
-    private Properties properties(Properties properties) {
+    private Properties properties(Properties given) {
+        Properties properties =
+                ForeignOptions.ofKeyspace(given, context.nodesByDatacenter(), warnings);
         if (properties.has(FAST_PATH)) {
             warnings.accept("Keyspace option '" + FAST_PATH + "' has no effect.");
         }

@@ -13,7 +13,10 @@ import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.ViewCondition;
+import io.helenus.engine.schema.options.ForeignOptions;
 import io.helenus.engine.schema.options.Properties;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,8 +71,13 @@ record ViewDdl(Schema schema, DdlContext context, Consumer<String> warnings) {
                     "WHERE clause for materialized view '%s' cannot contain custom index expressions"
                             .formatted(name));
         }
-        columns.takeWhere(context.views().conditions(schema, base, create.where()));
+        List<ViewCondition> conditions =
+                new ArrayList<>(context.views().conditions(schema, base, create.where()));
         Properties properties = Properties.of(create.properties());
+        if (ForeignOptions.areOfScylla(properties)) {
+            restrictPartitionKey(base, conditions);
+        }
+        columns.takeWhere(conditions);
         TableOptions options = TableOptions.DEFAULT.with(properties, true, warnings);
         context.requireAllowed(options.compaction());
         if (options.defaultTimeToLive() > 0) {
@@ -80,6 +88,15 @@ record ViewDdl(Schema schema, DdlContext context, Consumer<String> warnings) {
         TableSchema view =
                 columns.build(context.newId(schema, properties.uuid(TableOptions.ID)), options);
         return new SchemaTransformation.CreateTable(TableOptionRules.apply(null, view, context));
+    }
+
+    /// Unlike Cassandra, ScyllaDB lets a view omit `IS NOT NULL` for the base table's only partition key column.
+    private static void restrictPartitionKey(TableSchema base, List<ViewCondition> conditions) {
+        int key = base.partitionKey().getFirst().id();
+        if (base.partitionKey().size() == 1
+                && conditions.stream().noneMatch(each -> each.columns().contains(key))) {
+            conditions.add(ViewCondition.isNotNull(key));
+        }
     }
 
     /// Whether columns are descending, by name in the order that the statement has; empty if it has none.

@@ -33,7 +33,7 @@ public record CompressionParams(
         ZSTD_DICTIONARY
     }
 
-    private static final String PACKAGE = "org.apache.cassandra.io.compress.";
+    static final String PACKAGE = "org.apache.cassandra.io.compress.";
     private static final String LZ4 = PACKAGE + "LZ4Compressor";
     private static final String NOOP = PACKAGE + "NoopCompressor";
     private static final String ZSTD = PACKAGE + "ZstdCompressor";

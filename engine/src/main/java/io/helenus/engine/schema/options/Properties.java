@@ -18,6 +18,9 @@ public final class Properties {
 
     private record Entries(Map<String, String> map) implements Value {}
 
+    /// Valid only where [ForeignOptions] removes or flattens it.
+    private record Nested(Property.Value value) implements Value {}
+
     private final Map<String, Value> values = new LinkedHashMap<>();
 
     public static Properties of(List<Property> properties) {
@@ -30,9 +33,7 @@ public final class Properties {
                         case Property.Word(String word) -> new Text(word);
                         case Property.MapValue(var entries) -> new Entries(toMap(entries));
                         case Property.NestedMap _, Property.ListValue _ ->
-                                throw CqlException.syntax(
-                                        "Invalid value for property '%s'. The values of its map should be constants"
-                                                .formatted(name));
+                                new Nested(property.value());
                     };
             if (result.values.putIfAbsent(name, value) != null) {
                 throw CqlException.syntax("Multiple definitions for property '" + name + "'");
@@ -73,6 +74,33 @@ public final class Properties {
         }
     }
 
+    Properties copy() {
+        Properties copy = new Properties();
+        copy.values.putAll(values);
+        return copy;
+    }
+
+    /// @return whether it was there
+    boolean remove(String name) {
+        return values.remove(name) != null;
+    }
+
+    void put(String name, Map<String, String> map) {
+        values.put(name, new Entries(map));
+    }
+
+    /// Empty unless the value is a map of constants.
+    Map<String, String> entries(String name) {
+        return values.get(name) instanceof Entries(var map) ? map : Map.of();
+    }
+
+    /// Empty unless the value is a map with a map or a list in it.
+    List<Property.Member> members(String name) {
+        return values.get(name) instanceof Nested(Property.NestedMap(var members))
+                ? members
+                : List.of();
+    }
+
     public boolean isText(String name) {
         return values.get(name) instanceof Text;
     }
@@ -89,7 +117,7 @@ public final class Properties {
         return switch (values.get(name)) {
             case null -> null;
             case Text(String text) -> text;
-            case Entries _ ->
+            case Entries _, Nested _ ->
                     throw CqlException.syntax(
                             "Invalid value for property '%s'. It should be a string"
                                     .formatted(name));
@@ -100,6 +128,10 @@ public final class Properties {
         return switch (values.get(name)) {
             case null -> null;
             case Entries(Map<String, String> map) -> map;
+            case Nested _ ->
+                    throw CqlException.syntax(
+                            "Invalid value for property '%s'. The values of its map should be constants"
+                                    .formatted(name));
             case Text _ ->
                     throw CqlException.syntax(
                             "Invalid value for property '%s'. It should be a map.".formatted(name));

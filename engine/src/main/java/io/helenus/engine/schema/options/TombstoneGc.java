@@ -17,7 +17,7 @@ public enum TombstoneGc {
     private static final String MODE = "mode";
 
     /// ScyllaDB prints it in every schema.
-    private static final String PROPAGATION_DELAY = "propagation_delay_in_seconds";
+    static final String PROPAGATION_DELAY = "propagation_delay_in_seconds";
 
     public static TombstoneGc of(Map<String, String> options, Consumer<String> warnings) {
         for (String name : new TreeSet<>(options.keySet())) {
