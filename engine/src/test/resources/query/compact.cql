@@ -273,6 +273,7 @@ ALTER TABLE d1 RENAME c TO cc;
 | UPDATED TABLE
 ALTER TABLE d1 RENAME v TO vv;
 | ! 2200 Cannot rename non PRIMARY KEY column v
+@ ! 2200 Cannot rename non PRIMARY KEY column v, which belongs to the layout of COMPACT STORAGE
 ALTER TABLE s1 RENAME k TO kk;
 | UPDATED TABLE
 ALTER TABLE s1 RENAME column1 TO cc;

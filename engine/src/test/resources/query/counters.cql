@@ -117,10 +117,9 @@ SELECT * FROM c;
 | : 1, 1, null, null, 1
 ALTER TABLE c DROP q;
 | UPDATED TABLE
-ALTER TABLE c RENAME n TO r;
-| ! 2200 Cannot rename non PRIMARY KEY column n
 ALTER TABLE c ALTER n TYPE bigint;
 | ! 2200 Altering column types is no longer supported
+@ ! 2200 Altering column types is no longer supported. Create a table with the new type, and fill it with 'helenus bulk copy'
 SELECT column_name, kind, type FROM system_schema.dropped_columns WHERE keyspace_name = 'conform_counters';
 | column_name text, kind text, type text
 | : 'o', 'regular', 'counter'

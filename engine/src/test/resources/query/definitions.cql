@@ -154,6 +154,7 @@ ALTER TABLE a1 ADD z int static;
 | ! 2200 Static columns are only useful (and thus allowed) if the table has at least one clustering column
 ALTER TABLE a1 DROP k;
 | ! 2200 Cannot drop PRIMARY KEY column k
+@ ! 2200 Cannot drop PRIMARY KEY column k. Create a table with the new primary key, and fill it with 'helenus bulk copy'
 ALTER TABLE a1 DROP nope;
 | ! 2200 Column nope was not found in table 'conform_definitions.a1'
 ALTER TABLE a1 DROP IF EXISTS nope;
@@ -182,6 +183,7 @@ ALTER TABLE a1 RENAME nope TO y;
 | ! 2200 Undefined column name nope in table conform_definitions.a1
 ALTER TABLE a1 ALTER kk TYPE bigint;
 | ! 2200 Altering column types is no longer supported
+@ ! 2200 Altering column types is no longer supported. Create a table with the new type, and fill it with 'helenus bulk copy'
 ALTER TABLE nope ADD y int;
 | ! 2200 Table 'conform_definitions.nope' doesn't exist
 ALTER TABLE IF EXISTS nope ADD y int;
@@ -274,6 +276,7 @@ ALTER TYPE ty RENAME aa TO b;
 @ ! 2200 Duplicate field name b in type conform_definitions.ty
 ALTER TYPE ty ALTER aa TYPE text;
 | ! 2200 Altering field types is no longer supported
+@ ! 2200 Altering field types is no longer supported. Create a table with the new type, and fill it with 'helenus bulk copy'
 ALTER TYPE nope ADD c int;
 | ! 2200 Type conform_definitions.nope doesn't exist
 ALTER TYPE IF EXISTS nope ADD c int;

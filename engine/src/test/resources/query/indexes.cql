@@ -407,8 +407,6 @@ ALTER TABLE t DROP (w, x);
 | ! 2200 Cannot drop column x because it has dependent secondary indexes (by_text)
 ALTER TABLE t DROP w;
 | UPDATED TABLE
-ALTER TABLE t RENAME d TO e;
-| ! 2200 Can't rename column d because it has dependent secondary indexes (t_d_idx)
 ALTER TABLE t RENAME c TO cc;
 | UPDATED TABLE
 ALTER TABLE t ADD y int;

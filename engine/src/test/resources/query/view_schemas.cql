@@ -173,12 +173,11 @@ ALTER TABLE t DROP IF EXISTS nothing;
 | done
 ALTER TABLE t DROP k;
 | ! 2200 Cannot drop PRIMARY KEY column k
+@ ! 2200 Cannot drop PRIMARY KEY column k. Create a table with the new primary key, and fill it with 'helenus bulk copy'
 ALTER TABLE t RENAME k TO "K k";
 | UPDATED TABLE
 ALTER TABLE t RENAME c TO w;
 | ! 2200 Cannot rename column c to w in table 'conform_view_schemas.t'; another column with that name already exists
-ALTER TABLE t RENAME w TO ww;
-| ! 2200 Cannot rename non PRIMARY KEY column w
 SELECT view_name, where_clause FROM system_schema.views WHERE keyspace_name = 'conform_view_schemas';
 | view_name text, where_clause text
 | : 'Quoted', '"K k" IS NOT NULL AND c IS NOT NULL'

@@ -20,6 +20,7 @@ import io.helenus.engine.cluster.ClusterTransformation.StartLeave;
 import io.helenus.engine.cluster.ClusterTransformation.StartShift;
 import io.helenus.engine.cluster.ClusterTransformation.TakeOver;
 import io.helenus.engine.cluster.ClusterTransformation.Update;
+import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.cluster.auth.RoleChange;
 import io.helenus.engine.error.CqlException;
@@ -31,6 +32,7 @@ import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.gossip.Endpoint;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -197,7 +199,16 @@ final class ClusterEdit {
                         .anyMatch(ClusterEdit::hasViewOfTransactionalTable)) {
             requireLevel(FeatureLevel.SIX);
         }
-        if (!(change instanceof SchemaTransformation.CreateTable)) {
+        if (change instanceof SchemaTransformation.RenameColumns rename
+                && !rename.isOfUnindexedKeys(
+                        Objects.requireNonNull(before.table(rename.keyspace(), rename.table())))) {
+            requireLevel(FeatureLevel.SEVEN);
+        }
+        if (change instanceof SchemaTransformation.RenameTable(var keyspace, var from, var to)) {
+            roles =
+                    roles.withGrantsMoved(
+                            Resource.table(keyspace, from), Resource.table(keyspace, to));
+        } else if (!(change instanceof SchemaTransformation.CreateTable)) {
             roles = roles.withoutDropped(before, schema);
         }
         String name = change.keyspace();

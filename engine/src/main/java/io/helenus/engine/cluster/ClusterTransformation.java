@@ -26,6 +26,9 @@ public sealed interface ClusterTransformation {
     record ChangeSchema(SchemaTransformation change) implements ClusterTransformation {
         @Override
         public int requiredFeatureLevel() {
+            if (change instanceof SchemaTransformation.RenameTable) {
+                return FeatureLevel.SEVEN;
+            }
             TableRestore restore =
                     switch (change) {
                         case SchemaTransformation.CreateTable create -> create.table().restore();

@@ -23,7 +23,7 @@ public final class FeatureLevel {
     /// Every node supports internode version 7, table incarnations, dictionary compression and restores that all nodes run.
     public static final int SIX = 6;
 
-    /// Every node supports internode version 8, rollback detection, archive histories, and LWTs on registers.
+    /// Every node supports internode version 8, rollback detection, archive histories, LWTs on registers, and renames.
     public static final int SEVEN = 7;
 
     /// The highest level that this release supports.

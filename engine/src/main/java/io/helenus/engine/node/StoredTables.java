@@ -199,6 +199,7 @@ final class StoredTables implements TableLifecycle {
                 TableStore opened =
                         storage.openDropped(name(table), settings(table, dropped.keyspace()));
                 if (opened != null) {
+                    opened.rename(table.name());
                     halfDropped.add(table);
                 }
             } catch (NewerVersionException | SSTableVersionException e) {
@@ -283,19 +284,22 @@ final class StoredTables implements TableLifecycle {
         }
     }
 
+    /// The name of its directory, which a rename leaves alone.
     private static TableName name(TableSchema table) {
-        return new TableName(table.id(), table.keyspace(), table.name());
+        return new TableName(table.id(), table.keyspace(), table.originalName());
     }
 
     private void open(TableSchema table, KeyspaceSchema keyspace) throws IOException {
         TableStore opened =
                 storage.openTable(name(table), settings(table, keyspace), table.incarnation());
+        opened.rename(table.name());
         alterCompaction(opened, keyspace, table);
     }
 
     private void create(TableSchema table, KeyspaceSchema keyspace) throws IOException {
         TableStore created =
                 storage.createTable(name(table), settings(table, keyspace), table.incarnation());
+        created.rename(table.name());
         alterCompaction(created, keyspace, table);
     }
 
@@ -311,11 +315,17 @@ final class StoredTables implements TableLifecycle {
         }
     }
 
+    /// A dropped column whose name a rename has taken leaves only a gap in the ids. A view has gaps anyway.
+    private static boolean hasDroppedColumns(TableSchema table) {
+        return !table.dropped().isEmpty()
+                || (!table.isView() && table.columns().size() < table.nextColumnId());
+    }
+
     private TableSettings settings(TableSchema table, KeyspaceSchema keyspace) {
         return new TableSettings(
                 FileOptions.of(table, storage::nanoTime),
                 new Headers(table, SchemaHeader.encode(table)),
-                table.dropped().isEmpty() ? null : table.droppedCells(),
+                hasDroppedColumns(table) ? table.droppedCells() : null,
                 keyspace.durableWrites(),
                 table.options().memtableFlushPeriodMillis(),
                 new TableBackup(
@@ -420,6 +430,7 @@ final class StoredTables implements TableLifecycle {
             for (TableSchema table : KeyspaceSchema.withChangeLogs(affected)) {
                 TableStore known = storage.table(table.id());
                 if (known != null) {
+                    known.rename(table.name());
                     known.alter(settings(table, keyspace));
                     TableSchema old = before.table(table.id());
                     if (!table.equals(old)) {

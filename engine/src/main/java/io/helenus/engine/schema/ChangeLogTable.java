@@ -31,18 +31,20 @@ public final class ChangeLogTable {
     }
 
     static TableSchema of(String keyspace, String name, TableOptions base) {
-        int kept = Math.min(name.length(), SchemaNames.TABLE_CHARACTERS_MAX - SUFFIX.length());
-        return TableSchema.builder(
-                        keyspace,
-                        name.substring(0, kept) + SUFFIX,
-                        base.changeFeed().history().logId())
+        String original = base.originalName().isEmpty() ? "" : logName(base.originalName());
+        return TableSchema.builder(keyspace, logName(name), base.changeFeed().history().logId())
                 .partitionKey("stream", NativeType.BLOB)
                 .clustering("time", NativeType.BIGINT)
                 .clustering("origin", NativeType.BIGINT)
                 .clustering("position", NativeType.INT)
                 .regular("change", NativeType.BLOB)
-                .options(options(base))
+                .options(options(base).with(TableOption.ORIGINAL_NAME, original))
                 .build();
+    }
+
+    private static String logName(String table) {
+        int kept = Math.min(table.length(), SchemaNames.TABLE_CHARACTERS_MAX - SUFFIX.length());
+        return table.substring(0, kept) + SUFFIX;
     }
 
     /// Rows are never overwritten or deleted, so an expired SSTable can be dropped at once, whatever it overlaps.

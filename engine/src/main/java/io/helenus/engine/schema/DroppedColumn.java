@@ -14,4 +14,8 @@ public record DroppedColumn(
     boolean mayReturn() {
         return !type.isCounter();
     }
+
+    DroppedColumn withName(String newName) {
+        return new DroppedColumn(id, newName, kind, type, droppedMicros);
+    }
 }

@@ -52,4 +52,19 @@ public record IndexSchema(
     public boolean isStorageAttached() {
         return isCustom() && !isSasi();
     }
+
+    public boolean isOn(String column) {
+        return IndexTarget.parse(target).column().equals(column);
+    }
+
+    IndexSchema withColumnRenamed(String from, String to) {
+        return isOn(from)
+                ? new IndexSchema(
+                        id,
+                        name,
+                        kind,
+                        new IndexTarget(to, IndexTarget.parse(target).part()).text(),
+                        options)
+                : this;
+    }
 }

@@ -24,6 +24,7 @@ import io.helenus.engine.schema.SchemaTransformation.DropType;
 import io.helenus.engine.schema.SchemaTransformation.FunctionTransformation;
 import io.helenus.engine.schema.SchemaTransformation.RenameColumns;
 import io.helenus.engine.schema.SchemaTransformation.RenameFields;
+import io.helenus.engine.schema.SchemaTransformation.RenameTable;
 import io.helenus.engine.schema.SchemaTransformation.TruncateTable;
 import io.helenus.engine.schema.SchemaTransformation.UpdateRestore;
 import io.helenus.engine.types.UserType;
@@ -62,6 +63,7 @@ import java.util.UUID;
 /// | 22             | truncate table, in format 2: string table · i64 incarnation              |
 /// | 23             | alter column, in format 3: string table · string column · attributes     |
 /// | 24             | annotate, in format 3: subject · annotations                             |
+/// | 25             | rename table, in format 3: string table · string new name                |
 /// | params         | map replication · u8 durable writes                                      |
 /// | user type      | string name · list of (string field · string type)                       |
 /// | table          | string name · u128 id · i32 next column id · options · list of column ·  |
@@ -110,8 +112,8 @@ import java.util.UUID;
 /// version, a hash over the transformations, is unchanged. A reader may skip unknown tags from 128 on. An unknown lower
 /// tag, kind, option or type is rejected, because a newer release wrote it.
 ///
-/// Format 3 has the layout of format 2. It is written only for constraints, annotations, and view conditions with a
-/// negation.
+/// Format 3 has the layout of format 2. It is written only for constraints, annotations, renamed tables, and view
+/// conditions with a negation.
 public final class SchemaCodec {
     private static final int FORMAT_1 = 1;
     private static final int FORMAT_2 = 2;
@@ -167,6 +169,7 @@ public final class SchemaCodec {
             case UpdateRestore(_, String table, var restore) -> restore.write(out.string(table));
             case TruncateTable(_, String table, long incarnation) ->
                     out.string(table).i64(incarnation);
+            case RenameTable(_, String table, String to) -> out.string(table).string(to);
             case DropTable(_, String table) -> out.string(table);
             case CreateType(UserType type) -> out.userType(type);
             case AddField(_, String type, String field, var fieldType) ->
@@ -205,7 +208,7 @@ public final class SchemaCodec {
         return switch (transformation) {
             case CreateTable(TableSchema table) -> needsFormat3(table);
             case AddColumns add -> !TableAdditions.withAttributes(add.columns()).isEmpty();
-            case AlterColumn _, Annotate _ -> true;
+            case AlterColumn _, Annotate _, RenameTable _ -> true;
             default -> false;
         };
     }
@@ -243,6 +246,7 @@ public final class SchemaCodec {
             case TruncateTable _ -> 22;
             case AlterColumn _ -> 23;
             case Annotate _ -> 24;
+            case RenameTable _ -> 25;
         };
     }
 
@@ -297,6 +301,7 @@ public final class SchemaCodec {
                     case 22 -> new TruncateTable(keyspace, in.string(), in.i64());
                     case 23 -> new AlterColumn(keyspace, in.string(), in.string(), in.attributes());
                     case 24 -> new Annotate(keyspace, in.subject(), in.annotations());
+                    case 25 -> new RenameTable(keyspace, in.string(), in.string());
                     default ->
                             throw new InvalidSchemaBytesException(
                                     "transformation of unknown kind " + kind);

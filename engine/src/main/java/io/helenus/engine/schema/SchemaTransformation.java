@@ -7,6 +7,7 @@ import io.helenus.engine.types.UserType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -207,11 +208,47 @@ public sealed interface SchemaTransformation {
             return withViews(before, old, this::renamed);
         }
 
-        /// Views have all columns that can be renamed.
+        /// Whether it renames only primary key columns without an index, which every release can apply.
+        public boolean isOfUnindexedKeys(TableSchema old) {
+            return renames.stream()
+                    .map(rename -> old.column(rename.from()))
+                    .allMatch(column ->
+                            column != null
+                                    && column.isPrimaryKey()
+                                    && old.indexes().values().stream()
+                                            .noneMatch(index -> index.isOn(column.name())));
+        }
+
+        /// Views need not have the columns.
         private TableSchema renamed(TableSchema old) {
             TableSchema.Builder builder = old.toBuilder();
-            renames.forEach(rename -> builder.rename(rename.from(), rename.to()));
+            renames.stream()
+                    .filter(rename -> !old.isView() || old.column(rename.from()) != null)
+                    .forEach(rename -> builder.rename(rename.from(), rename.to()));
             return builder.build();
+        }
+    }
+
+    /// The table keeps its id and its directory.
+    record RenameTable(String keyspace, String table, String to) implements TableUpdate {
+        @Override
+        public SchemaChange change() {
+            return SchemaChange.of(Kind.UPDATED, Target.TABLE, keyspace, to);
+        }
+
+        @Override
+        public KeyspaceSchema alter(KeyspaceSchema before, TableSchema old) {
+            require(before.table(to) == null, this, "the new name is in use");
+            TableOptions options =
+                    old.options().with(TableOption.ORIGINAL_NAME, old.originalName());
+            KeyspaceSchema after =
+                    before.withoutTable(table)
+                            .withTable(old.toBuilder(to).options(options).build());
+            for (TableSchema view : before.viewsOf(old)) {
+                ViewSchema definition = Objects.requireNonNull(view.view()).withBaseName(to);
+                after = after.withTable(view.toBuilder().view(definition).build());
+            }
+            return after;
         }
     }
 

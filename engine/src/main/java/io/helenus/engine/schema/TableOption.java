@@ -9,6 +9,7 @@ import io.helenus.engine.schema.options.CompactionParams;
 import io.helenus.engine.schema.options.CompressionParams;
 import io.helenus.engine.schema.options.ConflictResolution;
 import io.helenus.engine.schema.options.DateTieredCompaction;
+import io.helenus.engine.schema.options.FormerColumnNames;
 import io.helenus.engine.schema.options.PartitionRateLimit;
 import io.helenus.engine.schema.options.Properties;
 import io.helenus.engine.schema.options.ReadRepair;
@@ -39,7 +40,7 @@ final class TableOption<T> {
         STORED_IF_SET,
         /// Only if set, because Cassandra 5.0 and earlier releases of Helenus reject the name.
         IF_SET,
-        /// Stored if set; statements and `DESCRIBE` do not use the name.
+        /// Stored if set; `DESCRIBE` and users' statements do not use the name.
         INTERNAL
     }
 
@@ -180,6 +181,18 @@ final class TableOption<T> {
             of("security_label", "", TableOptions::securityLabel)
                     .summary("The text of `SECURITY LABEL ON TABLE`.")
                     .since(6)
+                    .presence(Presence.INTERNAL);
+
+    static final TableOption<String> ORIGINAL_NAME =
+            of("original_name", "", TableOptions::originalName)
+                    .summary("The name with which a renamed table was created.")
+                    .since(7)
+                    .presence(Presence.INTERNAL);
+    static final TableOption<FormerColumnNames> FORMER_COLUMN_NAMES =
+            of(FormerColumnNames.OPTION, FormerColumnNames.NONE, TableOptions::formerColumnNames)
+                    .syntax(map((v, _) -> FormerColumnNames.of(v)), FormerColumnNames::asMap)
+                    .summary("The earlier names of renamed columns.")
+                    .since(7)
                     .presence(Presence.INTERNAL);
 
     static final List<TableOption<?>> ALL = Collections.unmodifiableList(DECLARED);

@@ -9,6 +9,7 @@ import io.helenus.engine.schema.options.CompactionParams;
 import io.helenus.engine.schema.options.CompressionParams;
 import io.helenus.engine.schema.options.ConflictResolution;
 import io.helenus.engine.schema.options.ForeignOptions;
+import io.helenus.engine.schema.options.FormerColumnNames;
 import io.helenus.engine.schema.options.PartitionRateLimit;
 import io.helenus.engine.schema.options.Properties;
 import io.helenus.engine.schema.options.ReadRepair;
@@ -53,7 +54,9 @@ public record TableOptions(
         ConflictResolution conflictResolution,
         CompactStorage compactStorage,
         AutoRepairOption autoRepair,
-        String securityLabel) {
+        String securityLabel,
+        String originalName,
+        FormerColumnNames formerColumnNames) {
     public static final int TTL_SECONDS_MAX = 20 * 365 * 24 * 60 * 60;
     public static final String MEMTABLE_DEFAULT = "default";
     public static final String ID = "id";
@@ -85,6 +88,7 @@ public record TableOptions(
     private static Set<String> names(boolean withInternal) {
         Set<String> names = new HashSet<>(OBSOLETE);
         names.add(ID);
+        names.add(FormerColumnNames.OPTION);
         names.addAll(OF_ACCORD);
         for (TableOption<?> option : TableOption.ALL) {
             if (withInternal || !option.isInternal()) {
@@ -263,6 +267,15 @@ public record TableOptions(
         return with(TableOption.COMPACT_STORAGE, form);
     }
 
+    public TableOptions withFormerColumnNames(FormerColumnNames names) {
+        return with(TableOption.FORMER_COLUMN_NAMES, names);
+    }
+
+    /// For another table, which has a directory of its own.
+    public TableOptions withoutOriginalName() {
+        return with(TableOption.ORIGINAL_NAME, "");
+    }
+
     public TableOptions withChangeFeed(ChangeFeedOption feed) {
         return with(TableOption.CHANGE_FEED, feed);
     }
@@ -344,7 +357,9 @@ public record TableOptions(
                     get(TableOption.CONFLICT_RESOLUTION),
                     get(TableOption.COMPACT_STORAGE),
                     get(TableOption.AUTO_REPAIR),
-                    get(TableOption.SECURITY_LABEL));
+                    get(TableOption.SECURITY_LABEL),
+                    get(TableOption.ORIGINAL_NAME),
+                    get(TableOption.FORMER_COLUMN_NAMES));
         }
     }
 }

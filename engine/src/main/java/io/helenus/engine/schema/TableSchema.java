@@ -3,6 +3,7 @@ package io.helenus.engine.schema;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.options.CompactionParams;
 import io.helenus.engine.schema.options.ConflictResolution;
+import io.helenus.engine.schema.options.FormerColumnNames;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Names;
 import io.helenus.engine.types.UserType;
@@ -141,7 +142,11 @@ public final class TableSchema {
 
     /// A builder that starts with all that this table has.
     public Builder toBuilder() {
-        Builder builder = new Builder(keyspace, name, id);
+        return toBuilder(name);
+    }
+
+    Builder toBuilder(String newName) {
+        Builder builder = new Builder(keyspace, newName, id);
         builder.options = options;
         builder.isVirtual = isVirtual;
         builder.dropped.putAll(dropped);
@@ -161,7 +166,8 @@ public final class TableSchema {
     /// @param userTypes gives the counterpart of each user type in the new keyspace
     public Builder copyAs(
             String newKeyspace, String newName, UUID newId, UnaryOperator<UserType> userTypes) {
-        Builder builder = new Builder(newKeyspace, newName, newId).options(options);
+        Builder builder =
+                new Builder(newKeyspace, newName, newId).options(options.withoutOriginalName());
         builder.dropped.putAll(dropped);
         columns.forEach(column -> builder.column(column.withUserTypesReplaced(userTypes)));
         return builder.nextColumnId(nextColumnId);
@@ -189,6 +195,11 @@ public final class TableSchema {
 
     public String name() {
         return name;
+    }
+
+    /// The name with which it was created, which its directory keeps.
+    public String originalName() {
+        return options.originalName().isEmpty() ? name : options.originalName();
     }
 
     public TableOptions options() {
@@ -573,7 +584,25 @@ public final class TableSchema {
                         "cannot rename %s to %s in %s.%s".formatted(from, to, keyspace, name));
             }
             columns.put(to, column.withName(to));
+            indexes.replaceAll((_, index) -> index.withColumnRenamed(from, to));
+            if (!column.isPrimaryKey()) {
+                recordRename(column.id(), from, to);
+            }
             return this;
+        }
+
+        /// The column keeps the time of its own last drop. A dropped column whose name it takes can never return.
+        private void recordRename(int columnId, String from, String to) {
+            FormerColumnNames former = options.formerColumnNames().with(from, columnId);
+            DroppedColumn displaced = dropped.remove(to);
+            options =
+                    options.withFormerColumnNames(
+                            displaced == null ? former : former.with(to, displaced.id()));
+            DroppedColumn own = dropped.get(from);
+            if (own != null && own.id() == columnId) {
+                dropped.remove(from);
+                dropped.put(to, own.withName(to));
+            }
         }
 
         public TableSchema build() {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /// key has all primary key columns of the base table, and at most one other.
 ///
 /// @param baseId of the base table, which is in the same keyspace
-/// @param baseName of the base table, which cannot be renamed
+/// @param baseName of the base table
 /// @param includesAllColumns whether it was created with `SELECT *`, and so gets the columns that are added to the base
 ///     table
 /// @param conditions all of them hold for the rows in the view
@@ -25,5 +25,9 @@ public record ViewSchema(
         return conditions.stream()
                 .map(condition -> condition.text(base))
                 .collect(Collectors.joining(" AND "));
+    }
+
+    ViewSchema withBaseName(String name) {
+        return new ViewSchema(baseId, name, includesAllColumns, conditions);
     }
 }

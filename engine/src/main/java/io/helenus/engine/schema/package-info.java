@@ -27,6 +27,9 @@
 /// transformation includes the ids, so every replay assigns the same ones. The id of a dropped column is reused
 /// only by a new column of the same name, which exposes only cells with timestamps after the drop. Reads of such a
 /// table skip the older cells ([io.helenus.sstable.model.DroppedCells]), and flushes and compactions purge them.
+///
+/// A rename changes no id and no file. Two internal table options record what files still say: the table's original name,
+/// which its directory keeps, and the former names of its columns ([io.helenus.engine.schema.RenamedColumns]).
 @NullMarked
 package io.helenus.engine.schema;
 

@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,16 +31,21 @@ public final class Snapshots {
         files = new SnapshotFiles(engine.files());
     }
 
-    /// In order of keyspace, table and tag.
+    /// In order of keyspace, table directory and tag.
     public List<Snapshot> list() throws IOException {
         List<Snapshot> found = new ArrayList<>();
+        // A renamed table's directory has its original name.
+        Map<Path, String> names = new HashMap<>();
+        engine.tables().forEach(open -> names.put(open.directory(), open.name().table()));
         for (Path keyspace : engine.files().entries(engine.options().dataDirectory())) {
             for (Path table : engine.files().entries(keyspace)) {
                 Matcher name = TABLE_DIRECTORY.matcher(String.valueOf(table.getFileName()));
                 if (name.matches()) {
                     found.addAll(
                             files.list(
-                                    table, String.valueOf(keyspace.getFileName()), name.group(1)));
+                                    table,
+                                    String.valueOf(keyspace.getFileName()),
+                                    names.getOrDefault(table, name.group(1))));
                 }
             }
         }

@@ -49,7 +49,6 @@ public final class TableStore extends TableStoreCompatibility {
 
     // Constant after construction.
     private final StorageEngine engine;
-    private final TableName name;
     private final StorageFiles files;
     private final Manifest manifest;
     private final Tracker tracker;
@@ -68,6 +67,7 @@ public final class TableStore extends TableStoreCompatibility {
 
     private volatile long truncatedNanos; // valid if the next is true
     private volatile boolean isTruncated;
+    private volatile TableName name;
     private volatile TableSettings settings;
     private volatile @Nullable AttachedViews followers;
     private volatile @Nullable ChangeLog changeLog;
@@ -129,6 +129,11 @@ public final class TableStore extends TableStoreCompatibility {
 
     public TableName name() {
         return name;
+    }
+
+    /// The directory keeps the name with which the table was opened.
+    public void rename(String table) {
+        name = new TableName(name.id(), name.keyspace(), table);
     }
 
     public Path directory() {

@@ -164,6 +164,13 @@ final class AlteredStory {
         if (choice < 8 && columns.size() < NAMES.size()) {
             return add(alter);
         }
+        if (choice >= 8
+                && !forBoth
+                && !columns.isEmpty()
+                && columns.size() < NAMES.size()
+                && chance(50)) {
+            return rename(alter);
+        }
         if (choice == 8) {
             int key = random.nextInt(keys.size());
             String to = keys.get(key).charAt(0) + "" + (10 + made++);
@@ -182,6 +189,19 @@ final class AlteredStory {
         String cql = "ALTER TYPE %s RENAME %s TO %s".formatted(userType, fields.get(field), to);
         fields.set(field, to);
         return new Statement(cql, List.of("UPDATED TYPE"));
+    }
+
+    /// The new name may be that of a dropped column, which then cannot return.
+    private Statement rename(String alter) {
+        Column from = any(columns);
+        Column to =
+                new Column(
+                        from.number(), freeName(), from.type(), from.isStatic(), from.droppedTo());
+        columns.set(columns.indexOf(from), to);
+        dropped.removeIf(column -> isNamed(column, List.of(from, to)));
+        return new Statement(
+                "%s RENAME %s TO %s".formatted(alter, from.name(), to.name()),
+                List.of("UPDATED TABLE"));
     }
 
     private Statement drop(String alter, List<Column> droppable) {

@@ -3,6 +3,7 @@ package io.helenus.engine.backup.restore;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.DroppedColumn;
+import io.helenus.engine.schema.RenamedColumns;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationReader.Operation;
@@ -50,10 +51,25 @@ final class ColumnMapping {
         dropped = source.droppedCells();
         ids = new int[source.nextColumnId()];
         Arrays.fill(ids, DROPPED);
+        RenamedColumns renamed = renames(source, target);
         for (ColumnSchema column : source.columns()) {
-            if (!column.kind().isPrimaryKey()) {
-                ids[column.id()] = idIn(target, column);
+            String name = renamed.currentName(column.id(), column.name());
+            if (!column.isPrimaryKey() && name != null) {
+                ids[column.id()] = idIn(target, column, name);
             }
+        }
+    }
+
+    private static RenamedColumns renames(TableSchema source, TableSchema target) {
+        try {
+            return RenamedColumns.of(
+                    target,
+                    source.id(),
+                    source.columns().stream()
+                            .filter(column -> !column.isPrimaryKey())
+                            .collect(Collectors.toMap(ColumnSchema::id, ColumnSchema::name)));
+        } catch (IllegalArgumentException e) {
+            throw misfit(target, String.valueOf(e.getMessage()));
         }
     }
 
@@ -67,9 +83,9 @@ final class ColumnMapping {
     }
 
     /// A column that the target has dropped stays dropped, as a deleted row stays deleted.
-    private static int idIn(TableSchema target, ColumnSchema column) {
-        ColumnSchema same = target.column(column.name());
-        DroppedColumn gone = target.dropped().get(column.name());
+    private static int idIn(TableSchema target, ColumnSchema column, String name) {
+        ColumnSchema same = target.column(name);
+        DroppedColumn gone = target.dropped().get(name);
         if (gone != null && (same == null || gone.id() == column.id() && gone.id() != same.id())) {
             return DROPPED;
         }

@@ -126,7 +126,7 @@ record RestoreStart(
 
     /// The client gets all permissions on the new table, so it must be allowed to see the source's unmasked values.
     private void authorize(RestorePoint point) {
-        Resource resource = resourceOf(point.source());
+        Resource resource = resourceOf(point);
         client.require().accept(Permission.SELECT, resource);
         TableSchema live = environment.schemas().current().table(point.table().id());
         if (DataPermissions.hasMasks(point.table())
@@ -137,8 +137,9 @@ record RestoreStart(
     }
 
     /// Permissions are granted on names, and a role may create a dropped name again. Its permissions on the new table
-    /// or keyspace do not extend to the old one.
-    private Resource resourceOf(ArchivedTable source) {
+    /// or keyspace do not extend to the old one. Those of a renamed table are under its current name.
+    private Resource resourceOf(RestorePoint point) {
+        ArchivedTable source = point.source();
         if (source.keyspaceDropped()
                 || !source.cluster().equals(environment.metadata().state().clusterId())) {
             return Resource.ALL_KEYSPACES;
@@ -147,9 +148,12 @@ record RestoreStart(
             return Resource.allTables(source.keyspace());
         }
         // A drop during a gap in the archive may have been that of the keyspace.
-        return environment.schemas().current().table(source.id()) == null
-                ? Resource.ALL_KEYSPACES
-                : Resource.table(source.keyspace(), source.name());
+        TableSchema live = environment.schemas().current().table(source.id());
+        return live != null
+                        && live.keyspace().equals(source.keyspace())
+                        && live.originalName().equals(point.table().originalName())
+                ? Resource.table(live.keyspace(), live.name())
+                : Resource.ALL_KEYSPACES;
     }
 
     private Applied create(RestoreSource source, Instant now) throws IOException {

@@ -3,12 +3,14 @@ package io.helenus.engine.cluster.auth;
 import io.helenus.engine.schema.Schema;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -169,5 +171,18 @@ public final class RoleCatalog {
         CatalogEdit edit = new CatalogEdit(this);
         edit.revokeAllOn(dropped);
         return edit.toCatalog();
+    }
+
+    /// Moves the grants on a renamed table to its new name. Returns this instance if there are none.
+    public RoleCatalog withGrantsMoved(Resource from, Resource to) {
+        List<RoleChange> changes = new ArrayList<>();
+        for (Role role : roles.values()) {
+            Set<Permission> granted = role.grantedOn(from);
+            if (!granted.isEmpty()) {
+                changes.add(new RoleChange.Revoke(role.name(), from, granted));
+                changes.add(new RoleChange.Grant(role.name(), to, granted));
+            }
+        }
+        return changes.isEmpty() ? this : apply(changes);
     }
 }

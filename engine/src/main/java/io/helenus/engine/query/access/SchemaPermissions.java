@@ -82,6 +82,8 @@ public final class SchemaPermissions {
                         case TABLE, COLUMN -> onData(ALTER, table(annotate.name()));
                         case TYPE, FIELD -> onAllTables(ALTER, annotate.name());
                     };
+            case SchemaStatement.AlterTable(var name, _, SchemaStatement.RenameTable _) ->
+                    Requirement.all(List.of(onData(ALTER, table(name)), onAllTables(CREATE, name)));
             case SchemaStatement.AlterTable alter -> onData(ALTER, table(alter.name()));
             case SchemaStatement.DropTable drop ->
                     table(drop.name()).existsIn(schema)

@@ -23,6 +23,7 @@ public record SSTableConstraints(TableSchema table) implements Consumer<SSTableR
     public void accept(SSTableReader file) {
         Map<String, Integer> ids = new HashMap<>();
         SchemaHeader.decode(file.schemaHeader())
+                .withNamesOf(table)
                 .columns()
                 .forEach(column -> ids.put(column.name(), column.id()));
         TableConstraints constraints =

@@ -178,6 +178,10 @@ public final class SelectAnalyzer {
     private long fingerprint(Select select, String text) {
         CRC32C crc = new CRC32C();
         crc.update(text.getBytes(StandardCharsets.UTF_8));
+        if (!table.options().originalName().isEmpty()) {
+            // The same text may have begun to page through another table of this name.
+            crc.update(table.id().toString().getBytes(StandardCharsets.UTF_8));
+        }
         // A change feed and its table must not accept each other's paging states.
         return crc.getValue() << 32 ^ table.id().hashCode() ^ (select.changes() == null ? 0 : 1);
     }

@@ -4,7 +4,6 @@ import io.helenus.cql.ast.ColumnDefinition;
 import io.helenus.cql.ast.ColumnMask;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.Property;
-import io.helenus.cql.ast.Rename;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.cql.ast.SchemaStatement.AddColumns;
 import io.helenus.cql.ast.SchemaStatement.AlterTable;
@@ -81,13 +80,14 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
         return switch (alter.change()) {
             case AddColumns add -> add(keyspace, table, add);
             case DropColumns drop -> drop(keyspace, table, drop);
-            case RenameColumns rename -> rename(table, rename);
-            case SchemaStatement.RenameTable _ ->
-                    throw CqlException.invalid("Renaming tables is not supported");
+            case RenameColumns rename -> new RenameDdl(table).columns(rename);
+            case SchemaStatement.RenameTable(var to) -> new RenameDdl(table).to(keyspace, to);
             case SchemaStatement.AlterProperties(List<Property> properties) ->
                     options(keyspace, table, Properties.of(properties));
             case SchemaStatement.AlterColumnType _ ->
-                    throw CqlException.invalid("Altering column types is no longer supported");
+                    throw CqlException.invalid(
+                            "Altering column types is no longer supported"
+                                    + DdlChecks.copyAdvice("type"));
             case SchemaStatement.AlterColumnMask mask -> mask(table, mask);
             case SchemaStatement.AlterColumnCheck check -> check(table, check);
             case SchemaStatement.DropCompactStorage _ -> dropCompactStorage(table);
@@ -236,9 +236,12 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
                         "Column %s was not found in table '%s'".formatted(name, table));
             }
             if (column.isPrimaryKey()) {
-                throw CqlException.invalid("Cannot drop PRIMARY KEY column " + name);
+                throw CqlException.invalid(
+                        "Cannot drop PRIMARY KEY column "
+                                + name
+                                + DdlChecks.copyAdvice("primary key"));
             }
-            IndexDdl.requireUnindexed(table, name, "Cannot drop column");
+            IndexDdl.requireUnindexed(table, name);
             if (!keyspace.viewsOf(table).isEmpty()) {
                 throw CqlException.invalid(
                         "Cannot drop column %s on base table %s with materialized views"
@@ -309,39 +312,6 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
                 table.keyspace(),
                 table.name(),
                 table.options().withCompactStorage(CompactStorage.NONE));
-    }
-
-    private static @Nullable SchemaTransformation rename(TableSchema table, RenameColumns rename) {
-        Map<String, String> renames = new LinkedHashMap<>(); // the last word on a column counts
-        for (Rename one : rename.renames()) {
-            renames.put(one.from().text(), one.to().text());
-        }
-        List<SchemaTransformation.RenameColumns.Rename> result = new ArrayList<>();
-        Set<String> taken = new HashSet<>();
-        renames.forEach((from, to) -> {
-            ColumnSchema column = table.seenColumn(from);
-            if (column == null) {
-                if (rename.ifExists()) {
-                    return;
-                }
-                throw CqlException.invalid(
-                        "Undefined column name %s in table %s".formatted(from, table));
-            }
-            if (!column.isPrimaryKey()) {
-                throw CqlException.invalid("Cannot rename non PRIMARY KEY column " + from);
-            }
-            if (table.column(to) != null || !taken.add(to)) {
-                throw CqlException.invalid(
-                        ("Cannot rename column %s to %s in table '%s'; another column with"
-                                        + " that name already exists")
-                                .formatted(from, to, table));
-            }
-            IndexDdl.requireUnindexed(table, from, "Can't rename column");
-            result.add(new SchemaTransformation.RenameColumns.Rename(from, to));
-        });
-        return result.isEmpty()
-                ? null
-                : new SchemaTransformation.RenameColumns(table.keyspace(), table.name(), result);
     }
 
     private SchemaTransformation options(

@@ -11,6 +11,7 @@ import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.FormerColumnNames;
 import io.helenus.engine.schema.options.Properties;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.UserType;
@@ -126,6 +127,8 @@ record CopyTableDdl(
         TableOptions options =
                 original.withAnnotations(copied(original.annotations(), true))
                         .withTransactionalMode(original.transactionalMode().target())
+                        .withoutOriginalName()
+                        .withFormerColumnNames(FormerColumnNames.NONE)
                         .with(properties, false, warnings);
         context.requireAllowed(options.compaction());
         DdlChecks.requireNoCounterTtl(source, options);

@@ -41,4 +41,10 @@ final class DdlChecks {
             throw CqlException.invalid("Cannot set default_time_to_live on a table with counters");
         }
     }
+
+    /// Follows Cassandra's text in the error for a change that would have to rewrite the rows.
+    static String copyAdvice(String changed) {
+        return ". Create a table with the new %s, and fill it with 'helenus bulk copy'"
+                .formatted(changed);
+    }
 }

@@ -213,15 +213,8 @@ record IndexDdl(Schema schema, Consumer<String> warnings) {
         if (column == null) {
             throw new IllegalStateException("No column " + target);
         }
-        if (custom && !NAME.matcher(column.name()).matches()) {
-            throw CqlException.invalid(
-                    "Column '%s' contains non-alphanumeric-underscore characters"
-                            .formatted(column.name()));
-        }
-        if (custom && column.name().length() > COLUMN_LENGTH_MAX) {
-            throw CqlException.invalid(
-                    "Column '%s' is longer than the permissible name length of %s characters"
-                            .formatted(column.name(), COLUMN_LENGTH_MAX));
+        if (custom) {
+            checkCustomIndexColumn(column.name());
         }
         CqlType type = column.type();
         String part = target.part().name().toLowerCase(Locale.ROOT);
@@ -270,6 +263,18 @@ record IndexDdl(Schema schema, Consumer<String> warnings) {
         }
     }
 
+    static void checkCustomIndexColumn(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw CqlException.invalid(
+                    "Column '%s' contains non-alphanumeric-underscore characters".formatted(name));
+        }
+        if (name.length() > COLUMN_LENGTH_MAX) {
+            throw CqlException.invalid(
+                    "Column '%s' is longer than the permissible name length of %s characters"
+                            .formatted(name, COLUMN_LENGTH_MAX));
+        }
+    }
+
     private static String describeDurations(CqlType type) {
         if (type.isCollection()) {
             return "collections containing durations";
@@ -298,19 +303,17 @@ record IndexDdl(Schema schema, Consumer<String> warnings) {
     // ---- Columns
 
     /// Refuses to take a column away that an index is made on.
-    ///
-    /// @param action such as `Cannot drop column`
-    static void requireUnindexed(TableSchema table, String column, String action) {
+    static void requireUnindexed(TableSchema table, String column) {
         List<String> dependent = new ArrayList<>();
         for (IndexSchema index : table.indexes().values()) {
-            if (IndexTarget.parse(index.target()).column().equals(column)) {
+            if (index.isOn(column)) {
                 dependent.add(index.name());
             }
         }
         if (!dependent.isEmpty()) {
             throw CqlException.invalid(
-                    "%s %s because it has dependent secondary indexes (%s)"
-                            .formatted(action, column, String.join(", ", dependent)));
+                    "Cannot drop column %s because it has dependent secondary indexes (%s)"
+                            .formatted(column, String.join(", ", dependent)));
         }
     }
 }

@@ -103,7 +103,8 @@ record TypeDdl(Schema schema) {
                     case SchemaStatement.RenameFields rename -> renameFields(type, rename);
                     case SchemaStatement.AlterFieldType _ ->
                             throw CqlException.invalid(
-                                    "Altering field types is no longer supported");
+                                    "Altering field types is no longer supported"
+                                            + DdlChecks.copyAdvice("type"));
                 };
         if (change != null) {
             new TypeLimits().requireUsers(Objects.requireNonNull(change.applyTo(keyspace)), name);

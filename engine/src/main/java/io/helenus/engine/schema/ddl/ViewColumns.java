@@ -212,7 +212,7 @@ final class ViewColumns {
                 builder.column(column.withAttributes(ColumnAttributes.NONE));
             }
         }
-        return builder.options(options)
+        return builder.options(options.withFormerColumnNames(base.options().formerColumnNames()))
                 .view(new ViewSchema(base.id(), base.name(), hasAll, conditions))
                 .build();
     }

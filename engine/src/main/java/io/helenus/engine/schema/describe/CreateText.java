@@ -27,7 +27,7 @@ final class CreateText {
 
     private CreateText() {}
 
-    private static String literal(Object value) {
+    static String literal(Object value) {
         return switch (value) {
             case String text -> CqlWords.string(text);
             case Map<?, ?> map ->

@@ -6,6 +6,7 @@ import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.DroppedColumn;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.FormerColumnNames;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Names;
 import io.helenus.engine.types.NativeType;
@@ -79,6 +80,10 @@ final class RestoreText {
             lines.add(INDENT + "PRIMARY KEY (" + CreateText.primaryKey(table) + ")");
         }
         List<String> options = CreateText.options(table, true);
+        Map<String, String> formerNames = table.options().formerColumnNames().asMap();
+        if (!formerNames.isEmpty()) {
+            options.add(FormerColumnNames.OPTION + " = " + CreateText.literal(formerNames));
+        }
         if (wasDense) {
             options.addFirst("COMPACT STORAGE");
         }

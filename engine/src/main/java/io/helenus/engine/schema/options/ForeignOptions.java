@@ -49,8 +49,7 @@ public final class ForeignOptions {
             List.of(
                     "cold_reads_to_omit",
                     "enable_optimized_twcs_queries",
-                    "split_during_flush",
-                    "num_shards");
+                    "split_during_flush");
     private static final Map<String, String> COMPRESSORS =
             Map.of(
                     AMAZON + "DefaultCompression",
@@ -100,7 +99,7 @@ public final class ForeignOptions {
         options.ignore("Table", List.of("scylla_encryption_options"), NOT_ENCRYPTED);
         if (given.isText("memtable")
                 ? MEMTABLES.contains(given.text("memtable"))
-                : given.isEmptyMap("memtable") || given.entries("memtable").containsKey(CLASS)) {
+                : given.isEmptyMap("memtable") ) {
             options.ignore("Table", List.of("memtable"), "");
         }
         if (given.entries("caching").equals(Map.of(CLASS, AMAZON + "DefaultCaching"))) {

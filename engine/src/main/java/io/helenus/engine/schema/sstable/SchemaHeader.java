@@ -4,6 +4,7 @@ import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.DroppedColumn;
 import io.helenus.engine.schema.InvalidSchemaBytesException;
+import io.helenus.engine.schema.RenamedColumns;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.util.binary.Binary;
@@ -12,7 +13,9 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +79,32 @@ public final class SchemaHeader {
         /// Without the hidden clustering columns of a table with siblings.
         public List<Column> declaredColumns() {
             return columns.stream().filter(column -> !isHidden(column)).toList();
+        }
+
+        /// With the names that a table has for the columns now; see [RenamedColumns].
+        ///
+        /// @throws IllegalArgumentException if that is ambiguous
+        public Content withNamesOf(TableSchema target) {
+            Map<Integer, String> written = new HashMap<>();
+            columns.stream()
+                    .filter(column -> !column.kind().isPrimaryKey())
+                    .forEach(column -> written.put(column.id(), column.name()));
+            RenamedColumns renamed = RenamedColumns.of(target, id, written);
+            List<Column> current = new ArrayList<>();
+            for (Column column : columns) {
+                String name = renamed.currentName(column.id(), column.name());
+                if (name != null) {
+                    current.add(
+                            new Column(
+                                    column.id(),
+                                    column.kind(),
+                                    column.position(),
+                                    column.descending(),
+                                    name,
+                                    column.type()));
+                }
+            }
+            return new Content(id, keyspace, table, current);
         }
 
         private static boolean isHidden(Column column) {
@@ -144,7 +173,7 @@ public final class SchemaHeader {
         }
         boolean same = file.id().equals(table.id());
         int keys = 0;
-        for (Column column : file.columns()) {
+        for (Column column : file.withNamesOf(table).columns()) {
             if (column.kind().isPrimaryKey()) {
                 keys++;
                 requireKey(column, table);

@@ -171,6 +171,12 @@ final class StreamReceiver implements AutoCloseable {
         if (open.store().isClosed()) {
             throw new StreamException("table %s was dropped".formatted(open.schema()));
         }
+        // Permissions are checked by name.
+        StreamTables.Stored named = tables.find(open.schema().keyspace(), open.schema().name());
+        if (named == null || !named.schema().id().equals(open.schema().id())) {
+            throw new StreamException(
+                    "table %s was dropped or renamed during the load".formatted(open.schema()));
+        }
         requireModify(open.schema().keyspace(), open.schema().name());
         return open;
     }

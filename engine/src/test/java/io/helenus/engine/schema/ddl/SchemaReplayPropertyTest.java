@@ -70,6 +70,8 @@ final class SchemaReplayPropertyTest {
                     "ALTER TABLE #k.#n ADD #f #t static",
                     "ALTER TABLE #k.#n DROP #f",
                     "ALTER TABLE #k.#n RENAME k TO #f",
+                    "ALTER TABLE #k.#n RENAME #f TO #f",
+                    "ALTER TABLE #k.#n RENAME TO #n",
                     "ALTER TABLE #k.#n WITH comment = '#f' AND gc_grace_seconds = 5",
                     "ALTER TABLE #k.#n WITH compaction ="
                             + " {'class':'UnifiedCompactionStrategy','scaling_parameters':'T4'}"

@@ -94,7 +94,8 @@ final class NodeConnection implements AutoCloseable {
                             .formatted(table.hostId(), node.hostId()));
         }
         if (!table.header().id().equals(tableId)) {
-            throw new StreamException("the table was dropped and created again during the load");
+            throw new StreamException(
+                    "the table was dropped and created again during the load, or replaced by a rename");
         }
         return open;
     }

@@ -146,7 +146,8 @@ public final class SSTableLoader {
                         .table(settings.keyspace(), settings.table());
         if (!isRestore && numbered.hasConstraints()) {
             for (SourceFile file : files) {
-                file.requireConstraints(settings.files(), numbered);
+                file.requireConstraints(
+                        settings.files(), schema.table(settings.keyspace(), settings.table()));
             }
         }
         try (FileDistributor distributor =

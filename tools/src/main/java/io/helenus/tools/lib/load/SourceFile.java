@@ -100,10 +100,11 @@ final class SourceFile {
             throws IOException {
         SchemaHeader.Content here;
         try (SSTableReader reader = SSTableReader.open(files, file, new BlockCache(CACHE_BYTES))) {
-            here = SchemaHeader.decode(reader.schemaHeader());
+            here = SchemaHeader.decode(reader.schemaHeader()).withNamesOf(schema);
         } catch (CorruptSSTableException
                 | SSTableVersionException
-                | InvalidSchemaBytesException e) {
+                | InvalidSchemaBytesException
+                | IllegalArgumentException e) {
             String message = String.valueOf(e.getMessage());
             throw new LoadException(
                     message.contains(file.toString()) ? message : file + ": " + message, e);
@@ -115,6 +116,9 @@ final class SourceFile {
             }
             SchemaHeader.Column same = there.get(column.name());
             boolean isKey = column.kind().isPrimaryKey();
+            if (isKey && same != null && !same.kind().isPrimaryKey()) {
+                continue; // a renamed key column, which the node checks by its position
+            }
             if (same == null && !isKey) {
                 throw new LoadException(
                         "%s has a column %s %s, which %s on the node does not have"

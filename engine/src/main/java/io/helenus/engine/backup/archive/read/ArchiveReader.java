@@ -99,15 +99,15 @@ public final class ArchiveReader {
         }
     }
 
-    /// The table that had a name at a moment, with all that arrived in or before the moment's millisecond.
+    /// The table that had a name at a moment, with all that arrived in or before the moment's millisecond. If none had,
+    /// it is the table that has been renamed to it since.
     public RestorePoint resolve(String keyspace, String table, Instant moment)
             throws IOException, NotRestorableException {
         long millis = moment.toEpochMilli();
         List<String> warnings = new ArrayList<>();
         Set<UUID> awaited = new HashSet<>();
         List<Candidate> named =
-                lineages(warnings, awaited).stream()
-                        .filter(lineage -> lineage.isNamed(keyspace, table))
+                named(lineages(warnings, awaited), keyspace, table, millis).stream()
                         .map(lineage -> new Candidate(lineage, lineage.describe()))
                         .toList();
         Candidate chosen =
@@ -115,7 +115,7 @@ public final class ArchiveReader {
         TableHistory current = chosen.lineage().at(millis).orElseThrow();
         Definition atMoment = current.definitionAt(millis).orElseThrow();
         KeyspaceSchema schema = atMoment.decode();
-        TableSchema definition = Objects.requireNonNull(schema.table(table));
+        TableSchema definition = Objects.requireNonNull(schema.table(atMoment.name()));
         SourceSelection selection =
                 SourceSelection.of(current, millis, definition.options().gcGraceSeconds());
         List<ArchivePart> all = new ArrayList<>();
@@ -133,6 +133,23 @@ public final class ArchiveReader {
         chosen.lineage().histories().warning(millis).ifPresent(warnings::add);
         return new RestorePoint(
                 chosen.lineage().describe(millis), schema, definition, all, lookAhead, warnings);
+    }
+
+    private static List<TableLineage> named(
+            List<TableLineage> all, String keyspace, String table, long moment) {
+        List<TableLineage> named =
+                all.stream().filter(each -> each.isNamed(keyspace, table)).toList();
+        if (named.stream().anyMatch(each -> each.definitionAt(moment).isPresent())) {
+            return named;
+        }
+        Set<UUID> ids = named.stream().map(each -> each.key().id()).collect(Collectors.toSet());
+        List<TableLineage> renamed =
+                all.stream()
+                        .filter(each ->
+                                ids.contains(each.key().id())
+                                        && each.isLastNamed(keyspace, table, moment))
+                        .toList();
+        return renamed.isEmpty() ? named : renamed;
     }
 
     /// Whether a fork has abandoned the own cluster's state of a moment by a later one, as far as the archive shows.
@@ -169,16 +186,21 @@ public final class ArchiveReader {
         if (restorable.size() == 1) {
             return restorable.getFirst();
         }
-        String reason =
-                restorable.isEmpty()
-                        ? explain(eligible, millis)
-                        : "several other clusters had a table of that name then: "
-                                + restorable.stream().map(each -> each.table().cluster()).toList();
+        String reason = restorable.isEmpty() ? explain(eligible, millis) : ambiguity(restorable);
         if (!unreadable.isEmpty()) {
             reason += ". " + unreadable.getFirst();
         }
         throw new NotRestorableException(
                 "Cannot restore %s to %s: %s".formatted(name, moment, reason), isTemporary);
+    }
+
+    private static String ambiguity(List<Candidate> restorable) {
+        List<UUID> clusters =
+                restorable.stream().map(each -> each.table().cluster()).distinct().toList();
+        return clusters.size() > 1
+                ? "several other clusters had a table of that name then: " + clusters
+                : "several tables have been renamed to it since; use one of the names of that moment, "
+                        + restorable.stream().map(each -> each.table().name()).toList();
     }
 
     private String explain(List<Candidate> named, long millis) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A table of the archive, and the moments to which it can be restored.
 ///
-/// @param lastDefinition before its drop, if it was dropped
+/// @param lastDefinition before its drop, if it was dropped; it has another name after a rename
 /// @param droppedAt null if the archive knows of no drop
 /// @param keyspaceDropped whether its keyspace was dropped with it or later, even if that exists again
 /// @param windows oldest first
@@ -26,7 +26,7 @@ public record ArchivedTable(
         List<Window> windows,
         List<Gap> gaps) {
     public TableSchema lastSchema() {
-        return Objects.requireNonNull(lastDefinition.decode().table(name));
+        return Objects.requireNonNull(lastDefinition.decode().table(lastDefinition.name()));
     }
 
     ArchivedTable withWindows(List<Window> allWindows, List<Gap> allGaps) {

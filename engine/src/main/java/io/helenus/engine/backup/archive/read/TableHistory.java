@@ -21,13 +21,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// One table in the timelines of one history: its definitions, and the moments at which the timelines cover every
 /// token range.
 final class TableHistory {
-    /// A dropped table's id can be used again, also under another name.
+    /// A renamed table has one key for each name. A dropped table's id can be used again, also under another name.
     record Key(String keyspace, String name, UUID id) {
         static final Comparator<Key> ORDER =
                 Comparator.comparing(Key::keyspace).thenComparing(Key::name).thenComparing(Key::id);
@@ -86,18 +87,28 @@ final class TableHistory {
 
     /// The newest definition that any node had applied by then; empty if the table did not exist.
     Optional<Definition> definitionAt(long moment) {
+        return definitionOfIdAt(moment).filter(this::isOwnDefinition);
+    }
+
+    /// The same under any name.
+    private Optional<Definition> definitionOfIdAt(long moment) {
         return schemaEvents.stream()
                 .filter(event -> event.time() <= moment)
                 .max(Comparator.comparingLong(SchemaEvent::epoch))
-                .filter(this::isOwnDefinition)
+                .filter(Definition.class::isInstance)
+                .map(Definition.class::cast);
+    }
+
+    private Stream<Definition> definitionsOfId() {
+        return schemaEvents.stream()
+                .filter(Definition.class::isInstance)
                 .map(Definition.class::cast);
     }
 
     /// Whether any of its definitions allows transactions. One may still be open after the mode was switched off.
     boolean mayHaveTransactions() {
-        return schemaEvents.stream()
-                .filter(this::isOwnDefinition)
-                .map(event -> ((Definition) event).decode().table(key.name()))
+        return definitionsOfId()
+                .map(definition -> definition.decode().table(definition.name()))
                 .anyMatch(table -> table != null && table.options().isTransactional());
     }
 
@@ -145,7 +156,7 @@ final class TableHistory {
 
     /// The latest table with this name and id.
     ArchivedTable describe() {
-        return describe(lastDefinitionBefore(Long.MAX_VALUE));
+        return describe(lastDefinition(this::isOwnDefinition));
     }
 
     /// The table that had a definition. It ends with its drop, even if `CREATE TABLE` has used its name and id again.
@@ -167,7 +178,7 @@ final class TableHistory {
                 key.id(),
                 key.keyspace(),
                 key.name(),
-                lastDefinitionBefore(dropEpoch),
+                lastDefinition(each -> each.epoch() < dropEpoch),
                 droppedAt.map(Instant::ofEpochMilli).orElse(null),
                 droppedAt.filter(this::isKeyspaceDroppedSince).isPresent(),
                 windows,
@@ -179,11 +190,10 @@ final class TableHistory {
                 .anyMatch(gap -> gap.table().equals(key.id()) && gap.time() == moment);
     }
 
-    private Definition lastDefinitionBefore(long epoch) {
-        return schemaEvents.stream()
-                .filter(event -> isOwnDefinition(event) && event.epoch() < epoch)
-                .max(Comparator.comparingLong(SchemaEvent::epoch))
-                .map(Definition.class::cast)
+    private Definition lastDefinition(Predicate<Definition> condition) {
+        return definitionsOfId()
+                .filter(condition)
+                .max(Comparator.comparingLong(Definition::epoch))
                 .orElseThrow();
     }
 
@@ -285,7 +295,10 @@ final class TableHistory {
                         .toList();
         String cause;
         if (definitionAt(from.toEpochMilli() + 1).isEmpty()) {
-            cause = "the table was dropped";
+            cause =
+                    definitionOfIdAt(from.toEpochMilli() + 1)
+                            .map(other -> "the table was renamed to " + other.name())
+                            .orElse("the table was dropped");
         } else if (causes.isEmpty()) {
             cause = "no live replica of some token ranges has uploaded this period";
         } else {

@@ -26,6 +26,15 @@ record TableLineage(TableHistory.Key key, Histories histories) {
         return key.keyspace().equals(keyspace) && key.name().equals(name);
     }
 
+    /// Whether the table of a moment has this name now, or had it when it was dropped.
+    boolean isLastNamed(String keyspace, String name, long moment) {
+        if (definitionAt(moment).isEmpty()) {
+            return false;
+        }
+        Definition last = describe(moment).lastDefinition();
+        return last.keyspace().equals(keyspace) && last.name().equals(name);
+    }
+
     /// The table in the history that was current at a moment.
     Optional<TableHistory> at(long moment) {
         return Optional.ofNullable(histories.at(moment).tables().get(key));

@@ -145,7 +145,7 @@ public final class ViewBuilds implements AutoCloseable {
             DroppedColumn dropped = base.dropped().get(column.name());
             if (dropped != null
                     && dropped.id() == column.id()
-                    && before.column(column.name()) == null) {
+                    && before.columnById(column.id()) == null) {
                 return true;
             }
         }

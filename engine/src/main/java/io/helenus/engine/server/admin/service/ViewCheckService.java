@@ -95,8 +95,9 @@ public final class ViewCheckService implements ViewCheckRoutes.Checks {
     /// A table has rows that nobody has written here. Where one of them has replaced another, a view may still have a row
     /// that followed from that.
     public void imported(TableStore table) {
-        KeyspaceSchema keyspace = schema.get().keyspace(table.name().keyspace());
-        TableSchema base = keyspace == null ? null : keyspace.table(table.name().table());
+        Schema current = schema.get();
+        KeyspaceSchema keyspace = current.keyspace(table.name().keyspace());
+        TableSchema base = current.table(table.name().id());
         if (keyspace == null || base == null) {
             return;
         }

@@ -52,7 +52,11 @@ public final class RequestSource implements MetricSource {
         List<Drained> drained = new ArrayList<>();
         List<TableSeries.Usage> usages = new ArrayList<>();
         for (TableStore table : storage.tables()) {
-            known.put(table.name().id(), new Known(table.name(), table.metrics().requests()));
+            TableName name = table.name();
+            Known before = known.put(name.id(), new Known(name, table.metrics().requests()));
+            if (before != null && !before.name.equals(name)) {
+                own.remove(name.id()); // another table may take over the old labels
+            }
         }
         for (Known table : List.copyOf(known.values())) {
             UUID id = table.name.id();

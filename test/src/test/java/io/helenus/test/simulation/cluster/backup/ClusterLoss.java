@@ -108,6 +108,7 @@ final class ClusterLoss implements Part {
         // rows.
         if (backup != null
                 && backup.end() < source.begin()
+                && !Restorer.overlap(workload.renames.wipes, backup.begin(), backup.end())
                 && restorer.table(workload.name)
                         .restore()
                         .source()

@@ -108,6 +108,7 @@ final class InPlaceRestores implements Part {
                 .filter(backup -> backup.equals(restored) || backup.end() < restored.begin())
                 .filter(backup ->
                         !Restorer.overlap(workload.history.wipes, backup.begin(), restored.end()))
+                .filter(backup -> restorer.isModelled(workload, backup.begin(), backup.end()))
                 .findFirst()
                 .ifPresent(backup -> restorer.restore(workload, backup, true, step.chance));
     }

@@ -76,6 +76,12 @@ final class NodeSnapshots implements Part {
             if (then != null
                     && then.dropped().isEmpty()
                     && now.dropped().isEmpty()
+                    // A table that was created again does not know the former names in the files.
+                    && now.options()
+                            .formerColumnNames()
+                            .ids()
+                            .keySet()
+                            .containsAll(then.options().formerColumnNames().ids().keySet())
                     && !Restorer.overlap(workload.history.wipes, taken.begin(), taken.end())) {
                 scenario.events.add("truncates %s, and imports the snapshots".formatted(workload));
                 scenario.cql.define("TRUNCATE " + workload.table);

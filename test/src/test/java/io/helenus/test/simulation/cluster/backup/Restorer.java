@@ -60,7 +60,8 @@ final class Restorer {
 
     /// Whether the model describes a table during a period.
     boolean isModelled(Workload workload, long begin, long end) {
-        return !overlap(replacements.getOrDefault(workload, List.of()), begin, end);
+        return !overlap(replacements.getOrDefault(workload, List.of()), begin, end)
+                && !overlap(workload.renames.wipes, begin, end);
     }
 
     static boolean overlap(List<TableHistory.Wipe> wipes, long begin, long end) {

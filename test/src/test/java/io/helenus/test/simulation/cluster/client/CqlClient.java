@@ -31,6 +31,8 @@ public final class CqlClient {
     private static final Set<ErrorCode> NEVER =
             EnumSet.of(ErrorCode.SERVER_ERROR, ErrorCode.PROTOCOL_ERROR, ErrorCode.SYNTAX_ERROR);
 
+    public final NewNames newNames = new NewNames();
+
     private final Scenario scenario;
     private final Chance chance;
     private final Map<String, Deque<CqlConnection>> idle = new HashMap<>();
@@ -44,6 +46,7 @@ public final class CqlClient {
     /// One attempt.
     public Response execute(Query query) {
         requests++;
+        String text = newNames.inStatement(query.text);
         SimulatedNode node =
                 query.coordinator == null ? scenario.cluster.anyNode(chance) : query.coordinator;
         Response response = new Response(new ArrayList<>(), new ArrayList<>(), null);
@@ -55,7 +58,7 @@ public final class CqlClient {
                 CqlConnection connection = connectionTo(node);
                 isSent = true;
                 try {
-                    pagingState = connection.fetch(query, pagingState, response);
+                    pagingState = connection.fetch(query, text, pagingState, response);
                 } finally {
                     idle.get(node.host.name).push(connection);
                 }

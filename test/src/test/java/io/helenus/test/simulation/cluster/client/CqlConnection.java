@@ -91,7 +91,7 @@ final class CqlConnection {
     }
 
     /// Adds one page to a response, and returns the paging state of the next.
-    byte @Nullable [] fetch(Query query, byte @Nullable [] pagingState, Response into)
+    byte @Nullable [] fetch(Query query, String text, byte @Nullable [] pagingState, Response into)
             throws IOException, Rejection {
         ByteWriter body = new ByteWriter(256);
         if (!query.payload.isEmpty()) {
@@ -101,10 +101,10 @@ final class CqlConnection {
                 writeBytes(body, value);
             });
         }
-        Prepared statement = query.values.isEmpty() ? null : prepare(query.text, query.keyspace);
+        Prepared statement = query.values.isEmpty() ? null : prepare(text, query.keyspace);
         boolean sendsKeyspace = statement == null && query.keyspace != null;
         if (statement == null) {
-            writeBytes(body, query.text.getBytes(StandardCharsets.UTF_8));
+            writeBytes(body, text.getBytes(StandardCharsets.UTF_8));
         } else {
             body.writeBytes(statement.ids().array());
         }
@@ -143,14 +143,16 @@ final class CqlConnection {
             if (e.failure.code() != ErrorCode.UNPREPARED) {
                 throw e;
             }
-            prepared.remove(query.text);
-            return fetch(query, pagingState, into);
+            prepared.remove(text);
+            return fetch(query, text, pagingState, into);
         }
     }
 
     private static byte @Nullable [] readRows(ResultReader reader, Response into) {
         List<Map.Entry<String, CqlType>> columns = new ArrayList<>();
-        byte[] pagingState = reader.metadata((name, type) -> columns.add(Map.entry(name, type)));
+        byte[] pagingState =
+                reader.metadata(
+                        (name, type) -> columns.add(Map.entry(NewNames.inResult(name), type)));
         for (int rows = reader.int32(); rows > 0; rows--) {
             Map<String, @Nullable Object> row = new LinkedHashMap<>();
             for (Map.Entry<String, CqlType> column : columns) {

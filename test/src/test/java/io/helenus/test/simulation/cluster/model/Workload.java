@@ -28,6 +28,9 @@ public abstract class Workload implements Part {
     public final String table;
     public final TableHistory history;
 
+    /// Its wipes are the periods in which the table or a column has another name.
+    public final TableHistory renames;
+
     /// Those that apply to this table.
     public final Set<String> features = new LinkedHashSet<>();
 
@@ -50,6 +53,7 @@ public abstract class Workload implements Part {
         this.name = name;
         table = SimulatedCluster.KEYSPACE + "." + name;
         history = new TableHistory(scenario);
+        renames = new TableHistory(scenario);
         quorumShare = scenario.plan.chance(name + " levels").oneOf(0.3, 0.8, 1.0);
         scenario.plan.trait(name + "-mixed-levels", quorumShare < 0.5);
         if (scenario.plan.feature(name, probability)) {

@@ -3,10 +3,12 @@ package io.helenus.test.simulation.cluster.operator;
 import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.test.simulation.cluster.Part;
 import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.Step;
+import io.helenus.test.simulation.cluster.client.NewNames;
 import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.cluster.model.TableHistory;
 import io.helenus.test.simulation.cluster.model.Workload;
@@ -15,7 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/// `ALTER`, `TRUNCATE`, and `DROP` with re-creation, while clients use the table.
+/// `ALTER`, `RENAME`, `TRUNCATE`, and `DROP` with re-creation, while clients use the table.
 public final class SchemaChanges implements Part {
     private final Scenario scenario;
 
@@ -29,6 +31,16 @@ public final class SchemaChanges implements Part {
                 0.12,
                 2,
                 step -> change(step, disturbing(workload -> recreate(workload, step))));
+        scenario.plan.action(
+                "rename-table",
+                0.1,
+                2,
+                step -> change(step, disturbing(workload -> renameTable(workload, step))));
+        scenario.plan.action(
+                "rename-column",
+                0.1,
+                3,
+                step -> change(step, disturbing(workload -> renameColumn(workload, step))));
     }
 
     private void change(Step step, Consumer<Workload> change) {
@@ -61,6 +73,38 @@ public final class SchemaChanges implements Part {
                                 + Configuration.compaction(chance.pick(Configuration.STRATEGIES));
         scenario.cql.define("ALTER TABLE %s WITH %s".formatted(workload.table, option));
         workload.alter(chance);
+    }
+
+    private void renameTable(Workload workload, Step step) {
+        renameAndBack(workload, workload.table, "ALTER TABLE IF EXISTS %s RENAME TO %s", step);
+    }
+
+    private void renameColumn(Workload workload, Step step) {
+        TableSchema table =
+                scenario.cluster.state().schema().table(SimulatedCluster.KEYSPACE, workload.name);
+        renameAndBack(
+                workload,
+                step.chance
+                        .pick(
+                                table.columns().stream()
+                                        .filter(column -> !column.isPrimaryKey())
+                                        .toList())
+                        .name(),
+                "ALTER TABLE " + workload.table + " RENAME IF EXISTS %s TO %s",
+                step);
+    }
+
+    /// The clients use the new name meanwhile, and the model expects the same rows.
+    private void renameAndBack(Workload workload, String name, String statement, Step step) {
+        TableHistory.Wipe period = workload.renames.beginWipe();
+        scenario.cql.define(statement.formatted(name, name + NewNames.SUFFIX));
+        scenario.cql.newNames.begin(workload.table, name);
+        step.log("has renamed " + name);
+        scenario.burst(step.chance);
+        step.sleep(SECOND, 30 * SECOND);
+        scenario.cql.define(statement.formatted(name + NewNames.SUFFIX, name));
+        scenario.cql.newNames.end(workload.table);
+        period.end();
     }
 
     private void truncate(Workload workload) {
