@@ -6,6 +6,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.function.ArgumentTypes;
 import io.helenus.engine.query.function.Functions;
+import io.helenus.engine.query.function.ScalarFunction;
 import io.helenus.engine.query.function.TypeMatch;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
@@ -130,12 +131,28 @@ public class TermTypes implements ArgumentTypes {
     /// Where a part of the call has no overload for the type, Apache Cassandra may choose one all the same. What is
     /// wrong with a call is said when it is bound: then more is known.
     protected TypeMatch fitOfCall(Term call, CqlType type) {
-        CqlType returned = attempt(() -> functions.resolve(call, type, this).returnType());
-        if (returned == null) {
+        ScalarFunction function = attempt(() -> functions.resolve(call, type, this));
+        if (function == null) {
             return fitsAnyhow(call, type) ? TypeMatch.WEAK : TypeMatch.NONE;
         }
+        CqlType returned = function.returnType();
         TypeMatch fit = TypeMatch.fitAsIs(type.isMultiCell() ? returned : returned.freeze(), type);
-        return functions.isGeneric(call) ? fit.and(TypeMatch.WEAK) : fit;
+        return functions.isGeneric(call) || overflowsTinyint(call, function)
+                ? fit.and(TypeMatch.WEAK)
+                : fit;
+    }
+
+    /// Only one overload of an operator returns a tinyint, so `? + 99999` would fit that type better than any other.
+    private static boolean overflowsTinyint(Term call, ScalarFunction function) {
+        return call instanceof Term.Arithmetic(Term left, _, Term right)
+                && function.returnType() == NativeType.TINYINT
+                && (overflowsTinyint(left) || overflowsTinyint(right));
+    }
+
+    private static boolean overflowsTinyint(Term term) {
+        return term instanceof Term.Literal literal
+                && (literal.text().length() > LONG_DIGITS
+                        || new BigInteger(literal.text()).bitLength() >= Byte.SIZE);
     }
 
     private boolean fitsAnyhow(Term call, CqlType type) {
