@@ -56,7 +56,7 @@ def rows(session: Any, statement: Any) -> list[tuple[Any, ...]]:
 def await_state(nodes: SecureCluster, state: str) -> None:
     def has_state() -> bool:
         members = nodes.admin(NODES[0], "status")["datacenters"][0]["nodes"]
-        return any(each["address"] == NODES[2] and each["status"] == state for each in members)
+        return any(each["address"] == NODES[2] and each["status"].upper() == state for each in members)
 
     wait_until(f"the third node is {state}", has_state)
 
@@ -84,11 +84,11 @@ def test_a_table_is_replaced_while_a_node_is_down(nodes: SecureCluster) -> None:
         app.execute("ALTER TABLE k.t RENAME TO old")
 
     nodes.command("kill", NODES[2])
-    await_state(nodes, "DN")
+    await_state(nodes, "DOWN")
     for change in ("t RENAME TO old", "next RENAME TO t", "old RENAME a TO x", "old RENAME b TO a"):
         admin.execute(f"ALTER TABLE k.{change}")
     nodes.command("restart", NODES[2])
-    await_state(nodes, "UN")
+    await_state(nodes, "UP")
 
     assert rows(admin, select) == [(key, "new") for key in KEYS]
     assert rows(app, "SELECT id, a FROM k.old WHERE x = 7") == [(7, 0)]

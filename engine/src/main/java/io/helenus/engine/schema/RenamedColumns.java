@@ -42,7 +42,8 @@ public final class RenamedColumns {
                 } else if (!now.name().equals(column.getValue())) {
                     renamed.put(id, now.name());
                 }
-            } else if (now != null ? !now.name().equals(column.getValue())
+            } else if (now != null
+                    ? !now.name().equals(column.getValue())
                     : id >= table.nextColumnId()) {
                 return NONE;
             }

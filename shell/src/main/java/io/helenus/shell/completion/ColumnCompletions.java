@@ -54,7 +54,7 @@ final class ColumnCompletions {
         return switch (clause) {
             case "SET", "DELETE", "DROP", "IF" -> NO_KEY;
             case "ORDER BY" -> EnumSet.of(Paint.CLUSTERING_COLUMN);
-            case "GROUP BY", "RENAME" -> KEY;
+            case "GROUP BY" -> KEY;
             case "TOKEN(", "TOKEN (" -> EnumSet.of(Paint.PARTITION_KEY_COLUMN);
             case "WHERE" -> SELECT.matcher(before).lookingAt() ? ANY : KEY;
             default -> ANY;

@@ -178,7 +178,10 @@ class CqlCompleterTest {
                         "UPDATE people SET name = 'x' WHERE ", "", List.of("TOKEN", "at", "id")),
                 new Exactly("SELECT * FROM people ORDER BY ", "", List.of("at")),
                 new Exactly("INSERT INTO people (id, ", "", List.of("\"Home\"", "at", "name")),
-                new Exactly("ALTER TABLE ks.people RENAME ", "", List.of("IF", "at", "id")),
+                new Exactly(
+                        "ALTER TABLE ks.people RENAME ",
+                        "",
+                        List.of("IF", "TO", "\"Home\"", "at", "id", "name")),
                 new Exactly("DELETE ", " FROM people", List.of("FROM", "\"Home\"", "name")),
                 new Exactly("GRANT SELECT ON people TO ", "", List.of("app", "\"Ops\"")),
                 new Exactly("REVOKE app FROM ", "", List.of("app", "\"Ops\"")),

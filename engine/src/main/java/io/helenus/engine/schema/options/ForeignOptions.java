@@ -46,10 +46,7 @@ public final class ForeignOptions {
                     List.of());
 
     private static final List<String> OF_COMPACTION =
-            List.of(
-                    "cold_reads_to_omit",
-                    "enable_optimized_twcs_queries",
-                    "split_during_flush");
+            List.of("cold_reads_to_omit", "enable_optimized_twcs_queries", "split_during_flush");
     private static final Map<String, String> COMPRESSORS =
             Map.of(
                     AMAZON + "DefaultCompression",
@@ -99,7 +96,7 @@ public final class ForeignOptions {
         options.ignore("Table", List.of("scylla_encryption_options"), NOT_ENCRYPTED);
         if (given.isText("memtable")
                 ? MEMTABLES.contains(given.text("memtable"))
-                : given.isEmptyMap("memtable") ) {
+                : given.isEmptyMap("memtable")) {
             options.ignore("Table", List.of("memtable"), "");
         }
         if (given.entries("caching").equals(Map.of(CLASS, AMAZON + "DefaultCaching"))) {
