@@ -1,6 +1,11 @@
 package io.helenus.engine.schema;
 
 import io.helenus.engine.types.CqlType;
+import io.helenus.sstable.model.DroppedCells;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The record of a dropped column. It is used to reject re-adding the name with an incompatible type, and for
 /// `system_schema.dropped_columns`. It is kept when the column is added again.
@@ -17,5 +22,30 @@ public record DroppedColumn(
 
     DroppedColumn withName(String newName) {
         return new DroppedColumn(id, newName, kind, type, droppedMicros);
+    }
+
+    /// The cells that a table with these dropped and present columns no longer has.
+    static DroppedCells cells(
+            Collection<DroppedColumn> dropped,
+            @Nullable ColumnSchema[] byId,
+            Map<String, ColumnSchema> byName) {
+        long[] upTo = new long[byId.length];
+        BitSet absent = new BitSet();
+        for (int columnId = 0; columnId < byId.length; columnId++) {
+            boolean isHere = byId[columnId] != null;
+            upTo[columnId] = isHere ? DroppedCells.NOTHING : DroppedCells.ALL;
+            absent.set(columnId, !isHere);
+        }
+        if (dropped.isEmpty() && absent.isEmpty()) {
+            return DroppedCells.NONE;
+        }
+        for (DroppedColumn column : dropped) {
+            ColumnSchema now = byName.get(column.name());
+            boolean isSame = now == null ? column.mayReturn() : now.id() == column.id();
+            if (isSame && column.id() < byId.length) {
+                upTo[column.id()] = column.droppedMicros();
+            }
+        }
+        return new DroppedCells(upTo, absent);
     }
 }

@@ -9,7 +9,6 @@ import io.helenus.engine.types.Names;
 import io.helenus.engine.types.UserType;
 import io.helenus.sstable.model.DroppedCells;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -99,7 +98,7 @@ public final class TableSchema {
                         || dropped.values().stream().anyMatch(column -> column.type().isCounter());
         this.hasConstraints =
                 columns.stream().anyMatch(c -> !c.attributes().constraints().isEmpty());
-        this.droppedCells = goneCells();
+        this.droppedCells = DroppedColumn.cells(dropped.values(), byId, byName);
         if (partitionKey.isEmpty()) {
             throw new IllegalArgumentException(this + " has no partition key");
         }
@@ -107,27 +106,6 @@ public final class TableSchema {
                 options.changeFeed().isEnabled()
                         ? ChangeLogTable.of(keyspace, name, options)
                         : null;
-    }
-
-    private DroppedCells goneCells() {
-        long[] upTo = new long[nextColumnId];
-        BitSet absent = new BitSet();
-        for (int columnId = 0; columnId < nextColumnId; columnId++) {
-            boolean isHere = byId[columnId] != null;
-            upTo[columnId] = isHere ? DroppedCells.NOTHING : DroppedCells.ALL;
-            absent.set(columnId, !isHere);
-        }
-        if (dropped.isEmpty() && absent.isEmpty()) {
-            return DroppedCells.NONE;
-        }
-        for (DroppedColumn column : dropped.values()) {
-            ColumnSchema now = byName.get(column.name());
-            boolean isSame = now == null ? column.mayReturn() : now.id() == column.id();
-            if (isSame && column.id() < nextColumnId) {
-                upTo[column.id()] = column.droppedMicros();
-            }
-        }
-        return new DroppedCells(upTo, absent);
     }
 
     private static List<ColumnSchema> concat(List<List<ColumnSchema>> parts) {

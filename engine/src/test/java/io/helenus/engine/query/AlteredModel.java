@@ -136,6 +136,25 @@ final class AlteredModel {
             boolean highInclusive) {
         static final Slice ALL = new Slice(List.of(), null, false, null, false);
 
+        String where(List<String> keys, int key) {
+            StringBuilder where = new StringBuilder(keys.getFirst() + " = " + key);
+            for (int i = 0; i < prefix.size(); i++) {
+                where.append(" AND %s = %d".formatted(keys.get(i + 1), prefix.get(i)));
+            }
+            if (low != null || high != null) {
+                String next = keys.get(prefix.size() + 1);
+                if (low != null) {
+                    where.append(" AND ").append(next).append(lowInclusive ? " >= " : " > ");
+                    where.append(low);
+                }
+                if (high != null) {
+                    where.append(" AND ").append(next).append(highInclusive ? " <= " : " < ");
+                    where.append(high);
+                }
+            }
+            return where.toString();
+        }
+
         boolean isAll() {
             return prefix.isEmpty() && low == null && high == null;
         }

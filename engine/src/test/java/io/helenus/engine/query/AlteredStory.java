@@ -499,22 +499,7 @@ final class AlteredStory {
     }
 
     private String where(int key, Slice slice) {
-        StringBuilder where = new StringBuilder(keys.getFirst() + " = " + key);
-        for (int i = 0; i < slice.prefix().size(); i++) {
-            where.append(" AND %s = %d".formatted(keys.get(i + 1), slice.prefix().get(i)));
-        }
-        if (slice.low() != null || slice.high() != null) {
-            String next = keys.get(slice.prefix().size() + 1);
-            if (slice.low() != null) {
-                where.append(" AND ").append(next).append(slice.lowInclusive() ? " >= " : " > ");
-                where.append(slice.low());
-            }
-            if (slice.high() != null) {
-                where.append(" AND ").append(next).append(slice.highInclusive() ? " <= " : " < ");
-                where.append(slice.high());
-            }
-        }
-        return where.toString();
+        return slice.where(keys, key);
     }
 
     // ---- Reads
