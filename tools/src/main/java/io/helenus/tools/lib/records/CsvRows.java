@@ -215,10 +215,11 @@ public final class CsvRows implements Rows {
             escapedQuotes = 0;
             escapesSeparator = false;
             escapesOther = false;
+            String simple = isQuoted ? null : simpleField();
             if (isQuoted) {
                 String wrong = quotedField();
                 problem = problem == null ? wrong : problem;
-            } else {
+            } else if (simple == null) {
                 int start = at - recordStart;
                 plainField();
                 isQuoted =
@@ -229,7 +230,7 @@ public final class CsvRows implements Rows {
                 quoted = Arrays.copyOf(quoted, 2 * quoted.length);
             }
             quoted[fields.size()] = isQuoted;
-            fields.add(field.toString());
+            fields.add(simple != null ? simple : field.toString());
             more = peek() == dialect.delimiter();
             if (more) {
                 at++;
@@ -248,6 +249,21 @@ public final class CsvRows implements Rows {
                 Arrays.copyOf(quoted, fields.size()),
                 dialect.nullMarker(),
                 problem);
+    }
+
+    /// Copies an unquoted field in one piece. Returns null if it has an escape or goes beyond the buffer.
+    private @Nullable String simpleField() {
+        char delimiter = dialect.delimiter();
+        char escape = dialect.escape();
+        for (int i = at; i < end && buffer[i] != escape; i++) {
+            char c = buffer[i];
+            if (c == delimiter || c == '\n' || c == '\r') {
+                String text = new String(buffer, at, i - at);
+                at = i;
+                return text;
+            }
+        }
+        return null;
     }
 
     private void plainField() throws IOException {

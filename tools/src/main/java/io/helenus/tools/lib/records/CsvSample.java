@@ -31,6 +31,14 @@ record CsvSample(String text, boolean isCut) {
         return records;
     }
 
+    /// A line break inside a quoted field says nothing about the writer.
+    boolean endsRecordsWithCrLf(List<RawRow> records) {
+        String first = records.isEmpty() ? "" : records.getFirst().text();
+        return text.startsWith("\r\n")
+                || text.startsWith("\r\n", text.indexOf(first) + first.length())
+                || !isCut && text.endsWith("\r\n");
+    }
+
     /// Whether a field looks like a number or a date rather than a word.
     static boolean isNumeric(String field) {
         int at = field.startsWith("-") ? 1 : 0;

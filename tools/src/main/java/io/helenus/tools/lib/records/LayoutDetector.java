@@ -103,10 +103,11 @@ record LayoutDetector(CsvSample sample, CsvFile.Expected expected, boolean mayHa
         return 0;
     }
 
-    /// Whether a space follows every delimiter. Text may begin with a space, so it takes a name, a number or a quote after
+    /// Whether a space precedes every unquoted field. Text may begin with a space, so it takes a name, a number or a quote after
     /// one as evidence.
     boolean hasSpaces(CsvDialect dialect) throws IOException {
-        boolean hasEvidence = expected.hasHeader();
+        boolean isHeader = expected.hasHeader();
+        boolean hasEvidence = false;
         boolean hasDelimiter = false;
         for (RawRow row : records(dialect)) {
             String text = row.text();
@@ -116,15 +117,19 @@ record LayoutDetector(CsvSample sample, CsvFile.Expected expected, boolean mayHa
                 char next = text.charAt(i + 1);
                 if (!inQuotes
                         && text.charAt(i) == dialect.delimiter()
-                        && next != dialect.delimiter()) {
+                        && next != dialect.delimiter()
+                        && next != dialect.quote()) {
                     if (next != ' ') {
                         return false;
                     }
                     hasDelimiter = true;
+                    hasEvidence |= i + 2 < text.length() && text.charAt(i + 2) == dialect.quote();
                 }
             }
+            hasEvidence |= isHeader && hasDelimiter;
+            isHeader = false;
             for (int i = 1; i < row.fieldCount(); i++) {
-                hasEvidence |= row.isQuoted(i) || CsvSample.isNumeric(row.field(i));
+                hasEvidence |= !row.isQuoted(i) && CsvSample.isNumeric(row.field(i));
             }
         }
         return hasDelimiter && hasEvidence;

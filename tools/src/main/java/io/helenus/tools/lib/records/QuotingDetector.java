@@ -39,7 +39,7 @@ record QuotingDetector(CsvSample sample, int fields) {
         CsvDialect literal = usual.withoutEscape();
         List<RawRow> records = sample.records(literal);
         boolean isTabs = usual.delimiter() == '\t';
-        boolean hasCrLf = sample.text().contains("\r\n");
+        boolean hasCrLf = sample.endsRecordsWithCrLf(records);
         boolean isLikeCopy = escapesOnly(sample.text(), COPY_ESCAPES);
         if (escapesOnly(sample.text(), sequenceEscapes(usual))) {
             if (hasSequenceNull(usual)
@@ -119,7 +119,7 @@ record QuotingDetector(CsvSample sample, int fields) {
     boolean hasWordNull(CsvDialect dialect) throws IOException {
         if (dialect.delimiter() != '\t'
                 || !sample.text().contains("NULL")
-                || sample.text().contains("\r\n")) {
+                || sample.endsRecordsWithCrLf(sample.records(dialect.withoutQuote(), 1))) {
             return false;
         }
         List<RawRow> records =

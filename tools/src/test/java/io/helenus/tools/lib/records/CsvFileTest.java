@@ -31,6 +31,8 @@ class CsvFileTest {
                 new Case("Report, \"May\"\n\nby Ann;\nid;v\n1;a\n", "a"),
                 new Case("id, v\n1, \"a, b\"\n2, c\n", "a, b", "c"),
                 new Case("id,v\n1, a\n", " a"),
+                new Case("id, v\n1,\"a\"\n2, b\n", "a", "b"),
+                new Case("\"id\",\"v\"\n1, a\n", " a"),
                 new Case("id,v\n1,\"12 Main St\nSpringfield,IL\"\n", "12 Main St\nSpringfield,IL"),
                 new Case("id,v\r\n1,\"a\n2,b\"\r\n", "a\n2,b"),
                 new Case(
@@ -90,6 +92,12 @@ class CsvFileTest {
         assertThat(read(text, BULK, CsvFile.Setting.ESCAPE)).containsExactly("C:\\temp");
         assertThat(read(text, BULK.withSequences(), CsvFile.Setting.ESCAPE))
                 .containsExactly("C:\temp");
+    }
+
+    @Test
+    void aLineBreakInAValueIsNoSignOfCopyTo() throws IOException {
+        assertThat(read("id,v\n1,a\\\\b\n2,\"c\r\nd\"\n", BULK))
+                .containsExactly("a\\\\b", "c\r\nd");
     }
 
     @Test
