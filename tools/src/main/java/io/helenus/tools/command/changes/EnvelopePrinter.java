@@ -3,6 +3,7 @@ package io.helenus.tools.command.changes;
 import com.datastax.oss.driver.api.core.type.DataType;
 import com.datastax.oss.protocol.internal.util.Bytes;
 import io.helenus.engine.types.CqlType;
+import io.helenus.tools.lib.client.DriverTypes;
 import io.helenus.tools.lib.feed.ChangeEvent;
 import io.helenus.tools.lib.feed.ColumnValues;
 import io.helenus.tools.lib.feed.FeedRow;

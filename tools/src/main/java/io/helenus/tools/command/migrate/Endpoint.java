@@ -12,6 +12,7 @@ import io.helenus.shell.tls.TlsOptions;
 import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.client.Retries;
 import io.helenus.tools.lib.scan.Partitioner;
+import io.helenus.tools.lib.scan.ScanThrottle;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;

@@ -10,6 +10,8 @@ import io.helenus.tools.lib.client.DriverSessions;
 import io.helenus.tools.lib.client.HostAddress;
 import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.output.Report;
+import io.helenus.tools.lib.scan.ScanLimits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -122,7 +124,7 @@ final class EndpointOptions {
     }
 
     /// @throws ParameterException if an option or a file that it names is invalid
-    Endpoint connect(Map<String, String> environment, Limits limits, Report report) {
+    Endpoint connect(Map<String, String> environment, ScanLimits limits, Report report) {
         String contact = parsed("").getValue();
         InetSocketAddress address =
                 contact.endsWith(".zip")

@@ -10,9 +10,9 @@ import io.helenus.tools.command.migrate.SchemaObject.Kind;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Cql;
 import io.helenus.tools.lib.client.DriverFailures;
-import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.output.ProgressReporter;
-import io.helenus.tools.lib.scan.Partitioner;
+import io.helenus.tools.lib.output.Report;
+import io.helenus.tools.lib.scan.ScanLimits;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -84,7 +84,7 @@ public final class MigrateCommand {
                     "Rename a data centre in replication settings and roles; an empty NEW drops it. Not needed if both clusters have one data centre.")
     private Map<String, String> datacenterNames = new HashMap<>();
 
-    @CommandLine.Mixin Limits limits = new Limits();
+    @CommandLine.Mixin ScanLimits limits = new ScanLimits();
 
     @CommandLine.Mixin RowOptions rows = new RowOptions();
 
@@ -146,21 +146,9 @@ public final class MigrateCommand {
         if (verifies && printsSchema) {
             throw new ParameterException(line, "--verify and --print-schema exclude each other");
         }
-        checkRange(line, "--parallel", 1, Partitioner.RANGES);
-        checkRange(line, "--page-size", 1, PagingOptions.MAX_PAGE_ROWS);
-        List.of("--request-timeout", "--max-differences")
-                .forEach(option -> checkRange(line, option, 1, Integer.MAX_VALUE));
-        List.of("--max-rows-per-second", "--max-mib-per-second", "--retries", "--ttl-tolerance")
-                .forEach(option -> checkRange(line, option, 0, Integer.MAX_VALUE));
-    }
-
-    private static void checkRange(CommandLine line, String option, int minimum, int maximum) {
-        Number value = line.getCommandSpec().findOption(option).getValue();
-        if (!(value.doubleValue() >= minimum && value.doubleValue() <= maximum)) {
-            throw new ParameterException(
-                    line,
-                    "%s is %s, must be from %s to %s".formatted(option, value, minimum, maximum));
-        }
+        ScanLimits.check(line);
+        ScanLimits.checkRange(line, "--max-differences", 1, Integer.MAX_VALUE);
+        ScanLimits.checkRange(line, "--ttl-tolerance", 0, Integer.MAX_VALUE);
     }
 
     private boolean has(Part part) {

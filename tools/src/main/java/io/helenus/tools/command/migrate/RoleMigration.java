@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.auth.PasswordHashes;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.RoleDefinition;
+import io.helenus.tools.lib.output.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

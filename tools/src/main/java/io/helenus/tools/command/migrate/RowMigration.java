@@ -2,10 +2,11 @@ package io.helenus.tools.command.migrate;
 
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
-import io.helenus.cql.CqlWords;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.client.UnmaskCheck;
+import io.helenus.tools.lib.output.Report;
 import io.helenus.tools.lib.scan.Parallel;
 import java.util.Set;
 
@@ -80,25 +81,15 @@ record RowMigration(
         return false;
     }
 
-    /// Without UNMASK a query returns the masks in place of the data, and no error.
     private static void requireUnmasked(Endpoint cluster, TableDefinition table)
             throws InterruptedException {
-        String username = cluster.security().username();
-        if (!table.isMasked() || !cluster.isAuthenticated()) {
-            return;
-        }
-        if (username == null) {
-            throw new CommandFailure(
-                    "the table has masked columns, and UNMASK cannot be checked for a certificate; log in to the %s with a password"
-                            .formatted(cluster.name()));
-        }
-        String role = CqlWords.string(username);
-        if (cluster.execute("LIST ROLES OF " + role).stream().noneMatch(row -> row.isTrue("super"))
-                && cluster.execute("LIST UNMASK ON TABLE %s OF %s".formatted(table.name(), role))
-                        .isEmpty()) {
-            throw new CommandFailure(
-                    "the table has masked columns, and role %s lacks UNMASK on the %s"
-                            .formatted(username, cluster.name()));
+        if (table.isMasked()) {
+            UnmaskCheck.require(
+                    cluster.session(),
+                    cluster.security(),
+                    cluster.retries(),
+                    table.name(),
+                    cluster.name());
         }
     }
 

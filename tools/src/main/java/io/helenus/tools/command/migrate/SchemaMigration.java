@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.helenus.tools.command.migrate.SchemaObject.Kind;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Cql;
+import io.helenus.tools.lib.output.Report;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package io.helenus.tools.command.migrate;
 
 import io.helenus.tools.lib.output.ProgressReporter;
+import io.helenus.tools.lib.output.Report;
 import io.helenus.tools.lib.scan.Parallel;
 import io.helenus.tools.lib.scan.Partitioner;
 import java.math.BigInteger;

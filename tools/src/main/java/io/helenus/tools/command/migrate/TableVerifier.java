@@ -1,6 +1,7 @@
 package io.helenus.tools.command.migrate;
 
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.output.Report;
 import io.helenus.tools.lib.scan.Parallel;
 import java.util.ArrayList;
 import java.util.HashSet;

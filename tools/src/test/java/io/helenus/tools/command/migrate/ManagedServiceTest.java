@@ -13,7 +13,9 @@ import io.helenus.testing.TestAuthority;
 import io.helenus.tools.lib.client.DriverSessions;
 import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.output.Report;
 import io.helenus.tools.lib.scan.Partitioner;
+import io.helenus.tools.lib.scan.ScanLimits;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -183,7 +185,7 @@ class ManagedServiceTest {
                 ClientSecurity.NONE,
                 new PagingOptions(DefaultConsistencyLevel.LOCAL_QUORUM, new Retries(0, _ -> {})),
                 100,
-                new Limits().newThrottle());
+                new ScanLimits().newThrottle());
     }
 
     @ParameterizedTest

@@ -15,6 +15,8 @@ import io.helenus.shell.ClientSecurity;
 import io.helenus.tools.lib.client.DriverSessions;
 import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.output.Report;
+import io.helenus.tools.lib.scan.ScanLimits;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -88,7 +90,7 @@ class MigrateFaultTest {
                 security,
                 new PagingOptions(DefaultConsistencyLevel.LOCAL_QUORUM, new Retries(1, _ -> {})),
                 2,
-                new Limits().newThrottle());
+                new ScanLimits().newThrottle());
     }
 
     @AfterAll

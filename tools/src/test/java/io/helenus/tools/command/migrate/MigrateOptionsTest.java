@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.tools.lib.scan.Partitioner;
+import io.helenus.tools.lib.scan.ScanThrottle;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.math.BigInteger;

@@ -1,4 +1,4 @@
-package io.helenus.tools.command.changes;
+package io.helenus.tools.lib.client;
 
 import com.datastax.oss.driver.api.core.CqlIdentifier;
 import com.datastax.oss.driver.api.core.type.ContainerType;
@@ -7,22 +7,25 @@ import com.datastax.oss.driver.api.core.type.UserDefinedType;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
+import io.helenus.engine.types.SetType;
 import io.helenus.engine.types.TupleType;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.VectorType;
 import io.helenus.engine.types.definition.TypeParser;
 import java.util.List;
 
-/// Converts the driver's types to those that format values.
-final class DriverTypes {
+/// Converts the driver's types to the engine's.
+public final class DriverTypes {
     private DriverTypes() {}
 
-    /// Lists and sets are both JSON arrays, so one type serves for both.
-    static CqlType convert(DataType type) {
+    /// The result is frozen: result metadata does not say whether a column is.
+    public static CqlType convert(DataType type) {
         return switch (type) {
             case com.datastax.oss.driver.api.core.type.VectorType vector ->
                     new VectorType(convert(vector.getElementType()), vector.getDimensions());
-            case ContainerType listOrSet -> new ListType(convert(listOrSet.getElementType()), true);
+            case com.datastax.oss.driver.api.core.type.SetType set ->
+                    new SetType(convert(set.getElementType()), true);
+            case ContainerType list -> new ListType(convert(list.getElementType()), true);
             case com.datastax.oss.driver.api.core.type.MapType map ->
                     new MapType(convert(map.getKeyType()), convert(map.getValueType()), true);
             case com.datastax.oss.driver.api.core.type.TupleType tuple ->
