@@ -39,6 +39,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             LoadCommand.class,
             ImportCommand.class,
             ExportCommand.class,
+            CopyCommand.class,
             SstableLoaderCommand.class
         })
 public final class BulkTool implements Runnable {

@@ -27,7 +27,11 @@ final class KeyOptions {
 
     /// Loads the keys.
     StorageFiles files() throws IOException {
-        return new KeyArguments(keyFiles, keyCommand).files();
+        return keys().files();
+    }
+
+    KeyArguments keys() {
+        return new KeyArguments(keyFiles, keyCommand);
     }
 
     /// The options that give another command the same keys, after a space; a key command is not repeated.

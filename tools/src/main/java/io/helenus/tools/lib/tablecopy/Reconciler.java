@@ -1,0 +1,211 @@
+package io.helenus.tools.lib.tablecopy;
+
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Makes target rows equal to the present state of their source rows. One batch at a time.
+final class Reconciler {
+    /// With the source's write times, and then with later ones for the cells that stayed shadowed.
+    private static final int ROUNDS = 2;
+
+    private final CopyContext copy;
+    private final KeyIndex index;
+    private final TargetWriter writer;
+    private final KeyCodec targetKeys;
+    private final int columns;
+    private final AtomicBoolean hasRestored = new AtomicBoolean();
+
+    Reconciler(CopyContext copy, KeyIndex index) throws InterruptedException {
+        this.copy = copy;
+        this.index = index;
+        writer = new TargetWriter(copy.session(), copy.statements().texts());
+        targetKeys = copy.target().keys();
+        columns = copy.mapping().values().size();
+    }
+
+    /// Whether, since the last call, a copied row had vanished from the target without a tombstone, as it does by TRUNCATE.
+    boolean hasRestoredRows() {
+        return hasRestored.getAndSet(false);
+    }
+
+    /// Reconciles the old and new target rows of some source rows, and further target rows.
+    void reconcile(Set<RowKey> sources, Collection<RowKey> targets, Findings findings)
+            throws InterruptedException {
+        int now = copy.session().nowSeconds();
+        Map<RowKey, Map<RowKey, TargetRow>> owners = new ConcurrentHashMap<>();
+        Function<RowKey, Map<RowKey, TargetRow>> none = _ -> new ConcurrentHashMap<>(2);
+        targets.forEach(target -> owners.computeIfAbsent(target, none));
+        copy.session()
+                .forEach(
+                        sources,
+                        source -> {
+                            switch (copy.source().lookUp(source, now)) {
+                                case TargetRow row ->
+                                        owners.computeIfAbsent(targetKeys.encode(row.key()), none)
+                                                .put(source, row);
+                                case SourceRow.Skipped skipped -> findings.skipped(skipped);
+                                case null -> {}
+                            }
+                            index.forSources(
+                                    source,
+                                    source,
+                                    entry -> owners.computeIfAbsent(entry.target(), none));
+                        });
+        copy.session()
+                .forEach(
+                        owners.entrySet(),
+                        each ->
+                                new RowUpdate(each.getKey(), each.getValue(), now)
+                                        .run(sources, findings));
+    }
+
+    /// The work on one target row.
+    private final class RowUpdate {
+        private final RowKey key;
+        private final int now;
+
+        /// The source rows that have this target key now.
+        private final Map<RowKey, TargetRow> owners;
+
+        /// The source rows that had it, or whose writes may be incomplete.
+        private final Map<RowKey, RowHistory> previous = new HashMap<>();
+
+        private final RowHistory before = new RowHistory(columns);
+        private final RowHistory history = new RowHistory(columns);
+
+        RowUpdate(RowKey key, Map<RowKey, TargetRow> owners, int now) {
+            this.key = key;
+            this.owners = owners;
+            this.now = now;
+        }
+
+        /// @param read the source rows that are in `owners` if they belong there
+        void run(Set<RowKey> read, Findings findings) throws InterruptedException {
+            index.forTarget(
+                    key,
+                    entry -> {
+                        before.merge(entry.history());
+                        if (entry.history().state != RowHistory.State.REMOVED) {
+                            previous.put(entry.source(), entry.history());
+                            TargetRow row =
+                                    read.contains(entry.source())
+                                            ? null
+                                            : copy.source().find(entry.source(), now);
+                            if (row != null && targetKeys.encode(row.key()).equals(key)) {
+                                owners.put(entry.source(), row);
+                            }
+                        }
+                        return owners.size() < 2;
+                    });
+            if (owners.size() > 1) {
+                recordCollision(findings);
+                return;
+            }
+            history.merge(before);
+            TargetRow expected = owners.values().stream().findAny().orElse(null);
+            TargetRow stored =
+                    expected == null && !targetKeys.isStatic(key) ? delete() : update(expected);
+            save(RowHistory.State.PRESENT, RowHistory.State.REMOVED);
+            findings.compare(key, expected, stored);
+        }
+
+        /// The row stays as it is until a change of either source row leaves one owner.
+        private void recordCollision(Findings findings) {
+            for (RowKey source : owners.keySet()) {
+                RowHistory own = Objects.requireNonNullElse(index.get(source, key), history);
+                own.state = RowHistory.State.PENDING;
+                index.put(source, key, own);
+            }
+            findings.collision(key, owners.keySet().stream().limit(2).toList());
+        }
+
+        private @Nullable TargetRow delete() throws InterruptedException {
+            long timestamp = history.addRowDeletion();
+            if (timestamp != RowHistory.NONE) {
+                send(List.of(copy.statements().deleteRow(targetKeys.decode(key), timestamp)));
+            }
+            return copy.target().find(key, now);
+        }
+
+        /// @return the row as it was read back
+        private @Nullable TargetRow update(@Nullable TargetRow expected)
+                throws InterruptedException {
+            boolean wasPresent = false;
+            if (previous.keySet().equals(owners.keySet())) {
+                for (RowHistory own : previous.values()) {
+                    wasPresent = own.state == RowHistory.State.PRESENT;
+                    history.markerExpiry = own.markerExpiry;
+                }
+            }
+            TargetRow stored = copy.target().find(key, now);
+            boolean isLost =
+                    wasPresent
+                            && stored == null
+                            && !targetKeys.isStatic(key)
+                            && history.markerExpiry > copy.session().nowSeconds();
+            TargetRow.Marker marker = null;
+            if (expected != null
+                    && !expected.isStatic()
+                    && (!wasPresent
+                            || stored == null
+                            || history.markerExpiry != expected.marker().expiry())) {
+                marker =
+                        new TargetRow.Marker(
+                                Math.max(expected.marker().writeTime(), before.markerTime() + 1),
+                                expected.marker().expiry(),
+                                false);
+            }
+            List<byte[]> values = expected == null ? targetKeys.decode(key) : expected.key();
+            for (int round = 0; round < ROUNDS; round++) {
+                RowDelta exact =
+                        RowDelta.between(expected, stored, history, copy.statements()::isList);
+                RowDelta delta = round == 0 ? exact : exact.above(before);
+                if (delta.isEmpty() && marker == null) {
+                    break;
+                }
+                history.generation++;
+                history.addWrite(marker, delta.written());
+                List<TargetStatements.Write> writes =
+                        copy.statements().remove(values, delta.removed());
+                writes.addAll(
+                        copy.statements()
+                                .write(values, marker, delta.written(), history.generation, now));
+                try {
+                    send(writes);
+                } catch (InvalidQueryException e) {
+                    copy.checkTables();
+                    throw expected == null ? e : copy.refusal(expected, e);
+                }
+                marker = null;
+                stored = copy.target().find(key, now);
+            }
+            if (isLost && stored != null) {
+                hasRestored.set(true);
+            }
+            return stored;
+        }
+
+        private void send(List<TargetStatements.Write> writes) throws InterruptedException {
+            save(RowHistory.State.PENDING, RowHistory.State.PENDING);
+            writer.execute(writes, now);
+        }
+
+        private void save(RowHistory.State ofOwner, RowHistory.State ofOthers) {
+            history.state = ofOwner;
+            owners.keySet().forEach(source -> index.put(source, key, history));
+            history.state = ofOthers;
+            previous.keySet().stream()
+                    .filter(source -> !owners.containsKey(source))
+                    .forEach(source -> index.put(source, key, history));
+        }
+    }
+}

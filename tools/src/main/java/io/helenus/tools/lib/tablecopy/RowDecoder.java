@@ -1,0 +1,366 @@
+package io.helenus.tools.lib.tablecopy;
+
+import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import com.datastax.oss.protocol.internal.util.Bytes;
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.Elements;
+import io.helenus.engine.types.MapType;
+import io.helenus.engine.types.SetType;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.tools.lib.cli.CommandFailure;
+import io.helenus.tools.lib.client.DriverFailures;
+import io.helenus.tools.lib.client.DriverTypes;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the select list of a [Mapping], and turns its result rows into rows of the target. Immutable.
+final class RowDecoder {
+    private static final int KEY_BYTES_MAX = 0xffff;
+    private static final TargetRow.Marker TIMELESS = new TargetRow.Marker(0, Cell.NEVER, false);
+
+    private final Mapping mapping;
+    private final KeyCodec sourceKeys;
+    private final KeyCodec targetKeys;
+    private final Map<String, Integer> selectors = new LinkedHashMap<>();
+    private final List<Output> key = new ArrayList<>();
+    private final List<Output> values = new ArrayList<>();
+    private final List<TimeColumns> regularTimes;
+    private final boolean repeatsStatics;
+
+    /// The indexes in the result of one input's `writetime` and `ttl`.
+    private record TimeColumns(int writeTime, int ttl, boolean isMultiCell) {}
+
+    /// @param keepsElements whether each element keeps its own times
+    private record Output(
+            ColumnSchema column,
+            int index,
+            UnaryOperator<byte[]> conversion,
+            List<TimeColumns> times,
+            boolean keepsElements) {}
+
+    RowDecoder(CopySession session, Mapping mapping) throws InterruptedException {
+        this.mapping = mapping;
+        sourceKeys = new KeyCodec(mapping.source());
+        targetKeys = new KeyCodec(mapping.target());
+        repeatsStatics = mapping.repeatsStatics();
+        mapping.source().primaryKey().forEach(column -> select(LiveTable.quoted(column)));
+        for (ColumnSource column : mapping.key()) {
+            key.add(output(session, column));
+        }
+        for (ColumnSource column : mapping.values()) {
+            values.add(output(session, column));
+        }
+        regularTimes =
+                times(
+                        mapping.source().schema().selectOrder().stream()
+                                .filter(column -> !column.isStatic())
+                                .map(ColumnSource.Input::of)
+                                .toList());
+    }
+
+    private int select(String selector) {
+        return selectors.computeIfAbsent(selector, _ -> selectors.size());
+    }
+
+    private List<TimeColumns> times(List<ColumnSource.Input> inputs) {
+        return inputs.stream()
+                .filter(ColumnSource.Input::hasTimes)
+                .map(input ->
+                        new TimeColumns(
+                                select("writetime(" + input.cql() + ")"),
+                                select("ttl(" + input.cql() + ")"),
+                                input.isMultiCell()))
+                .toList();
+    }
+
+    private Output output(CopySession session, ColumnSource source) throws InterruptedException {
+        ColumnSchema column = source.column();
+        CqlType type =
+                source.isPlain()
+                        ? source.inputs().getFirst().column().type()
+                        : resultType(session, source);
+        UnaryOperator<byte[]> conversion = Widening.between(type, column.type());
+        if (conversion == null) {
+            throw source.refusal(
+                    "%s does not widen to %s; convert it in --map, for example with CAST"
+                            .formatted(type.cqlName(), column.type().cqlName()));
+        }
+        return new Output(
+                column,
+                select(source.selector()),
+                conversion,
+                times(source.inputs()),
+                type.isMultiCell() && column.isMultiCell());
+    }
+
+    private CqlType resultType(CopySession session, ColumnSource source)
+            throws InterruptedException {
+        try {
+            PreparedStatement probe =
+                    session.prepare(
+                            "SELECT %s FROM %s"
+                                    .formatted(source.selector(), mapping.source().name()));
+            return DriverTypes.convert(probe.getResultSetDefinitions().get(0).getType());
+        } catch (InvalidQueryException e) {
+            CommandFailure refusal = source.refusal(DriverFailures.describe(e));
+            refusal.initCause(e);
+            throw refusal;
+        }
+    }
+
+    String selectList() {
+        return String.join(", ", selectors.keySet());
+    }
+
+    /// @param now the second from which the result's TTLs count
+    /// @return null if the result has no such row
+    @Nullable SourceRow decode(Row row, boolean isStatic, int now) {
+        List<byte[]> sourceKey = new ArrayList<>(sourceKeys.size(isStatic));
+        for (int i = 0; i < sourceKeys.size(isStatic); i++) {
+            byte[] component = bytes(row, i);
+            if (component == null) {
+                return repeatsStatics || mapping.source().schema().isCompact()
+                        ? new SourceRow.Skipped(
+                                sourceKey,
+                                Findings.Kind.NULL_KEY,
+                                "it has values but no clustering key")
+                        : null;
+            }
+            sourceKey.add(component);
+        }
+        TargetRow.Marker marker = isStatic ? TIMELESS : marker(row, now);
+        List<byte[]> newKey = new ArrayList<>(key.size());
+        for (int i = 0; i < targetKeys.size(isStatic); i++) {
+            Output output = key.get(i);
+            byte[] value = bytes(row, output.index);
+            if (value == null || (value.length == 0 && i == 0 && targetKeys.size(true) == 1)) {
+                return skipped(
+                        sourceKey,
+                        Findings.Kind.NULL_KEY,
+                        output,
+                        value == null ? "is null" : "is empty");
+            }
+            if (value.length > KEY_BYTES_MAX) {
+                return skipped(
+                        sourceKey,
+                        Findings.Kind.UNFIT,
+                        output,
+                        "has %s bytes, and a key at most %s"
+                                .formatted(value.length, KEY_BYTES_MAX));
+            }
+            TimeSpan span = new TimeSpan(row, output.times, now);
+            if (span.hasMixedElements) {
+                return mixedElements(sourceKey, output);
+            }
+            if (span.firstExpiry < marker.expiry()) {
+                marker =
+                        new TargetRow.Marker(
+                                marker.writeTime(), span.firstExpiry, marker.isAssumed());
+            }
+            newKey.add(output.conversion.apply(value));
+        }
+        return addCells(
+                row,
+                new TargetRow(sourceKey, newKey, isStatic, marker, new ArrayList<>(values.size())),
+                now);
+    }
+
+    private TargetRow.Marker marker(Row row, int now) {
+        TimeSpan span = new TimeSpan(row, regularTimes, now);
+        if (!span.isEmpty()) {
+            return new TargetRow.Marker(span.oldest, span.lastExpiry, false);
+        }
+        TableSchema table = mapping.source().schema();
+        long ttl = table.options().defaultTimeToLive();
+        return new TargetRow.Marker(0, ttl == 0 ? Cell.NEVER : now + ttl, !table.isCounter());
+    }
+
+    private @Nullable SourceRow addCells(Row row, TargetRow result, int now) {
+        for (int i = 0; i < values.size(); i++) {
+            Output output = values.get(i);
+            byte[] value =
+                    output.column.isStatic() == result.isStatic() ? bytes(row, output.index) : null;
+            if (value == null) {
+                continue;
+            }
+            TimeSpan span = new TimeSpan(row, output.times, now);
+            if (span.hasMixedElements && !output.keepsElements) {
+                return mixedElements(result.sourceKey(), output);
+            }
+            long expiry = Math.min(span.firstExpiry, result.marker().expiry());
+            long writeTime = span.isEmpty() ? result.marker().writeTime() : span.newest;
+            if (output.column.isCounter() && expiry != Cell.NEVER) {
+                return skipped(
+                        result.sourceKey(),
+                        Findings.Kind.UNFIT,
+                        output,
+                        "is a counter, which cannot expire");
+            }
+            Cell whole =
+                    new Cell(
+                            i,
+                            0,
+                            Cell.EMPTY,
+                            output.conversion.apply(value),
+                            output.column.isCounter() ? 0 : writeTime,
+                            expiry);
+            if (output.column.isMultiCell()) {
+                split(row, output, whole, result, now);
+            } else {
+                result.cells().add(whole);
+            }
+        }
+        boolean hasMarker = !result.isStatic() && !mapping.target().schema().isCounter();
+        return hasMarker || !result.cells().isEmpty() ? result : null;
+    }
+
+    private static void split(Row row, Output output, Cell whole, TargetRow result, int now) {
+        CqlType type = output.column.type();
+        ElementTimes times =
+                output.keepsElements ? new ElementTimes(row, output.times.getFirst(), now) : null;
+        Elements elements = new Elements().wrap(type, whole.value(), 0, whole.value().length);
+        for (int i = 0; elements.next(); i++) {
+            byte[] value = elements.toBytes();
+            byte[] path = Cell.EMPTY;
+            boolean hasPath = type instanceof SetType || type instanceof MapType;
+            if (hasPath) {
+                path = Objects.requireNonNull(value);
+                value =
+                        type instanceof MapType && elements.next()
+                                ? elements.toBytes()
+                                : Cell.EMPTY;
+            }
+            long writeTime = whole.writeTime();
+            long expiry = whole.expiry();
+            if (times != null && times.next() && times.isPresent()) {
+                writeTime = times.writeTime();
+                expiry = Math.min(times.expiry(), result.marker().expiry());
+            }
+            if (value != null) {
+                result.cells()
+                        .add(
+                                new Cell(
+                                        whole.column(),
+                                        hasPath ? 0 : i,
+                                        path,
+                                        value,
+                                        writeTime,
+                                        expiry));
+            }
+        }
+    }
+
+    private static SourceRow mixedElements(List<byte[]> sourceKey, Output output) {
+        return skipped(
+                sourceKey,
+                Findings.Kind.UNFIT,
+                output,
+                "would combine elements that expire at different times");
+    }
+
+    private static SourceRow skipped(
+            List<byte[]> sourceKey, Findings.Kind kind, Output output, String reason) {
+        return new SourceRow.Skipped(
+                sourceKey, kind, LiveTable.quoted(output.column) + " " + reason);
+    }
+
+    static byte @Nullable [] bytes(Row row, int index) {
+        ByteBuffer buffer = row.getBytesUnsafe(index);
+        return buffer == null ? null : Bytes.getArray(buffer);
+    }
+
+    /// A cursor over the write times and TTLs of a non-frozen column.
+    private static final class ElementTimes {
+        private final Elements writeTimes;
+        private final Elements ttls;
+        private final long now;
+        private boolean expires;
+
+        ElementTimes(Row row, TimeColumns columns, int now) {
+            writeTimes = list(row, columns.writeTime);
+            ttls = list(row, columns.ttl);
+            this.now = now;
+        }
+
+        private static Elements list(Row row, int index) {
+            byte[] list = Objects.requireNonNullElse(bytes(row, index), new byte[Integer.BYTES]);
+            return new Elements().wrapCollection(list, 0, list.length);
+        }
+
+        boolean next() {
+            expires = ttls.next() && ttls.length() > 0;
+            return writeTimes.next();
+        }
+
+        /// False for a null field.
+        boolean isPresent() {
+            return writeTimes.length() > 0;
+        }
+
+        long writeTime() {
+            return ByteWriter.getLong(writeTimes.array(), writeTimes.offset());
+        }
+
+        long expiry() {
+            return expires ? now + ByteWriter.getInt(ttls.array(), ttls.offset()) : Cell.NEVER;
+        }
+    }
+
+    /// The extremes of the write times and expiry times of some inputs.
+    private static final class TimeSpan {
+        long oldest = Long.MAX_VALUE;
+        long newest = Long.MIN_VALUE;
+        long firstExpiry = Cell.NEVER;
+        long lastExpiry;
+
+        /// Whether the elements of one column expire at different times.
+        boolean hasMixedElements;
+
+        TimeSpan(Row row, List<TimeColumns> inputs, int now) {
+            for (int i = 0; i < inputs.size(); i++) {
+                TimeColumns input = inputs.get(i);
+                ByteBuffer writeTime = row.getBytesUnsafe(input.writeTime);
+                if (input.isMultiCell) {
+                    addElements(new ElementTimes(row, input, now));
+                } else if (writeTime != null) {
+                    ByteBuffer ttl = row.getBytesUnsafe(input.ttl);
+                    add(
+                            writeTime.getLong(writeTime.position()),
+                            ttl == null ? Cell.NEVER : (long) now + ttl.getInt(ttl.position()));
+                }
+            }
+        }
+
+        private void addElements(ElementTimes times) {
+            long previous = 0;
+            while (times.next()) {
+                if (times.isPresent()) {
+                    hasMixedElements |= previous != 0 && previous != times.expiry();
+                    previous = times.expiry();
+                    add(times.writeTime(), previous);
+                }
+            }
+        }
+
+        private void add(long writeTime, long expiry) {
+            oldest = Math.min(oldest, writeTime);
+            newest = Math.max(newest, writeTime);
+            firstExpiry = Math.min(firstExpiry, expiry);
+            lastExpiry = Math.max(lastExpiry, expiry);
+        }
+
+        boolean isEmpty() {
+            return oldest > newest;
+        }
+    }
+}

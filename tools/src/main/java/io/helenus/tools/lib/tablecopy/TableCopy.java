@@ -1,0 +1,170 @@
+package io.helenus.tools.lib.tablecopy;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.tools.lib.cli.CommandFailure;
+import io.helenus.tools.lib.client.Cql;
+import io.helenus.tools.lib.client.DriverFailures;
+import io.helenus.tools.lib.client.DriverSessions;
+import io.helenus.tools.lib.feed.FeedCursor;
+import io.helenus.tools.lib.feed.FeedException;
+import io.helenus.tools.lib.load.LoadException;
+import io.helenus.tools.lib.output.ProgressReporter;
+import io.helenus.tools.lib.output.Report;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+
+/// Checks the preconditions of a copy, and runs its phases.
+public final class TableCopy {
+    private TableCopy() {}
+
+    /// Returns only if a verification has found the tables equal.
+    ///
+    /// @throws CommandFailure otherwise
+    public static void run(CopySettings settings, PrintWriter out, PrintWriter err)
+            throws IOException, InterruptedException {
+        Report report = new Report(out, err, ProgressReporter.isTerminal());
+        StorageFiles files = settings.keys().files();
+        Duration timeout = Duration.ofSeconds(settings.limits().requestTimeout);
+        try (CqlSession driver =
+                DriverSessions.connect(settings.contact(), settings.security(), timeout)) {
+            CopySession session = new CopySession(driver, settings, report);
+            Mapping mapping = Mapping.read(session);
+            mapping.checkTables(session);
+            requireMode(settings.mode(), mapping);
+            RowReader source = new RowReader(session, mapping);
+            RowReader target = new RowReader(session, mapping.ofTarget());
+            if (!mapping.unusedColumns().isEmpty()) {
+                report.warning(
+                        "these columns of %s are not copied: %s"
+                                .formatted(
+                                        settings.from(),
+                                        Cql.join(
+                                                mapping.unusedColumns(), ", ", LiveTable::quoted)));
+            }
+            try (WorkDirectory work = new WorkDirectory(settings, mapping.fingerprint());
+                    ProgressReporter progress = ProgressReporter.terminalOrLog(err, () -> "")) {
+                runPhases(
+                        new CopyContext(
+                                session,
+                                mapping,
+                                source,
+                                target,
+                                new TargetStatements(mapping),
+                                work,
+                                files,
+                                report,
+                                progress),
+                        err);
+            } catch (InvalidQueryException | CqlException | FeedException | LoadException e) {
+                mapping.checkTables(session); // the likely cause, with a clearer message
+                throw e;
+            }
+        } catch (DriverException e) {
+            String advice = DriverFailures.isTransient(e) ? "; run the same command to resume" : "";
+            throw new CommandFailure(
+                    DriverFailures.describe(e)
+                            + (FeedCursor.isPositionLost(e) ? "; " + settings.startOver() : advice),
+                    e);
+        } catch (FeedException e) {
+            throw new CommandFailure(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static void requireMode(CopySettings.Mode mode, Mapping mapping) {
+        TableSchema source = mapping.source().schema();
+        TableSchema target = mapping.target().schema();
+        if (mode == CopySettings.Mode.FOLLOW) {
+            if (source.isCounter() || target.isCounter()) {
+                throw new CommandFailure(
+                        "--follow does not work with counters, which have no change feed and cannot be written after a deletion; pause the writes and copy without it");
+            }
+            if (!source.options().changeFeed().isEnabled()) {
+                throw new CommandFailure(
+                        "--follow needs a change feed: ALTER TABLE %s WITH cdc = {'enabled': true}"
+                                .formatted(mapping.source().name()));
+            }
+        }
+        for (ColumnSchema column : target.columns()) {
+            if (mode != CopySettings.Mode.VERIFY
+                    && !column.isPrimaryKey()
+                    && column.attributes().isNotNull()) {
+                throw new CommandFailure(
+                        "column %s of %s is NOT NULL, but cells with different write times are written separately; add the constraint after the copy"
+                                .formatted(LiveTable.quoted(column), mapping.target().name()));
+            }
+        }
+    }
+
+    private static void runPhases(CopyContext copy, PrintWriter err)
+            throws IOException, InterruptedException {
+        CopySettings settings = copy.settings();
+        if (settings.mode() != CopySettings.Mode.VERIFY && !copy.work().isResumed()) {
+            requireEmptyTarget(copy);
+        }
+        switch (settings.mode()) {
+            case VERIFY -> requireEqual(verify(copy), "");
+            case COPY -> {
+                new Backfill(copy, null, err).run();
+                Findings findings = verify(copy);
+                requireEqual(
+                        findings,
+                        (findings.count(Findings.Kind.DIFFERENCE) > 0
+                                        ? "; a source that is being written needs --follow; "
+                                        : "; ")
+                                + settings.startOver());
+                copy.work().discard();
+            }
+            case FOLLOW -> {
+                try (KeyIndex index = new KeyIndex(copy)) {
+                    Follower follower = new Follower(copy, index);
+                    new Backfill(copy, index, err).run();
+                    requireEqual(
+                            follower.run(),
+                            "; correct these rows, and run the same command to resume");
+                }
+                copy.work().discard();
+            }
+        }
+    }
+
+    private static void requireEmptyTarget(CopyContext copy) throws InterruptedException {
+        CopySettings settings = copy.settings();
+        copy.session()
+                .scan(
+                        SimpleStatement.newInstance(
+                                "SELECT * FROM %s LIMIT 1".formatted(settings.to())),
+                        copy.session().nowSeconds(),
+                        page -> {
+                            if (page.remaining() > 0) {
+                                throw new CommandFailure(
+                                        "%s is not empty, and %s has no copy to resume; TRUNCATE it first, or compare the tables with --verify"
+                                                .formatted(settings.to(), settings.work()));
+                            }
+                            return 0;
+                        });
+    }
+
+    private static Findings verify(CopyContext copy) throws IOException, InterruptedException {
+        try (Comparison comparison = new Comparison(copy)) {
+            copy.progress().show(comparison::progress);
+            comparison.scan();
+            comparison.forMismatches(comparison::confirm);
+            comparison.report();
+            return comparison.findings();
+        }
+    }
+
+    private static void requireEqual(Findings findings, String advice) {
+        if (!findings.problems().isEmpty()) {
+            throw new CommandFailure("the tables are not equal: " + findings.problems() + advice);
+        }
+    }
+}
