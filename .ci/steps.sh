@@ -258,6 +258,9 @@ step_secure_clients() { test/cluster/secure_clients.py --first-address 127.0.24.
 extended_step migration 900 'helenus migrate between two clusters, and back'
 step_migration() { test/cluster/migrate.sh --first-address 127.0.28.1; }
 
+extended_step bulk-copy 900 'a table gets a new key under writes, with the tool and a node killed'
+step_bulk_copy() { test/cluster/bulk_copy.py --network 127.0.36; }
+
 step encryption 600 'encryption at rest on a cluster'
 step_encryption() { test/cluster/encryption.py 127.0.25.; }
 
