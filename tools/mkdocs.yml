@@ -63,6 +63,7 @@ nav:
       - operate/object-stores.md
       - operate/repair.md
       - operate/bulk-loading.md
+      - operate/schema-changes.md
       - operate/kafka.md
       - operate/time-windows.md
       - operate/cold-storage.md
