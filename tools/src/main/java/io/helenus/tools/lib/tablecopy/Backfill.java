@@ -164,10 +164,10 @@ final class Backfill {
                 } catch (CqlException e) {
                     throw copy.refusal(row, e);
                 }
-                if (index != null) {
-                    index.add(row);
-                }
             }
+        }
+        if (index != null) {
+            rows.forEach(index::add);
         }
     }
 
