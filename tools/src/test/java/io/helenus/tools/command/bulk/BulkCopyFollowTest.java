@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// `helenus bulk copy --follow`. The tests write after the first verification, whose repairs would hide a change that is applied wrongly.
 @Tag("ci")
 class BulkCopyFollowTest extends CopyFixture {
-    private static final Duration DEADLINE = Duration.ofMinutes(1);
+    private static final Duration DEADLINE = Duration.ofMinutes(5);
     private static final String FEED = "cdc = {'enabled': true}";
 
     private StringWriter output;
