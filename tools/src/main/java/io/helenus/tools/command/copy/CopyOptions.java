@@ -1,5 +1,7 @@
 package io.helenus.tools.command.copy;
 
+import io.helenus.engine.types.CqlType;
+import io.helenus.tools.lib.values.NumberForm;
 import io.helenus.shell.copy.CopyOption;
 import io.helenus.shell.format.TimePattern;
 import io.helenus.shell.text.Encodings;
@@ -47,7 +49,7 @@ final class CopyOptions {
     private final @Nullable Notation notation;
     private final @Nullable DateTimeFormatter dateFormat;
     private final @Nullable DateTimeFormatter timestampFormat;
-    private final BooleanWords booleans;
+    private final BooleanWords booleans; private final boolean detectsNumbers;
 
     private enum BlobFormat {
         HEX,
@@ -116,7 +118,7 @@ final class CopyOptions {
         String encodingName = text(CopyOption.ENCODING, "utf8");
         encoding = charset(encodingName);
         writesByteOrderMark = Encodings.needsMark(encodingName);
-        style = style();
+        style = style(); detectsNumbers = !given.containsKey(CopyOption.DECIMALSEP.key()) && !given.containsKey(CopyOption.THOUSANDSSEP.key());
         booleans =
                 given.containsKey(CopyOption.BOOLSTYLE.key())
                         ? BooleanWords.of(style.yes(), style.no())
@@ -258,15 +260,21 @@ final class CopyOptions {
     }
 
     /// The formats of a column: those that options set, and otherwise those that its first values show.
-    ColumnForms forms(FormSample sample) {
+    ColumnForms forms(CqlType type, FormSample sample) {
+ NumberMarks numbers = style.numbers();
+ NumberForm seen = sample.numbers();
+ // Between brackets, a comma separates elements.
+ if (detectsNumbers && seen != null && type.subTypes().isEmpty()) {
+  String thousands = seen.hasComma() ? "." : ",";
+  numbers = new NumberMarks(seen.hasComma() ? "," : ".", sample.hasGroups() ? thousands : "");
+ }
         BlobForm blobs =
                 switch (blobFormat) {
                     case null -> sample.blobForm();
                     case HEX -> BlobForm.HEX_CHOSEN;
                     case BASE64 -> BlobForm.BASE64;
                 };
-        return new ColumnForms(
-                style.numbers(),
+        return new ColumnForms(numbers,
                 blobs,
                 sample.dateOrder(),
                 notation == null ? Notation.AUTO : notation);

@@ -41,10 +41,10 @@ record FileLayout(
                     isTime
                             ? table.timeField(name)
                             : indexes[i] < 0 ? null : table.columns().get(indexes[i]);
-            // pandas writes its index as a first column without a name.
-            boolean isIndex = i == 0 && name.isEmpty();
-            if (column == null && !isIndex && skips.index(name) < 0) {
-                unknown.add(name);
+            // pandas' index has no name, nor has the field after a trailing delimiter.
+ boolean isUnnamed = name.isEmpty() && (i == 0 || i >= fields.size());
+ if (column == null && !isUnnamed && skips.index(name) < 0) {
+                unknown.add(name.isEmpty() ? "field " + (i + 1) : name);
             }
             boolean isSkipped =
                     column == null || skipped.contains(name) || skipped.contains(column.name());

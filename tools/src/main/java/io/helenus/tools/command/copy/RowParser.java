@@ -1,5 +1,6 @@
 package io.helenus.tools.command.copy;
 
+import java.util.stream.IntStream;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.NativeType;
@@ -73,12 +74,12 @@ final class RowParser implements ValueReader.Fields {
         lengths = new int[columns.size()];
     }
 
-    /// Detects the encoding of blobs and the order of day and month from the first records of a file.
+    /// Detects decimal marks, the encoding of blobs and the order of day and month from the first records of a file.
     static List<ColumnForms> detectForms(Context context, FileLayout layout, List<RawRow> head) {
         List<FormSample> samples = layout.stored().stream().map(_ -> new FormSample()).toList();
         RowParser parser =
                 new RowParser(
-                        context, layout, samples.stream().map(context.options()::forms).toList());
+                        context, layout, forms(context, layout.stored(), samples));
         parser.samples = samples;
         for (RawRow row : head) {
             try {
@@ -87,8 +88,10 @@ final class RowParser implements ValueReader.Fields {
                 // reported when the record is parsed
             }
         }
-        return samples.stream().map(context.options()::forms).toList();
-    }
+        return forms(context, layout.stored(), samples); }
+
+ private static List<ColumnForms> forms(Context context, List<CopyColumn> columns, List<FormSample> samples) {
+  return IntStream.range(0, columns.size()).mapToObj(i -> context.options().forms(columns.get(i).type(), samples.get(i))).toList(); }
 
     ParsedRow parse(RawRow row) throws BadRowException {
         read(row);

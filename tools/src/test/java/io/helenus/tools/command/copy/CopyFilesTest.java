@@ -114,6 +114,9 @@ class CopyFilesTest {
                     text       | 1,\\N                | ESCAPE='text'             | null
                     text       | 1,""                 | HEADER=0                  | ''
                     text       | "1",""               | HEADER=0                  | null
+                    text       | k,first_name,~1,a,   | HEADER=1                  | 'a'
+                    double     | k;first_name~1;1,234~2;0,5 | HEADER=1            | 1.234
+                    double     | 1,"1,234"~2,"1,000.5" | HEADER=0                 | 1234.0
                     boolean    | 1,t                  | HEADER=0                  | true
                     blob       | 1,\\xcafe            | HEADER=0                  | 0xcafe
                     blob       | 1,AAAA~2,yv4=        | HEADER=0                  | 0x000000
