@@ -1,5 +1,7 @@
 package io.helenus.tools.command.copy;
 
+import java.util.Optional;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
@@ -38,7 +40,9 @@ final class ImportStatements {
     /// @param markers the column of each marker
     private record Prepared(PreparedStatement statement, List<Integer> markers) {}
 
-    private final CopyRequest request;
+    private record Deletion(int column, boolean hasWriteTime) {}
+
+private final CopyRequest request;
     private final CopyOptions options;
     private final CopyTable table;
     private final List<CopyColumn> columns;
@@ -46,7 +50,7 @@ final class ImportStatements {
     private final boolean hasCounters;
     private final boolean hasStatics;
     private final @Nullable Integer defaultTtl;
-    private final Map<Shape, Prepared> prepared = new ConcurrentHashMap<>();
+    private final Map<Shape, Prepared> prepared = new ConcurrentHashMap<>(); private final Map<Deletion, Optional<Prepared>> deletions = new ConcurrentHashMap<>(); private final boolean deletesNulls;
 
     /// @param columns the stored ones
     /// @param constrained the names of the columns with constraints
@@ -63,6 +67,8 @@ final class ImportStatements {
         this.table = table;
         this.columns = columns;
         this.constrained = constrained;
+// A table with siblings takes no batches, and replaces whole rows.
+deletesNulls = !constrained.isEmpty() && !table.keepsSiblings(request.session());
         hasCounters = table.hasCounters();
         hasStatics = columns.stream().anyMatch(column -> column.kind() == Kind.STATIC);
         defaultTtl = options.ttl < 0 ? null : Integer.valueOf(options.ttl);
@@ -97,17 +103,17 @@ final class ImportStatements {
     List<BoundStatement> bind(ParsedRow row, boolean withStatics) {
         IntPredicate isWritten = i -> withStatics || columns.get(i).kind() != Kind.STATIC;
         if (hasCounters || row.ttls().isEmpty() && row.writeTimes().isEmpty()) {
-            return List.of(bind(row, new Using(row.key() == null, defaultTtl, null), isWritten));
+            return write(row, new Using(row.key() == null, defaultTtl, null), isWritten);
         }
         // Static cells get their own statements, so that their TTL does not keep the row alive.
         List<BoundStatement> statements = new ArrayList<>();
         if (hasStatics && withStatics) {
             group(row, true)
-                    .forEach((using, cells) -> statements.add(bind(row, using, cells::get)));
+                    .forEach((using, cells) -> statements.addAll(write(row, using, cells::get)));
         }
         if (row.key() != null) {
             group(row, false)
-                    .forEach((using, cells) -> statements.add(bind(row, using, cells::get)));
+                    .forEach((using, cells) -> statements.addAll(write(row, using, cells::get)));
         }
         return statements;
     }
@@ -152,14 +158,51 @@ final class ImportStatements {
         return new Using(isStatic, ttl == null ? defaultTtl : ttl, writeTime);
     }
 
-    private BoundStatement bind(ParsedRow row, Using using, IntPredicate isWritten) {
-        Prepared shape = prepared(using);
+    /// A constraint rejects an explicit null, so such a column is left unset, and deleted in the same batch.
+ private List<BoundStatement> write(ParsedRow row, Using using, IntPredicate isWritten) {
+  Prepared insert = prepared(using);
+  List<BoundStatement> statements = new ArrayList<>(1);
+  statements.add(bind(insert, row, using, isWritten));
+  if (deletesNulls) {
+   for (int column : insert.markers()) {
+    if (row.values().get(column) == null && isWritten.test(column) && constrained.contains(columns.get(column).name())) {
+      deletions.computeIfAbsent(new Deletion(column, using.writeTime() != null), this::prepareDeletion)
+        .ifPresent(deletion -> statements.add(bindDeletion(deletion, row, using.writeTime())));
+    }
+   }
+  }
+  return statements;
+ }
+
+ private static BoundStatement bindDeletion(Prepared deletion, ParsedRow row, @Nullable Long writeTime) {
+  BoundStatementBuilder bound = deletion.statement().boundStatementBuilder();
+  int marker = 0;
+  if (writeTime != null) { bound = bound.setLong(marker++, writeTime); }
+  for (int key : deletion.markers()) { bound.setBytesUnsafe(marker++, row.values().get(key)); }
+  return bound.build();
+ }
+
+ private Optional<Prepared> prepareDeletion(Deletion deletion) {
+  CopyColumn column = columns.get(deletion.column());
+  List<Integer> keys = keys(column.kind() == Kind.STATIC);
+  String query = "DELETE %s FROM %s%s WHERE %s".formatted(CopyTable.quoted(column.name()), table.cqlName(), deletion.hasWriteTime() ? " USING TIMESTAMP ?" : "", names(keys, "$ = ?", " AND "));
+  try {
+   return Optional.of(new Prepared(request.session().prepare(query), keys));
+  } catch (InvalidQueryException _) {
+   return Optional.empty(); // NOT NULL, for which the server rejects the INSERT
+  }
+ }
+
+ private List<Integer> keys(boolean isStatic) { return indexes(isStatic ? Set.of(Kind.PARTITION_KEY) : Set.of(Kind.PARTITION_KEY, Kind.CLUSTERING)); }
+
+ private BoundStatement bind(Prepared shape, ParsedRow row, Using using, IntPredicate isWritten) {
+        
         BoundStatementBuilder bound = shape.statement().boundStatementBuilder();
         int marker = 0;
         for (int index : shape.markers()) {
             CopyColumn column = columns.get(index);
             ByteBuffer value = row.values().get(index);
-            // A constraint rejects an explicit null, so such a column is left unset instead.
+            
             if (column.isPrimaryKey()
                     || isWritten.test(index)
                             && (value != null || !constrained.contains(column.name()))) {
@@ -184,11 +227,7 @@ final class ImportStatements {
     private Prepared prepare(Shape shape) {
         List<Integer> cells =
                 indexes(shape.isStatic() ? Set.of(Kind.STATIC) : Set.of(Kind.STATIC, Kind.REGULAR));
-        List<Integer> keys =
-                indexes(
-                        shape.isStatic()
-                                ? Set.of(Kind.PARTITION_KEY)
-                                : Set.of(Kind.PARTITION_KEY, Kind.CLUSTERING));
+        List<Integer> keys = keys(shape.isStatic());
         List<Integer> markers = new ArrayList<>(cells);
         markers.addAll(keys);
         String query =

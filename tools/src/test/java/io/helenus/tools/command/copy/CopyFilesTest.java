@@ -69,18 +69,18 @@ class CopyFilesTest {
         String columns =
                 "(p int, c decimal, l list<int>, n int %s, s list<int> static, PRIMARY KEY (p, c))"
                         .formatted(constraint);
-        create(columns);
+        create(columns.replace(constraint, ""));
         Random random = new Random(chunk);
         StringBuilder file = new StringBuilder();
         for (int i = 0; i < 400; i++) {
             String values =
-                    "%d,%d%s,%s,%d,[%d]"
+                    "%d,%d%s,%s,%s,[%d]"
                             .formatted(
                                     random.nextInt(5),
                                     random.nextInt(6),
                                     random.nextBoolean() ? ".0" : "",
                                     random.nextInt(4) == 0 ? "null" : "[" + i + "]",
-                                    random.nextInt(100),
+                                    random.nextInt(4) == 0 ? "null" : "" + random.nextInt(100),
                                     i);
             shell.execute("INSERT INTO %s (p, c, l, n, s) VALUES (%s)".formatted(table, values));
             file.append(values.replace("null", "")).append('\n');
