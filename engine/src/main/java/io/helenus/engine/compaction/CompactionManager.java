@@ -101,11 +101,7 @@ public final class CompactionManager implements Compactions {
             unplanned.add(store.name().id());
             return;
         }
-        if (!known.settings.isChosenAs(settings)) {
-            known.enabledByOperator = null; // what was said before was said of something else
-            known.expiredChecked = false;
-        }
-        known.settings = settings;
+        known.alter(settings);
         unplanned.add(store.name().id());
         if (rechecked) {
             plan(); // not before the node has begun to tick
@@ -379,7 +375,7 @@ public final class CompactionManager implements Compactions {
         synchronized (this) {
             running.remove(job.id());
             job.memory().forEach(Reservation::release);
-            table.running--;
+            table.noteEnd(job.plan(), state);
             unplanned.add(table.store.name().id());
             if (state == CompactionJob.State.FAILED) {
                 rest(table);
@@ -509,6 +505,13 @@ public final class CompactionManager implements Compactions {
             }
         }
         return pending;
+    }
+
+    @Override
+    public synchronized boolean mayMergeNext(SSTable file) {
+        TableState table = tables.get(file.table().name().id());
+        return table != null
+                && (requests.hasAnyOf(table) || table.plannedInputs.contains(file.generation()));
     }
 
     @Override

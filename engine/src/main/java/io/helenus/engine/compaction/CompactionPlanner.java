@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Plans compactions for the manager, from a table's strategy or from an operator's request. Stateless.
 final class CompactionPlanner {
@@ -64,6 +65,11 @@ final class CompactionPlanner {
             return List.copyOf(table.backlog);
         }
         List<PendingCompaction> wanted = plan(table, roomBytes);
+        table.plannedInputs =
+                wanted.stream()
+                        .flatMap(each -> each.files().stream())
+                        .map(SSTable::generation)
+                        .collect(Collectors.toSet());
         table.plannedAtNanos = now;
         table.plannedWith = settings;
         table.backlog.clear();
@@ -140,6 +146,7 @@ final class CompactionPlanner {
                                         && options.splits()
                                 ? options.windows()
                                 : null,
+                        table.store.engine().options().parallelism().fragmentBytesMin(),
                         file ->
                                 idle.contains(file.generation())
                                         ? 0

@@ -182,6 +182,9 @@ public interface Compactions {
     /// run are not counted.
     Map<TableStore, Integer> pending();
 
+    /// Whether an SSTable may be an input of one of the [#pending] compactions.
+    boolean mayMergeNext(SSTable file);
+
     /// The time windows of a table, the oldest first; none if it has another strategy. May read its memtables.
     default List<Window> windows(TableStore table) {
         return List.of();

@@ -14,7 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /// A table's SSTables as its strategy sees them: the files of a [FragmentSet] count as the one SSTable that a single thread
 /// would have written. Thresholds and write amplification are then independent of the number of threads. Immutable.
+///
+/// Streaming, cleanup and a split in several passes leave the fragments of a time window in different sets. Its large files
+/// therefore count as one whenever they are disjoint: a merge would only write them again.
 final class LogicalSSTables {
+    /// A fragment can be so much smaller than its input, after compression or a split.
+    private static final int SHRINKAGE_MAX = 4;
+
     /// What the fragments of one SSTable have in common.
     private record Key(long unit, int state, boolean repaired, boolean isMixed, long window) {}
 
@@ -24,10 +30,12 @@ final class LogicalSSTables {
     private final Map<Long, List<SSTableStats>> fragments = new HashMap<>();
 
     /// @param windows null if the table is not split by time
+    /// @param fragmentBytesMin the least input of a fragment
     /// @param state files are combined only if it is equal, such as whether they are being compacted
     LogicalSSTables(
             List<SSTableStats> files,
             @Nullable TimeWindows windows,
+            long fragmentBytesMin,
             ToIntFunction<SSTableStats> state) {
         Map<Key, List<SSTableStats>> sets = new LinkedHashMap<>();
         for (SSTableStats file : files) {
@@ -44,6 +52,9 @@ final class LogicalSSTables {
                             windows == null || isMixed ? 0 : windows.of(file.maxTimestamp()));
             sets.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(file);
         }
+        if (windows != null) {
+            joinWithinWindows(sets, fragmentBytesMin / SHRINKAGE_MAX);
+        }
         for (List<SSTableStats> set : sets.values()) {
             set.sort(Comparator.comparingLong(SSTableStats::firstToken));
             if (set.size() > 1 && areDisjoint(set)) {
@@ -53,6 +64,28 @@ final class LogicalSSTables {
                 all.addAll(set);
             }
         }
+    }
+
+    /// Joins only whole sets, so the output of a merge always stays one SSTable.
+    private static void joinWithinWindows(Map<Key, List<SSTableStats>> sets, long fileBytesMin) {
+        Map<Key, List<Key>> large = new LinkedHashMap<>();
+        sets.forEach((key, set) -> {
+            if (!key.isMixed()
+                    && !set.getFirst().damaged()
+                    && CompactionCandidate.bytes(set) / set.size() >= fileBytesMin) {
+                Key window = new Key(0, key.state(), key.repaired(), false, key.window());
+                large.computeIfAbsent(window, _ -> new ArrayList<>()).add(key);
+            }
+        });
+        large.forEach((window, keys) -> {
+            List<SSTableStats> joined = new ArrayList<>();
+            keys.forEach(key -> joined.addAll(sets.getOrDefault(key, List.of())));
+            joined.sort(Comparator.comparingLong(SSTableStats::firstToken));
+            if (keys.size() > 1 && areDisjoint(joined)) {
+                keys.forEach(sets::remove);
+                sets.put(window, joined);
+            }
+        });
     }
 
     private static boolean areDisjoint(List<SSTableStats> sorted) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,9 @@ final class TableState {
     /// The merges of the last plan that have not been started, if they are many; when it was made, and with which settings.
     final List<PendingCompaction> backlog = new ArrayList<>();
 
+    /// The generations that the last plan merges. Any thread reads it.
+    volatile Set<Long> plannedInputs = Set.of();
+
     long plannedAtNanos;
     @Nullable TableCompaction plannedWith;
 
@@ -52,6 +56,24 @@ final class TableState {
     boolean isEnabled() {
         Boolean byOperator = enabledByOperator;
         return byOperator == null ? settings.enabled() : byOperator;
+    }
+
+    void alter(TableCompaction changed) {
+        if (!settings.isChosenAs(changed)) {
+            enabledByOperator = null; // which applied to the previous options
+            expiredChecked = false;
+        }
+        settings = changed;
+    }
+
+    /// Expired windows are rewritten one after the other, and a mixed SSTable blocks that. The next one is therefore due at once.
+    void noteEnd(CompactionJob.Plan plan, CompactionJob.State state) {
+        running--;
+        if (state == CompactionJob.State.DONE
+                && settings.strategy() instanceof StrategyOptions.TimeWindow
+                && (plan.kind() == Compactions.Kind.TOMBSTONE || plan.cut().split() != null)) {
+            expiredChecked = false;
+        }
     }
 
     /// For a merge that has been started, or whose files have gone.

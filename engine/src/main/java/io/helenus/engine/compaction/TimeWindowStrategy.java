@@ -107,9 +107,11 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
                                         .mapToLong(SSTableStats::maxTimestamp)
                                         .max()
                                         .orElse(0));
+        // A single row from the future must not close the current window.
+        long current = Math.floorDiv(situation.nowSeconds() * 1_000, options.windowMillis());
         for (var window : windows(situation.idle()).descendingMap().entrySet()) {
             List<List<SSTableStats>> groups =
-                    window.getKey() >= newest
+                    window.getKey() >= newest || window.getKey() == current
                             ? SizeTieredStrategy.groups(window.getValue(), options.newest())
                             : groupsOfOldWindow(window.getValue());
             for (List<SSTableStats> files : groups) {
@@ -144,7 +146,8 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
 
     /// Late rows expire later than their window, and keep it and all newer windows from being dropped. This merges the oldest
     /// windows when that frees at least as much as it writes. It takes every SSTable up to some window, so that nothing outside
-    /// it is old enough to prevent the purge.
+    /// it is old enough to prevent the purge. It takes as few windows as possible, because a merge of all expired ones may never fit
+    /// on the disk or in memory.
     private @Nullable CompactionCandidate reclaiming(Situation situation) {
         if (!options.splits()) {
             return null;
@@ -169,7 +172,10 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
             }
             double freed = window.stream().mapToDouble(file -> reclaimable(file, situation)).sum();
             gain += 2 * freed - CompactionCandidate.bytes(window);
-            count = freed > 0 && gain >= 0 ? oldest.size() : count;
+            if (freed > 0 && gain >= 0) {
+                count = oldest.size();
+                break;
+            }
         }
         List<SSTableStats> files = oldest.subList(0, count);
         if (files.isEmpty() || situation.memtablesHoldUpTo().test(maxTimestamp(files))) {

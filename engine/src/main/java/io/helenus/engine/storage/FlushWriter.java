@@ -19,6 +19,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +87,12 @@ final class FlushWriter {
                         ? null
                         : WindowSplit.of(windows, WINDOWS_MAX).limitedFor(settings.flushed());
         WindowSplitter splitter = new WindowSplitter(split, Output::new);
+        if (windows != null) {
+            // Or a few late rows would make compaction rewrite the bulk of each flush.
+            splitter.reserve(
+                    TimeUnit.MICROSECONDS.toNanos(table.engine().wallMicros())
+                            / windows.timestampNanos());
+        }
         for (RowCursor.Kind kind = content.next();
                 kind != RowCursor.Kind.END;
                 kind = content.next()) {

@@ -3,6 +3,7 @@ package io.helenus.engine.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.compaction.Compactions;
+import io.helenus.engine.compaction.OwnedTokens;
 import io.helenus.engine.compaction.StrategyOptions;
 import io.helenus.sstable.window.TimeWindows;
 import java.io.IOException;
@@ -129,6 +130,23 @@ class FragmentsTest extends CompactionManagerFixture {
             assertThat(series.table().sstables()).hasSize(12);
             assertThat(series.compactions().history()).isEmpty();
         }
+    }
+
+    @Test
+    void aCleanupOfOneFragmentDoesNotRewriteItsClosedWindow() throws IOException {
+        t.settings = Altered.withStrategy(t.settings, windows());
+        t.owned = List.of(new OwnedTokens.Range(Long.MIN_VALUE, 3L << 61));
+        t.restart();
+        file(0, PARTITIONS, 10);
+        file(0, PARTITIONS, 5_000_000);
+
+        var cleanup = t.compactions().cleanup(t.table());
+        t.node.runExecutor();
+
+        assertThat(cleanup).isCompleted();
+        assertThat(t.events)
+                .filteredOn(event -> event.startsWith("start"))
+                .containsOnly("start CLEANUP");
     }
 
     @Test

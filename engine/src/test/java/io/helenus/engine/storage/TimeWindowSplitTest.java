@@ -253,6 +253,56 @@ class TimeWindowSplitTest {
         assertThatExpiredDaysAreFreed();
     }
 
+    @Test
+    void expiredDaysAreFreedWithDiskSpaceForOnlyOne() throws IOException {
+        t.settings =
+                Altered.withStrategy(
+                        t.settings,
+                        new StrategyOptions.TimeWindow(
+                                DAYS.windowMillis(),
+                                1_000,
+                                StrategyOptions.SizeTiered.DEFAULT,
+                                600,
+                                false));
+        t.compactions().alter(t.table(), t.settings);
+        daysWithLateRows();
+        t.flush();
+        t.nowSeconds = 11L * DAY_SECONDS + 1;
+
+        t.disk.setUsableBytes(1L << 40);
+        long reserved = (1L << 40) - t.table().usableBytes();
+        t.disk.setUsableBytes(reserved + bytes() / 2);
+
+        assertThatExpiredDaysAreFreed();
+    }
+
+    @Test
+    void lateRowsDoNotPushTheCurrentWindowIntoTheMixedSSTable() {
+        t.nowSeconds = 20L * DAY_SECONDS;
+        for (int day = 0; day <= 20; day++) {
+            write(1, Cql.row(day), Cql.insert(day * DAY, "v"));
+        }
+
+        t.flush();
+
+        assertThat(t.table().sstables())
+                .hasSize(9)
+                .anyMatch(file -> file.file().minTimestamp() == 20 * DAY);
+    }
+
+    @Test
+    void aRowFromTheFutureDoesNotCloseTheCurrentWindow() {
+        write(1, Cql.row(0), Cql.insert(400 * DAY, "v"));
+        for (int row = 1; row <= 3; row++) {
+            write(1, Cql.row(row), Cql.insert(row, "v"));
+            t.flush();
+        }
+
+        compact();
+
+        assertThat(t.compactions().history()).isEmpty();
+    }
+
     private void assertThatExpiredDaysAreFreed() {
         long before = bytes();
         Map<String, NaiveTable.Item> visible = t.visible();

@@ -81,6 +81,12 @@ public final class WindowSplitter {
         shared = new Lane[split == null ? 1 : split.sharedMax()];
     }
 
+    /// Gives the window of a timestamp an output of its own, even if it occurs last. To be called before the first item.
+    public void reserve(long timestamp) {
+        Lane _ = laneOf(timestamp);
+        current = null;
+    }
+
     /// Appends the item that a forward cursor is at.
     public void append(Kind kind, RowCursor from) throws IOException {
         if (kind == Kind.BOUNDARY) {

@@ -149,8 +149,7 @@ public final class ColdStorage implements ColdOffload.Store {
                 TimeUnit.MICROSECONDS.toMillis(environment.wallMicros().getAsLong()),
                 new PurgeLimits(
                         topology.verifications(table, topology.sharedRanges(schema.keyspace()))),
-                environment.compactions().isEnabled(table)
-                        && environment.compactions().pending().containsKey(table));
+                environment.compactions());
     }
 
     private Pass run(boolean isRequested) {

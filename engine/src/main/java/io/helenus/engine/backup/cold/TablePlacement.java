@@ -1,5 +1,6 @@
 package io.helenus.engine.backup.cold;
 
+import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
@@ -32,15 +33,16 @@ final class TablePlacement {
     private final Map<State, List<SSTable>> byState = new EnumMap<>(State.class);
 
     /// @param verified what repair has verified in the ranges that have other replicas
-    /// @param isCompacting whether the table has pending compactions
     TablePlacement(
             TableStore table,
             TableOptions options,
             long nowMillis,
             PurgeLimits verified,
-            boolean isCompacting) {
+            Compactions compactions) {
         this.table = table;
         this.options = options;
+        boolean isCompacting =
+                compactions.isEnabled(table) && compactions.pending().containsKey(table);
         long horizon = options.coldHorizon(nowMillis);
         List<SSTable> oldestFirst = table.sstables().reversed();
         Map<Long, Long> localByWindow =
@@ -55,7 +57,8 @@ final class TablePlacement {
             } else if (!isOld || file.isDamaged()) {
                 state = State.HOT;
             } else if (table.isReserved(file)
-                    || localByWindow.getOrDefault(window(file), 0L) > 1
+                    || (localByWindow.getOrDefault(window(file), 0L) > 1
+                            && compactions.mayMergeNext(file))
                     || (isCompacting && isMixed(file))) {
                 state = State.AWAITING_COMPACTION;
             } else {
