@@ -120,7 +120,7 @@ class InputEncodingTest {
 
     @Test
     void anEncodingThatNobodyKnowsIsRefused() {
-        assertThat(shell.run("", "--input-encoding", "latin")).isEqualTo(2);
-        assertThat(shell.err).startsWith("--input-encoding latin is unknown");
+        assertThat(shell.run("", "--input-encoding", "klingon")).isEqualTo(2);
+        assertThat(shell.err).startsWith("--input-encoding klingon is unknown");
     }
 }
