@@ -34,7 +34,7 @@ class RequestBudgetTest {
                 .isInstanceOfSatisfying(
                         CqlException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID))
                 .hasMessage(
-                        "The request needs at least 7339968 bytes of memory, the last 7339968 for mutations; the limit is 6291456 (max_request_memory)");
+                        "The request needs at least 7344064 bytes of memory, the last 7344064 for mutations; the limit is 6291456 (max_request_memory)");
         assertThat(writer.array()).hasSize(64);
     }
 
