@@ -87,11 +87,11 @@ final class PythonNotation {
                         .mapToInt(Integer::parseInt)
                         .toArray();
         Object[] numbers = Arrays.stream(Arrays.copyOf(given, DATETIME_NUMBERS)).boxed().toArray();
-        String format =
-                (token.group("kind").equals("time") ? "" : "%04d-%02d-%02d ")
-                        + "%02d:%02d:%02d.%06d";
-        return String.format(Locale.ROOT, format, numbers)
-                + (token.group("utc") == null ? "" : "Z");
+        String text =
+                token.group("kind").equals("time")
+                        ? String.format(Locale.ROOT, "%02d:%02d:%02d.%06d", numbers)
+                        : String.format(Locale.ROOT, "%04d-%02d-%02d %02d:%02d:%02d.%06d", numbers);
+        return token.group("utc") == null ? text : text + "Z";
     }
 
     private static @Nullable String string(String body) {
