@@ -26,7 +26,7 @@ public sealed interface ClusterTransformation {
     record ChangeSchema(SchemaTransformation change) implements ClusterTransformation {
         @Override
         public int requiredFeatureLevel() {
-            if (change instanceof SchemaTransformation.RenameTable) {
+            if (SchemaCodec.needsFormat4(change)) {
                 return FeatureLevel.SEVEN;
             }
             TableRestore restore =

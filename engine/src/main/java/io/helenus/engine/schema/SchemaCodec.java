@@ -63,7 +63,7 @@ import java.util.UUID;
 /// | 22             | truncate table, in format 2: string table · i64 incarnation              |
 /// | 23             | alter column, in format 3: string table · string column · attributes     |
 /// | 24             | annotate, in format 3: subject · annotations                             |
-/// | 25             | rename table, in format 3: string table · string new name                |
+/// | 25             | rename table, in format 4: string table · string new name                |
 /// | params         | map replication · u8 durable writes                                      |
 /// | user type      | string name · list of (string field · string type)                       |
 /// | table          | string name · u128 id · i32 next column id · options · list of column ·  |
@@ -112,12 +112,14 @@ import java.util.UUID;
 /// version, a hash over the transformations, is unchanged. A reader may skip unknown tags from 128 on. An unknown lower
 /// tag, kind, option or type is rejected, because a newer release wrote it.
 ///
-/// Format 3 has the layout of format 2. It is written only for constraints, annotations, renamed tables, and view
-/// conditions with a negation.
+/// Format 3 has the layout of format 2. It is written only for constraints, annotations, and view conditions with a
+/// negation. Format 4 has that layout too, and is written only for kind 25 and the table options `original_name` and
+/// `former_column_names`.
 public final class SchemaCodec {
     private static final int FORMAT_1 = 1;
     private static final int FORMAT_2 = 2;
-    private static final int FORMAT = 3;
+    private static final int FORMAT_3 = 3;
+    private static final int FORMAT = 4;
 
     private SchemaCodec() {}
 
@@ -128,8 +130,10 @@ public final class SchemaCodec {
                         ? List.of(table)
                         : List.of();
         boolean needsFormat3 = needsFormat3(transformation);
+        boolean needsFormat4 = needsFormat4(transformation);
         boolean hasAdditions =
                 needsFormat3
+                        || needsFormat4
                         || TableAdditions.isAny(tables)
                         || transformation instanceof CreateIndex
                         || transformation instanceof DropIndex
@@ -139,7 +143,7 @@ public final class SchemaCodec {
                         || transformation instanceof AddColumns add
                                 && (add.hasReturning() || MaskCodec.isAny(add.columns()))
                         || transformation instanceof FunctionTransformation;
-        out.u8(format(hasAdditions, needsFormat3))
+        out.u8(format(hasAdditions, needsFormat3, needsFormat4))
                 .u8(kind(transformation))
                 .string(transformation.keyspace());
         switch (transformation) {
@@ -196,11 +200,24 @@ public final class SchemaCodec {
     }
 
     /// The oldest format that can express the content.
-    static int format(boolean hasAdditions, boolean needsFormat3) {
-        if (needsFormat3) {
+    static int format(boolean hasAdditions, boolean needsFormat3, boolean needsFormat4) {
+        if (needsFormat4) {
             return FORMAT;
         }
+        if (needsFormat3) {
+            return FORMAT_3;
+        }
         return hasAdditions ? FORMAT_2 : FORMAT_1;
+    }
+
+    /// Whether only nodes that support feature level 7 can decode the transformation.
+    public static boolean needsFormat4(SchemaTransformation transformation) {
+        return switch (transformation) {
+            case CreateTable(TableSchema table) -> table.options().recordsRenames();
+            case AlterOptions alter -> alter.options().recordsRenames();
+            case RenameTable _ -> true;
+            default -> false;
+        };
     }
 
     /// Whether only nodes that support feature level 6 can decode the transformation.
@@ -208,7 +225,7 @@ public final class SchemaCodec {
         return switch (transformation) {
             case CreateTable(TableSchema table) -> needsFormat3(table);
             case AddColumns add -> !TableAdditions.withAttributes(add.columns()).isEmpty();
-            case AlterColumn _, Annotate _, RenameTable _ -> true;
+            case AlterColumn _, Annotate _ -> true;
             default -> false;
         };
     }

@@ -271,6 +271,10 @@ public record TableOptions(
         return with(TableOption.FORMER_COLUMN_NAMES, names);
     }
 
+    boolean recordsRenames() {
+        return !originalName.isEmpty() || !formerColumnNames.ids().isEmpty();
+    }
+
     /// For another table, which has a directory of its own.
     public TableOptions withoutOriginalName() {
         return with(TableOption.ORIGINAL_NAME, "");

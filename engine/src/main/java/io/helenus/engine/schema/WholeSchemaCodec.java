@@ -38,11 +38,13 @@ public final class WholeSchemaCodec {
         boolean needsFormat3 =
                 tables.stream().anyMatch(SchemaCodec::needsFormat3)
                         || keyspaces.stream().anyMatch(each -> !each.annotated().isEmpty());
+        boolean needsFormat4 = tables.stream().anyMatch(each -> each.options().recordsRenames());
         boolean hasAdditions =
                 needsFormat3
+                        || needsFormat4
                         || TableAdditions.isAny(tables)
                         || keyspaces.stream().anyMatch(each -> !each.functions().isEmpty());
-        out.u8(SchemaCodec.format(hasAdditions, needsFormat3))
+        out.u8(SchemaCodec.format(hasAdditions, needsFormat3, needsFormat4))
                 .i64(schema.epoch())
                 .uuid(schema.version());
         out.list(keyspaces, this::write);

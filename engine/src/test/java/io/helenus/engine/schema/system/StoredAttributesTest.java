@@ -37,13 +37,13 @@ class StoredAttributesTest {
                     "COMMENT ON KEYSPACE ks IS 'keyspace'",
                     "COMMENT ON TYPE ks.u IS 'type'",
                     "SECURITY LABEL ON FIELD ks.u.x IS 'field'");
-    private static final Schema EMPTY =
+    static final Schema EMPTY =
             SystemSchema.initial(List.of())
                     .apply(
                             new SchemaTransformation.CreateKeyspace(
                                     "ks", ReplicationParams.simple(1), true));
 
-    private static SchemaTransformation plan(Schema schema, String statement) {
+    static SchemaTransformation plan(Schema schema, String statement) {
         DdlContext context = new DdlContext(Map.of(), 1, () -> 0, () -> new UUID(1, 1), false);
         return Objects.requireNonNull(
                 new DdlAnalyzer(schema, context, null)
@@ -51,7 +51,7 @@ class StoredAttributesTest {
                         .transformation());
     }
 
-    private static Schema run(Schema start, List<String> statements) {
+    static Schema run(Schema start, List<String> statements) {
         Schema schema = start;
         for (String statement : statements) {
             schema = SentSchema.apply(schema, plan(schema, statement));
