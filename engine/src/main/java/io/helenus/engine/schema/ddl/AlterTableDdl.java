@@ -323,6 +323,11 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
         if (properties.uuid(TableOptions.ID) != null) {
             throw CqlException.config("Cannot alter table id.");
         }
+        if (!options.formerColumnNames().equals(table.options().formerColumnNames())) {
+            throw CqlException.config(
+                    "Cannot alter former_column_names of table %s: older SSTables and backups need them to reach the right columns"
+                            .formatted(table));
+        }
         DdlChecks.requireNoCounterTtl(table, options);
         ViewDdl.checkBaseOptions(keyspace, table, options);
         TableOptions deferred =

@@ -12,6 +12,7 @@ import io.helenus.engine.schema.SchemaTransformation.RenameColumns;
 import io.helenus.engine.schema.TableRestore;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /// ALTER TABLE … RENAME, of columns or of the table.
 record RenameDdl(TableSchema table) {
+    /// Result metadata and SSTable headers store the length in 16 bits.
+    private static final int NAME_BYTES_MAX = 0xffff;
+
     SchemaTransformation to(KeyspaceSchema keyspace, QualifiedName target) {
         Identifier into = target.keyspace();
         if (into != null && !into.text().equals(table.keyspace())) {
@@ -64,6 +68,12 @@ record RenameDdl(TableSchema table) {
             }
             if (!column.isPrimaryKey()) {
                 checkNonKey(column);
+            }
+            int bytes = to.getBytes(StandardCharsets.UTF_8).length;
+            if (bytes > NAME_BYTES_MAX) {
+                throw CqlException.invalid(
+                        "Cannot rename column %s: the new name has %s bytes, the limit is %s"
+                                .formatted(from, bytes, NAME_BYTES_MAX));
             }
             if (table.column(to) != null || !taken.add(to)) {
                 throw CqlException.invalid(

@@ -38,6 +38,7 @@ final class RenameDdlTest {
                     t RENAME TO "../u" | Table name must not be empty or not contain
                     by_a RENAME TO u | on a materialized view
                     system_auth.roles RENAME TO u | Cannot ALTER
+                    t WITH former_column_names = {'a': '2'} | Cannot alter former_column_names
                     t RENAME a TO b | another column with that name
                     t RENAME b TO "b b" | contains non-alphanumeric
                     """)
@@ -46,6 +47,12 @@ final class RenameDdlTest {
         assertThat(session.run("ALTER TABLE " + change).getLast())
                 .startsWith("ERROR")
                 .contains(error);
+    }
+
+    @Test
+    void refusesANameThatNoResultCouldHold() {
+        assertThat(session.run("ALTER TABLE t RENAME a TO " + "x".repeat(65_536)).getLast())
+                .contains("65536 bytes, the limit is 65535");
     }
 
     @Test
