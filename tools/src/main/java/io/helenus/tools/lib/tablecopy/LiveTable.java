@@ -14,7 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A table as the cluster defined it when it was read.
@@ -25,7 +27,7 @@ record LiveTable(
         UUID id,
         TableSchema schema,
         Map<String, String> columns,
-        boolean isMasked) {
+        Set<String> maskedColumns) {
 
     static LiveTable read(CopySession session, TableOption name) throws InterruptedException {
         if (SchemaNames.isSystem(name.keyspace())) {
@@ -65,7 +67,9 @@ record LiveTable(
                 id,
                 schema,
                 columns,
-                !select(session, "column_name", "column_masks", name).isEmpty());
+                select(session, "column_name", "column_masks", name).stream()
+                        .map(row -> Objects.requireNonNull(row.getString(0)))
+                        .collect(Collectors.toSet()));
     }
 
     private static @Nullable UUID id(CopySession session, TableOption name)
@@ -97,7 +101,7 @@ record LiveTable(
                     "the columns of %s were altered during the copy; the same command resumes if it uses none of those"
                             .formatted(name));
         }
-        if (current.isMasked) {
+        if (!current.maskedColumns.isEmpty()) {
             UnmaskCheck.require(
                     session.driver(),
                     session.settings().security(),
@@ -105,6 +109,10 @@ record LiveTable(
                     name.toString(),
                     side);
         }
+    }
+
+    boolean isMasked(ColumnSchema column) {
+        return maskedColumns.contains(column.name());
     }
 
     List<ColumnSchema> primaryKey() {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -206,6 +207,26 @@ record Mapping(
             positions.add(position);
         }
         return positions;
+    }
+
+    /// Refuses to copy a masked column into one without a mask, and only warns if `--map` names that column.
+    void checkMasks(List<String> items, Consumer<String> warnings) {
+        Set<String> named = parse(items, target).keySet();
+        for (ColumnSource each : all().toList()) {
+            if (!each.reads(source::isMasked) || target.isMasked(each.column())) {
+                continue;
+            }
+            String name = LiveTable.quoted(each.column());
+            String problem =
+                    "column %s of %s has no mask, but its values are masked in %s"
+                            .formatted(name, target.name(), source.name());
+            if (!named.contains(each.column().name())) {
+                throw new CommandFailure(
+                        "%s; add a mask, or accept this with --map '%s=%s'"
+                                .formatted(problem, name, name));
+            }
+            warnings.accept(problem);
+        }
     }
 
     List<ColumnSchema> unusedColumns() {

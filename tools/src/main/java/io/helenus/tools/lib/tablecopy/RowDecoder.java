@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// Builds the select list of a [Mapping], and turns its result rows into rows of the target. Immutable.
 final class RowDecoder {
     private static final int KEY_BYTES_MAX = 0xffff;
+    private static final int COMPONENT_OVERHEAD = Short.BYTES + 1;
     private static final TargetRow.Marker TIMELESS = new TargetRow.Marker(0, Cell.NEVER, false);
 
     private final Mapping mapping;
@@ -89,7 +90,10 @@ final class RowDecoder {
                 source.isPlain()
                         ? source.inputs().getFirst().column().type()
                         : resultType(session, source);
-        UnaryOperator<byte[]> conversion = Widening.between(type, column.type());
+        boolean isNewPartitionKey =
+                mapping.target().schema().partitionKey().contains(column)
+                        && !source.reads(mapping.source().schema().partitionKey()::contains);
+        UnaryOperator<byte[]> conversion = Widening.between(type, column.type(), isNewPartitionKey);
         if (conversion == null) {
             throw source.refusal(
                     "%s does not widen to %s; convert it in --map, for example with CAST"
@@ -140,23 +144,29 @@ final class RowDecoder {
         }
         TargetRow.Marker marker = isStatic ? TIMELESS : marker(row, now);
         List<byte[]> newKey = new ArrayList<>(key.size());
+        int partitionSize = targetKeys.size(true);
+        int keyBytes = 0;
         for (int i = 0; i < targetKeys.size(isStatic); i++) {
             Output output = key.get(i);
             byte[] value = bytes(row, output.index);
-            if (value == null || (value.length == 0 && i == 0 && targetKeys.size(true) == 1)) {
+            if (value == null || (value.length == 0 && i == 0 && partitionSize == 1)) {
                 return skipped(
                         sourceKey,
                         Findings.Kind.NULL_KEY,
                         output,
                         value == null ? "is null" : "is empty");
             }
-            if (value.length > KEY_BYTES_MAX) {
+            byte[] converted = output.conversion.apply(value);
+            // The partition key and the clustering columns each have the limit.
+            keyBytes = (i == partitionSize ? 0 : keyBytes) + converted.length;
+            keyBytes += i < partitionSize && partitionSize > 1 ? COMPONENT_OVERHEAD : 0;
+            if (keyBytes > KEY_BYTES_MAX) {
                 return skipped(
                         sourceKey,
                         Findings.Kind.UNFIT,
                         output,
-                        "has %s bytes, and a key at most %s"
-                                .formatted(value.length, KEY_BYTES_MAX));
+                        "makes the key %s bytes long, and the limit is %s"
+                                .formatted(keyBytes, KEY_BYTES_MAX));
             }
             TimeSpan span = new TimeSpan(row, output.times, now);
             if (span.hasMixedElements) {
@@ -167,7 +177,7 @@ final class RowDecoder {
                         new TargetRow.Marker(
                                 marker.writeTime(), span.firstExpiry, marker.isAssumed());
             }
-            newKey.add(output.conversion.apply(value));
+            newKey.add(converted);
         }
         return addCells(
                 row,

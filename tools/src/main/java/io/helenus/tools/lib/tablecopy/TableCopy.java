@@ -39,6 +39,9 @@ public final class TableCopy {
             Mapping mapping = Mapping.read(session);
             mapping.checkTables(session);
             requireMode(settings.mode(), mapping);
+            if (settings.mode() != CopySettings.Mode.VERIFY) {
+                mapping.checkMasks(settings.mapping(), report::warning);
+            }
             RowReader source = new RowReader(session, mapping);
             RowReader target = new RowReader(session, mapping.ofTarget());
             if (!mapping.unusedColumns().isEmpty()) {

@@ -15,11 +15,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Converts values to a type that holds every value of their own. Elements and fields keep their positions.
+/// Converts values to a type that holds every value of their own. The cells of a non-frozen column keep their positions.
 final class Widening {
     private static final UnaryOperator<byte[]> SAME = UnaryOperator.identity();
     private static final List<NativeType> NUMBERS =
@@ -33,17 +35,18 @@ final class Widening {
 
     private Widening() {}
 
+    /// @param padsFields whether values that predate an `ALTER TYPE … ADD` get the missing fields, as a new partition key must
     /// @return null if a value could be lost
-    static @Nullable UnaryOperator<byte[]> between(CqlType from, CqlType to) {
+    static @Nullable UnaryOperator<byte[]> between(CqlType from, CqlType to, boolean padsFields) {
         if (from.freeze().equals(to.freeze())) {
-            return SAME;
+            return padsFields ? Objects.requireNonNullElse(composite(from, to, true), SAME) : SAME;
         }
         UnaryOperator<byte[]> conversion =
                 from instanceof NativeType narrow && to instanceof NativeType wide
                         ? scalar(
                                 narrow.isCounter() ? NativeType.BIGINT : narrow,
                                 wide.isCounter() ? NativeType.BIGINT : wide)
-                        : composite(from, to);
+                        : composite(from, to, padsFields);
         if (conversion == null || conversion.equals(SAME)) {
             return conversion;
         }
@@ -96,7 +99,8 @@ final class Widening {
         return out.toArray();
     }
 
-    private static @Nullable UnaryOperator<byte[]> composite(CqlType from, CqlType to) {
+    private static @Nullable UnaryOperator<byte[]> composite(
+            CqlType from, CqlType to, boolean padsFields) {
         boolean fits =
                 switch (from) {
                     case ListType _ -> to instanceof ListType;
@@ -117,27 +121,57 @@ final class Widening {
         }
         List<UnaryOperator<byte[]>> parts = new ArrayList<>();
         for (int i = 0; i < from.subTypes().size(); i++) {
-            UnaryOperator<byte[]> part = between(from.subTypes().get(i), to.subTypes().get(i));
+            UnaryOperator<byte[]> part =
+                    between(from.subTypes().get(i), to.subTypes().get(i), padsFields);
             if (part == null) {
                 return null;
             }
             parts.add(part);
         }
-        if (parts.stream().allMatch(SAME::equals)) {
+        // Clients send every field, and a shorter partition key has another token.
+        boolean pads =
+                parts.size() < to.subTypes().size() || (padsFields && to instanceof UserType);
+        // timeuuid and uuid have different orders.
+        boolean sorts =
+                (to instanceof SetType || to instanceof MapType)
+                        && !to.isMultiCell()
+                        && !from.subTypes().getFirst().equals(to.subTypes().getFirst());
+        if (!pads && !sorts && parts.stream().allMatch(SAME::equals)) {
             return SAME;
         }
         return value -> {
+            if (value.length == 0) {
+                return value;
+            }
+            List<byte @Nullable []> converted = new ArrayList<>();
+            Elements elements = new Elements().wrap(from, value, 0, value.length);
+            for (int i = 0; elements.next(); i++) {
+                byte[] element = elements.toBytes();
+                converted.add(element == null ? null : parts.get(i % parts.size()).apply(element));
+            }
+            while (pads && converted.size() < to.subTypes().size()) {
+                converted.add(null);
+            }
             ByteWriter out = new ByteWriter(2 * value.length);
             if (from.isCollection()) {
                 out.writeBytes(value, 0, Integer.BYTES);
             }
-            Elements elements = new Elements().wrap(from, value, 0, value.length);
-            for (int i = 0; elements.next(); i++) {
-                byte[] element = elements.toBytes();
-                ElementWriter.write(
-                        out, element == null ? null : parts.get(i % parts.size()).apply(element));
+            for (byte[] element : sorts ? sorted(converted, to) : converted) {
+                ElementWriter.write(out, element);
             }
             return out.toArray();
         };
+    }
+
+    /// @param elements of a set, or the alternating keys and values of a map
+    private static List<byte @Nullable []> sorted(List<byte @Nullable []> elements, CqlType type) {
+        int width = type.subTypes().size();
+        CqlType key = type.subTypes().getFirst();
+        List<byte @Nullable []> sorted = new ArrayList<>(elements.size());
+        IntStream.range(0, elements.size() / width)
+                .mapToObj(entry -> entry * width)
+                .sorted((a, b) -> key.compare(elements.get(a), elements.get(b)))
+                .forEachOrdered(at -> sorted.addAll(elements.subList(at, at + width)));
+        return sorted;
     }
 }

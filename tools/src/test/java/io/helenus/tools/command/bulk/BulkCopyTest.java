@@ -52,6 +52,53 @@ class BulkCopyTest extends CopyFixture {
     }
 
     @Test
+    void aPartitionKeyWithFurtherFieldsCanBeQueried() {
+        cql(
+                "CREATE TYPE $.u (x int)",
+                "CREATE TABLE $.a (t tuple<int> PRIMARY KEY, u frozen<u>, v int)",
+                "INSERT INTO $.a (t, u, v) VALUES ((1), {x: 2}, 3)",
+                "ALTER TYPE $.u ADD y int",
+                "CREATE TABLE $.b (t tuple<int, int>, u frozen<u>, v int, PRIMARY KEY ((t, u)))");
+        copy(0);
+        assertThat(rows("SELECT v FROM $.b WHERE t = (1, null) AND u = {x: 2}"))
+                .containsExactly("3");
+    }
+
+    @Test
+    void aWidenedSetHasTheOrderOfItsNewType() {
+        String set = "{00000000-0000-1000-8000-000000000000, 00000000-0000-1000-8080-000000000000}";
+        cql(
+                "CREATE TABLE $.a (id int PRIMARY KEY, s frozen<set<timeuuid>>)",
+                "CREATE TABLE $.b (id int PRIMARY KEY, s frozen<set<uuid>>)",
+                "INSERT INTO $.a (id, s) VALUES (1, %s)".formatted(set));
+        copy(0);
+        assertThat(rows("SELECT s FROM $.b")).containsExactly(set);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'(x, y), id'", "'id, x, y'"})
+    void skipsAKeyWhoseColumnsAreTooLongTogether(String key) {
+        cql(
+                "CREATE TABLE $.a (id int PRIMARY KEY, x text)",
+                "CREATE TABLE $.b (id int, x text, y text, PRIMARY KEY (%s))".formatted(key),
+                "INSERT INTO $.a (id, x) VALUES (1, 'x')",
+                "INSERT INTO $.a (id, x) VALUES (2, '%s')".formatted("x".repeat(40_000)));
+        assertThat(copy(1, "--map=y=x")).contains("Not copied: id = 2: y makes the key");
+        assertThat(rows("SELECT id FROM $.b")).containsExactly("1");
+    }
+
+    @Test
+    void dropsAMaskOnlyIfTheMappingNamesTheColumn() {
+        cql(
+                "CREATE TABLE $.a (id int PRIMARY KEY, pin int MASKED WITH DEFAULT)",
+                "CREATE TABLE $.b (id int PRIMARY KEY, pin int)");
+        assertThat(copy(1)).contains("has no mask", "--map 'pin=pin'");
+        assertThat(copy(0, "--map=pin=pin")).contains("has no mask");
+        cql("ALTER TABLE $.b ALTER pin MASKED WITH DEFAULT");
+        assertThat(copy(0)).doesNotContain("has no mask");
+    }
+
+    @Test
     void aRowExpiresWithItsNewKey() {
         cql(
                 "CREATE TABLE $.a (id int PRIMARY KEY, k int, v int)",

@@ -29,6 +29,7 @@ final class ToolNode implements AutoCloseable {
                         .dataDirectory(directory.resolve("node"))
                         .nativeAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                         .set("storage_port", Integer.toString(storagePort))
+                        .set("dynamic_data_masking_enabled", "true")
                         .start();
         for (String statement : statements) {
             var _ = session().execute(statement);
