@@ -190,6 +190,13 @@ public final class BulkSchema {
                 dropped.apply(new SchemaTransformation.CreateTable(numbered.build())));
     }
 
+    /// Of all keyspaces.
+    public List<TableSchema> tables() {
+        return schema.keyspaces().values().stream()
+                .flatMap(keyspace -> keyspace.tables().values().stream())
+                .toList();
+    }
+
     /// @throws CqlException if there is none
     public KeyspaceSchema keyspace(String name) {
         KeyspaceSchema keyspace = schema.keyspace(name);

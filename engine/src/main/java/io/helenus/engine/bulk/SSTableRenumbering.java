@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 
 /// Rewrites an SSTable for a table whose columns are the same but were declared in another order. Cells and elements
 /// refer to columns by ids that depend on that order, and are sorted by them, so the whole file is sorted again. The
@@ -58,9 +59,21 @@ public final class SSTableRenumbering {
     /// @return the new files; range and partition deletions, which name no columns, are in the first
     /// @throws IOException if the file has columns that the table does not have
     public List<BulkSummary.File> run(Path source, Path directory) throws IOException {
+        return run(source, directory, SchemaHeader::decode);
+    }
+
+    /// @param header replaces the file's own; the cells of columns that it lacks are dropped
+    public List<BulkSummary.File> run(Path source, Path directory, SchemaHeader.Content header)
+            throws IOException {
+        return run(source, directory, _ -> header);
+    }
+
+    private List<BulkSummary.File> run(
+            Path source, Path directory, Function<byte[], SchemaHeader.Content> header)
+            throws IOException {
         BlockCache cache = new BlockCache(CACHE_BYTES);
         try (SSTableReader reader = SSTableReader.open(environment.files(), source, cache)) {
-            numbers = numbers(source, SchemaHeader.decode(reader.schemaHeader()));
+            numbers = numbers(source, header.apply(reader.schemaHeader()));
             BulkTasks tasks = new BulkTasks(environment.executor(), directory);
             try (BulkDirectory output = BulkDirectory.create(environment.files(), directory)) {
                 BulkFiles files = new BulkFiles(environment, output, target, Long.MAX_VALUE);

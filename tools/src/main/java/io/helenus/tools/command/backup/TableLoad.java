@@ -118,7 +118,7 @@ final class TableLoad {
                             .ifPresent(files::add);
                 }
             }
-            send(target, files, bytes(batch));
+            send(table, target, files, bytes(batch));
         } finally {
             WorkFiles.deleteContents(target.work());
         }
@@ -164,13 +164,13 @@ final class TableLoad {
         }
     }
 
-    private void send(LoadSettings target, List<Path> files, long bytes)
+    private void send(TableSchema table, LoadSettings target, List<Path> files, long bytes)
             throws IOException, InterruptedException {
         long before = loadedBytes.getAsLong();
         if (!files.isEmpty()) {
             SSTableLoader loader = SSTableLoader.prepare(target);
             loadedBytes = () -> before + Math.min(bytes, loader.progress().done());
-            var _ = loader.restore(files);
+            var _ = loader.restore(files, table);
         }
         loadedBytes = () -> before + bytes;
     }

@@ -115,7 +115,7 @@ final class FileDistributor implements AutoCloseable {
             return List.of(file.path());
         }
         return new SSTableRenumbering(environment, table, SORTING_BYTES)
-                .run(file.path(), work.resolve("renumbered")).stream()
+                .run(file.path(), work.resolve("renumbered"), file.header()).stream()
                         .map(BulkSummary.File::path)
                         .toList();
     }

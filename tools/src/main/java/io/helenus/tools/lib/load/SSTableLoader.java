@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Loads SSTables into all replicas of a table; the package describes the steps. One load; one thread.
 public final class SSTableLoader {
@@ -121,24 +122,31 @@ public final class SSTableLoader {
     ///
     /// @throws LoadException otherwise; it names each replica that failed
     public LoadResult load(List<Path> paths) throws IOException, InterruptedException {
-        return send(paths);
+        return send(paths, null);
     }
 
     /// Like [#load], for the files of a backup, whose rows may be older than the table's constraints.
-    public LoadResult restore(List<Path> paths) throws IOException, InterruptedException {
+    ///
+    /// @param origin the table as the backup defines it
+    public LoadResult restore(List<Path> paths, TableSchema origin)
+            throws IOException, InterruptedException {
         isRestore = true;
-        return send(paths);
+        return send(paths, origin);
     }
 
-    private LoadResult send(List<Path> paths) throws IOException, InterruptedException {
+    private LoadResult send(List<Path> paths, @Nullable TableSchema origin)
+            throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         BulkSchema schema = BulkSchema.of(table.definition(), () -> 0);
+        TableSchema target = schema.table(settings.keyspace(), settings.table());
+        SnapshotSchemas snapshots = new SnapshotSchemas(target);
         for (Path path : paths) {
             files.add(
                     SourceFile.check(
                             settings.files(),
                             path,
-                            schema.table(settings.keyspace(), settings.table()),
+                            origin == null ? snapshots.tableOf(path) : origin,
+                            target,
                             table.header()));
         }
         TableSchema numbered =
@@ -146,8 +154,7 @@ public final class SSTableLoader {
                         .table(settings.keyspace(), settings.table());
         if (!isRestore && numbered.hasConstraints()) {
             for (SourceFile file : files) {
-                file.requireConstraints(
-                        settings.files(), schema.table(settings.keyspace(), settings.table()));
+                file.requireConstraints(settings.files(), target);
             }
         }
         try (FileDistributor distributor =

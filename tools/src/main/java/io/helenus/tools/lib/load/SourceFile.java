@@ -14,10 +14,13 @@ import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.file.SSTableVersionException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// An SSTable to load, whose schema has been checked against the table. Compared by identity; any thread.
 final class SourceFile {
@@ -25,40 +28,57 @@ final class SourceFile {
 
     private final Path path;
     private final long bytes;
+    private final Names names;
     private final boolean needsRenumbering;
     private volatile boolean wasSent;
     private volatile boolean wasSplit;
 
-    private SourceFile(Path path, long bytes, boolean needsRenumbering) {
+    private SourceFile(Path path, long bytes, Names names, boolean needsRenumbering) {
         this.path = path;
         this.bytes = bytes;
+        this.names = names;
         this.needsRenumbering = needsRenumbering;
     }
 
     /// Detects, before anything is sent, a file whose schema the nodes would refuse.
     ///
+    /// @param origin the table in whose snapshot or backup the file is, if known
     /// @param schema parsed from the node's CQL
     /// @param header with the column ids that the nodes use
     static SourceFile check(
-            SSTableFiles files, Path path, TableSchema schema, SchemaHeader.Content header)
+            SSTableFiles files,
+            Path path,
+            @Nullable TableSchema origin,
+            TableSchema schema,
+            SchemaHeader.Content header)
             throws IOException {
         Map<String, SchemaHeader.Column> columns =
                 header.columns().stream()
                         .collect(Collectors.toMap(SchemaHeader.Column::name, Function.identity()));
         String table =
                 CqlWords.identifier(header.keyspace()) + "." + CqlWords.identifier(header.table());
-        boolean needsRenumbering = !hasSameNumbers(files, path, table, schema, columns);
+        Names names = readNames(files, path, origin, schema);
+        boolean needsRenumbering =
+                !hasSameNumbers(names.header, path, table, schema, columns) || names.needsRewrite;
         try (BlockFile file = files.open(path)) {
-            return new SourceFile(path, file.size(), needsRenumbering);
+            return new SourceFile(path, file.size(), names, needsRenumbering);
         }
     }
 
     void requireConstraints(SSTableFiles files, TableSchema table) throws IOException {
+        if (names.needsRewrite) {
+            return; // the nodes check the rewritten file
+        }
         try (SSTableReader reader = SSTableReader.open(files, path, new BlockCache(CACHE_BYTES))) {
             new SSTableConstraints(table).accept(reader);
         } catch (IllegalArgumentException | CorruptSSTableException e) {
             throw new LoadException(path + ": " + e.getMessage(), e);
         }
+    }
+
+    /// With the names that the target has for the columns.
+    SchemaHeader.Content header() {
+        return names.header;
     }
 
     Path path() {
@@ -90,17 +110,29 @@ final class SourceFile {
         return wasSplit;
     }
 
-    /// @return whether the file's column ids are those of the table
-    private static boolean hasSameNumbers(
-            SSTableFiles files,
-            Path file,
-            String table,
-            TableSchema schema,
-            Map<String, SchemaHeader.Column> there)
+    /// @param header with the names that the target has for the columns
+    /// @param needsRewrite whether a node would not derive these names from the file's own header
+    private record Names(SchemaHeader.Content header, boolean needsRewrite) {}
+
+    private static Names readNames(
+            SSTableFiles files, Path file, @Nullable TableSchema origin, TableSchema target)
             throws IOException {
-        SchemaHeader.Content here;
         try (SSTableReader reader = SSTableReader.open(files, file, new BlockCache(CACHE_BYTES))) {
-            here = SchemaHeader.decode(reader.schemaHeader()).withNamesOf(schema);
+            SchemaHeader.Content written = SchemaHeader.decode(reader.schemaHeader());
+            if (origin != null) {
+                SchemaHeader.Content renamed =
+                        with(written, origin.id(), written.columns())
+                                .withNamesOf(origin)
+                                .withNamesOf(target);
+                boolean isKnownToNodes =
+                        written.id().equals(target.id())
+                                ? written.withNamesOf(target).columns().equals(renamed.columns())
+                                : written.columns().equals(renamed.columns());
+                if (!isKnownToNodes) {
+                    return new Names(withoutDropped(withoutDropped(renamed, origin), target), true);
+                }
+            }
+            return new Names(withoutDropped(written.withNamesOf(target), target), false);
         } catch (CorruptSSTableException
                 | SSTableVersionException
                 | InvalidSchemaBytesException
@@ -109,11 +141,34 @@ final class SourceFile {
             throw new LoadException(
                     message.contains(file.toString()) ? message : file + ": " + message, e);
         }
+    }
+
+    private static SchemaHeader.Content withoutDropped(
+            SchemaHeader.Content header, TableSchema table) {
+        if (!header.id().equals(table.id())) {
+            return header;
+        }
+        return with(
+                header,
+                header.id(),
+                header.columns().stream().filter(each -> !wasDropped(each, table)).toList());
+    }
+
+    private static SchemaHeader.Content with(
+            SchemaHeader.Content header, UUID id, List<SchemaHeader.Column> columns) {
+        return new SchemaHeader.Content(id, header.keyspace(), header.table(), columns);
+    }
+
+    /// @return whether the file's column ids are those of the table
+    private static boolean hasSameNumbers(
+            SchemaHeader.Content here,
+            Path file,
+            String table,
+            TableSchema schema,
+            Map<String, SchemaHeader.Column> there)
+            throws IOException {
         boolean sameNumbers = true;
         for (SchemaHeader.Column column : here.columns()) {
-            if (here.id().equals(schema.id()) && wasDropped(column, schema)) {
-                continue;
-            }
             SchemaHeader.Column same = there.get(column.name());
             boolean isKey = column.kind().isPrimaryKey();
             if (isKey && same != null && !same.kind().isPrimaryKey()) {

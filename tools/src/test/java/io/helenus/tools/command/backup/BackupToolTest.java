@@ -103,6 +103,23 @@ final class BackupToolTest {
     }
 
     @Test
+    void aMergeIntoAnotherTableFollowsTheRenamesOfTheBackup() throws IOException {
+        String create = "CREATE TABLE shop.t (id int PRIMARY KEY, a int, b int);";
+        BackupNode node =
+                source(KEYSPACE + create + "INSERT INTO shop.t (id, a, b) VALUES (0, 1, 2);");
+        var _ = node.run(0, "create --name flushed");
+        node.execute("ALTER TABLE shop.t DROP a; ALTER TABLE shop.t RENAME b TO a;");
+        var _ = node.run(0, "create --name renamed");
+        BackupNode target = start();
+        target.execute(KEYSPACE + create);
+
+        var _ = target.runWithoutAdminPort(0, "restore --name renamed --merge" + from());
+
+        assertThat(target.rows("SELECT JSON a, b FROM shop.t").toString())
+                .contains("{\"a\": 2, \"b\": null}");
+    }
+
+    @Test
     void anEmptyNodeGetsTheSchemaAndTheRows() throws IOException {
         BackupNode source = source(EVERYTHING);
         assertThat(source.run(0, "create --name first"))

@@ -3,6 +3,7 @@ package io.helenus.tools.command.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.engine.bulk.BulkSchema;
 import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.shell.ClientSecurity;
@@ -49,15 +50,16 @@ final class ReceivedConstraintsTest extends BulkToolFixture {
         try (Stream<Path> all = Files.walk(directory.resolve("out"))) {
             files = all.filter(each -> each.toString().endsWith(".sst")).toList();
         }
+        var table = BulkSchema.of(CITIES, () -> 0).table("ks", "cities");
         SSTableLoader unaware = loader();
         var _ = session.execute("ALTER TABLE ks.cities ALTER population CHECK population >= 0");
 
-        assertThatThrownBy(() -> loader().restore(files)).hasMessageContaining(VIOLATION);
+        assertThatThrownBy(() -> loader().restore(files, table)).hasMessageContaining(VIOLATION);
         var _ = session.execute("GRANT ALTER ON ks.cities TO loader");
         assertThatThrownBy(() -> unaware.load(files)).hasMessageContaining(VIOLATION);
         assertThat(rows("SELECT * FROM ks.cities")).isEmpty();
 
-        var _ = loader().restore(files);
+        var _ = loader().restore(files, table);
         assertThat(rows("SELECT * FROM ks.cities")).hasSize(1);
     }
 
