@@ -92,10 +92,13 @@ record LiveTable(
     ///
     /// @param side `source` or `target`
     void check(CopySession session, String side) throws InterruptedException {
-        if (!id.equals(id(session, name))) {
-            throw new CommandFailure("%s was dropped or renamed during the copy".formatted(name));
+        LiveTable current;
+        try {
+            current = read(session, name);
+        } finally {
+            // Afterwards, because a DROP during the read is the cause of whatever that reports.
+            requireSameId(session);
         }
-        LiveTable current = read(session, name);
         if (!current.columns.equals(columns)) {
             throw new CommandFailure(
                     "the columns of %s were altered during the copy; the same command resumes if it uses none of those"
@@ -108,6 +111,12 @@ record LiveTable(
                     session.retries(),
                     name.toString(),
                     side);
+        }
+    }
+
+    private void requireSameId(CopySession session) throws InterruptedException {
+        if (!id.equals(id(session, name))) {
+            throw new CommandFailure("%s was dropped or renamed during the copy".formatted(name));
         }
     }
 
