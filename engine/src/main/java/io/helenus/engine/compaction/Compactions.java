@@ -183,7 +183,9 @@ public interface Compactions {
     Map<TableStore, Integer> pending();
 
     /// Whether an SSTable may be an input of one of the [#pending] compactions.
-    boolean mayMergeNext(SSTable file);
+    default boolean mayMergeNext(SSTable file) {
+        return pending().containsKey(file.table());
+    }
 
     /// The time windows of a table, the oldest first; none if it has another strategy. May read its memtables.
     default List<Window> windows(TableStore table) {
