@@ -1,5 +1,6 @@
 package io.helenus.engine.storage;
 
+import org.jspecify.annotations.Nullable;
 import io.helenus.engine.storage.directory.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.manifest.ManifestEdit;
@@ -48,6 +49,7 @@ public final class TableImport {
     private boolean keepRepaired;
     private boolean verify = true;
     private Consumer<byte[]> headerCheck = _ -> {};
+    private @Nullable Consumer<String> snapshotCheck;
     private Consumer<SSTableReader> contentCheck = _ -> {};
 
     /// Consumes the rows of a file.
@@ -67,6 +69,12 @@ public final class TableImport {
     ///     if that does not fit the table
     public TableImport checkingHeaders(Consumer<byte[]> check) {
         headerCheck = check;
+        return this;
+    }
+
+    /// @param check gets the `schema.cql` beside each file, or empty text, and throws an `IllegalArgumentException` to refuse it
+    public TableImport checkingSnapshots(Consumer<String> check) {
+        snapshotCheck = check;
         return this;
     }
 
@@ -262,6 +270,9 @@ public final class TableImport {
                         source,
                         table.engine().blockCache(),
                         Charge.peakOf("a block of an SSTable"))) {
+            if (snapshotCheck != null) {
+                snapshotCheck.accept(new SnapshotFiles(files).schemaBeside(source));
+            }
             headerCheck.accept(reader.schemaHeader());
             if (verify) {
                 List<SSTableVerifier.Damage> damage = new SSTableVerifier(reader).verify().damage();

@@ -234,6 +234,17 @@ public final class SnapshotFiles {
         return json.get("files") != null && json.texts("files").isEmpty();
     }
 
+    /// The CQL of the table in whose snapshot an SSTable is; empty if it is in none.
+    public String schemaBeside(Path sstable) throws IOException {
+        Path path = sstable.resolveSibling(SCHEMA_FILE);
+        if (!files.exists(path)) {
+            return "";
+        }
+        try (BlockFile file = files.open(path)) {
+            return new String(file.readUpTo(JSON_BYTES_MAX), StandardCharsets.UTF_8);
+        }
+    }
+
     private Json.Members json(Path path) throws IOException {
         if (!files.exists(path)) {
             return Json.object();

@@ -1,5 +1,6 @@
 package io.helenus.engine.server.admin.routes;
 
+import io.helenus.engine.schema.options.FormerColumnNames;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.query.constraint.SSTableConstraints;
 import io.helenus.engine.replication.ChangeEvents;
@@ -315,6 +316,7 @@ public final class SnapshotRoutes {
         TableImport importer =
                 table.store()
                         .importer()
+.checkingSnapshots(cql -> requireNoForeignRenames(cql, table.schema().id()))
                         .checkingHeaders(header ->
                                 SchemaHeader.requireFits(
                                         SchemaHeader.decode(header), table.schema()));
@@ -332,6 +334,14 @@ public final class SnapshotRoutes {
                         node.info().hostId(),
                         "'helenus bulk load' sends each row to its replicas, and 'helenus node import"
                                 + " --no-tokens' imports the file here regardless"));
+    }
+
+    /// SSTables keep the column names of their time, so matching them by name could exchange columns.
+    private static void requireNoForeignRenames(String snapshotCql, UUID target) {
+        if (snapshotCql.contains(FormerColumnNames.OPTION) && !snapshotCql.contains(target.toString())) {
+            throw new IllegalArgumentException(
+                    "it is in a snapshot of another table, whose columns were renamed; load it with 'helenus bulk load'");
+        }
     }
 
     private Json refresh(AdminRequest request) throws IOException {

@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.cluster.directed.writes;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
@@ -109,6 +110,21 @@ final class RenameTest {
                         .putTexts("directories", List.of(snapshot.text("directory")))
                         .put("copy", true));
         assertThat(script.execute(ONE, "SELECT v, w FROM u")).containsExactly(List.of(2, 1));
+    }
+
+    @Test
+    void anotherTableRefusesToImportASnapshotWithRenames(Script script) {
+        script.start(1, "ALTER TABLE kv ADD w int", "CREATE TABLE u LIKE kv");
+        SimulatedNode node = script.node(0);
+        script.execute(ONE, "INSERT INTO kv (k, v, w) VALUES (0, 1, 2)");
+        script.postAll("/v1/flush");
+        script.define(SWAP_COLUMNS);
+        script.post(node, "/v1/snapshots", Json.object().put("tag", "late").put("keyspaces", "ks"));
+        String snapshot = script.table(node, "kv").directory().resolve("snapshots/late").toString();
+        Json.Members request = Json.object().put("keyspace", "ks").put("table", "u").putTexts("directories", List.of(snapshot)).put("copy", true);
+
+        assertThatThrownBy(() -> script.post(node, "/v1/import", request)).hasMessageContaining("whose columns were renamed");
+        assertThat(script.execute(ONE, "SELECT * FROM u")).isEmpty();
     }
 
     @Test
