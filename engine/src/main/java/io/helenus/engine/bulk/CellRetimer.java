@@ -50,8 +50,8 @@ final class CellRetimer {
     }
 
     /// The newest timestamp in the row of the last record.
-    long newest(long otherwise) {
-        return hasCells ? newest : otherwise;
+    long newest(CellTimes times, long otherwise) {
+        return hasCells ? newest : times.timestamp(CellTimes.ROW, 0, otherwise);
     }
 
     private void measure(EntryCursor entry, CellTimes times) {
@@ -111,13 +111,14 @@ final class CellRetimer {
     private void writeRow(EntryCursor entry, CellTimes times, long seconds) {
         byte[] array = entry.valueArray();
         row.wrap(array, entry.valueOffset(), entry.valueLength());
-        if (hasCells && row.hasLiveness()) {
+        if (row.hasLiveness()) {
+            int rowTtl = hasCells ? longestTtl : times.ttl(CellTimes.ROW, 0, row.livenessTtl());
             writer.begin(
                     value,
                     true,
-                    oldest,
-                    longestTtl,
-                    (int) (seconds + longestTtl),
+                    hasCells ? oldest : newest(times, row.timestamp()),
+                    rowTtl,
+                    (int) (seconds + rowTtl),
                     row.deletionTimestamp(),
                     row.deletionTime(),
                     array,
@@ -133,7 +134,7 @@ final class CellRetimer {
                     times.timestamp(
                             id,
                             0,
-                            cell.isTombstone() ? newest(cell.timestamp()) : cell.timestamp());
+                            cell.isTombstone() ? newest(times, cell.timestamp()) : cell.timestamp());
             int ttl = times.ttl(id, 0, cell.ttl());
             if (cell.isTombstone()) {
                 writer.tombstone(id, timestamp, cell.time());
@@ -156,7 +157,7 @@ final class CellRetimer {
     private void writeElement(EntryCursor entry, CellTimes times, long seconds) {
         if (!stepElement(entry)) {
             boolean isEmpty = oldestByColumn[column] == Long.MAX_VALUE;
-            long deleted = isEmpty ? newest(element.timestamp()) : oldestByColumn[column] - 1;
+            long deleted = isEmpty ? newest(times, element.timestamp()) : oldestByColumn[column] - 1;
             if (element.isColumnDeletion()) {
                 RowWriter.columnDeletion(value, deleted, element.deletionTime());
             } else {

@@ -68,7 +68,7 @@ final class RecordPacker implements EntryTarget {
         CellTimes own = times;
         EntryCursor entry =
                 (own == null ? entries : retimer.retime(entries, own, seconds)).sorted();
-        long rowTimestamp = own == null ? timestamp : retimer.newest(timestamp);
+        long rowTimestamp = own == null ? timestamp : retimer.newest(own, timestamp);
         key.clear();
         while (entry.next() != RowCursor.Kind.END) {
             if (entry.kind() == RowCursor.Kind.ROW && isStatic(entry)) {

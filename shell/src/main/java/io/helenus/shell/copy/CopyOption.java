@@ -50,6 +50,7 @@ public enum CopyOption {
     REQUESTTIMEOUT(Use.IMPORT),
     SKIPCOLS(Use.IMPORT),
     SKIPROWS(Use.IMPORT),
+    SKIPSPACES(Use.IMPORT),
     THOUSANDSSEP(Use.BOTH),
     TTL(Use.IMPORT);
 

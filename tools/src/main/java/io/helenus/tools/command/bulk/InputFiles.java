@@ -54,6 +54,10 @@ final class InputFiles {
             return csv == null ? List.of() : csv.detected();
         }
 
+        List<String> takeWarnings() {
+            return csv == null ? List.of() : csv.takeWarnings();
+        }
+
         /// The header for a file of rejected records.
         String headerLine() {
             return csv == null

@@ -88,8 +88,11 @@ final class InputNames {
             int _ = matcher.unambiguousIndex(name);
             return null;
         }
+        if (field.isWholeRow()) {
+            return new RecordTimes.Field(null, field.isTtl());
+        }
         ColumnSchema column = column(field.column());
-        if (column == null && (field.column().equals("*") || field.column().contains(","))) {
+        if (column == null && field.column().contains(",")) {
             throw new BadRowException(
                     "%s names no single column; %s applies it to the whole row"
                             .formatted(

@@ -197,7 +197,7 @@ final class RowFormat implements ExportFormat {
                             || c == dialect.quote()
                             || c == '\n'
                             || c == '\r'
-                            || i == start && (c == '#' || c == '\uFEFF')
+                            || i == start && (c == '#' || c == ' ' || c == '\uFEFF')
                             || escapesFormulas && FormulaEscaping.isSeparator(c);
         }
         if (!isQuoted) {

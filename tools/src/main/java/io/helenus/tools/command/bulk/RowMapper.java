@@ -246,7 +246,8 @@ final class RowMapper implements ValueReader.Fields {
             int index = plan.columnOf(i);
             String field = record.field(i);
             if (index < 0) {
-                setTime(plan.timeOf(i), field.equals(record.nullMarker()) ? null : field);
+                boolean isNull = isNull(field, NativeType.BIGINT, false, record.nullMarker());
+                setTime(plan.timeOf(i), isNull ? null : field);
                 continue;
             }
             ColumnSchema column = plan.columns().get(index);

@@ -283,6 +283,7 @@ final class WriteJob {
         passedOver.addAll(plan.passedOver());
         ingest.readAll(file.rows(), new Ingest.Source(plan, file.headerLine()));
         detected.addAll(file.detected());
+        file.takeWarnings().forEach(warning -> err.println("Warning: " + warning));
     }
 
     private static String reading(long rows, long bytes, long total, long startNanos) {

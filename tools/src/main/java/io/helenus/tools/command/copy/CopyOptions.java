@@ -104,6 +104,8 @@ final class CopyOptions {
                         Setting.ESCAPE,
                         CopyOption.NULL,
                         Setting.NULL,
+                        CopyOption.SKIPSPACES,
+                        Setting.SPACES,
                         CopyOption.SKIPROWS,
                         Setting.TITLE)
                 .forEach((option, setting) -> {
@@ -113,7 +115,7 @@ final class CopyOptions {
                 });
         escapesFormulas = isTrue(CopyOption.ESCAPEFORMULAS, false);
         nullMarker = text(CopyOption.NULL, "");
-        dialect = parseDialect(isImport);
+        dialect = parseDialect(isImport).withSkippedSpaces(isTrue(CopyOption.SKIPSPACES, false));
         hasHeader = isTrue(CopyOption.HEADER, false);
         String encodingName = text(CopyOption.ENCODING, "utf8");
         encoding = charset(encodingName);

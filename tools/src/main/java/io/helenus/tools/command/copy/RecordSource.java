@@ -123,6 +123,9 @@ final class RecordSource implements AutoCloseable {
                                                         detectionsReported, detected.size()))));
                 detectionsReported = detected.size();
             }
+            if (open instanceof CsvFile csv) {
+                csv.takeWarnings().forEach(warning -> console.warn("Warning: " + warning));
+            }
             if (!records.isEmpty()) {
                 Chunk chunk = new Chunk(layout, records, startsFile);
                 startsFile = false;

@@ -7,6 +7,7 @@ import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.NormalForm;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.tools.command.copy.CopyColumn.Kind;
+import io.helenus.tools.lib.records.JsonRows;
 import io.helenus.tools.lib.records.RawRow;
 import io.helenus.tools.lib.values.BadRowException;
 import io.helenus.tools.lib.values.BlobForm;
@@ -57,6 +58,7 @@ final class RowParser implements ValueReader.Fields {
     private final int[] indexes;
 
     private List<FormSample> samples = List.of();
+    private String object = "";
     private int member;
     private int memberStart;
 
@@ -136,7 +138,8 @@ final class RowParser implements ValueReader.Fields {
         writeTimes.clear();
         Arrays.fill(lengths, MISSING);
         if (layout.isJson()) {
-            reader.readObject(row.text(), bytes, this);
+            object = row.text();
+            reader.readObject(object, bytes, this);
             return;
         }
         int column = 0;
@@ -204,7 +207,7 @@ final class RowParser implements ValueReader.Fields {
     }
 
     /// A program that quotes every field, even a plain word or number, quotes null too.
-    private static boolean quotesEverything(RawRow row) {
+    private boolean quotesEverything(RawRow row) {
         boolean isNeedless = false;
         for (int i = 0; i < row.fieldCount(); i++) {
             if (!row.isQuoted(i)) {
@@ -215,10 +218,14 @@ final class RowParser implements ValueReader.Fields {
                     !field.isEmpty()
                             && !field.equals(row.nullMarker())
                             && !field.equals(FieldWriter.NULL_WORD)
-                            && field.chars()
-                                    .allMatch(c -> Character.isLetterOrDigit(c) || c == '-');
+                            && Character.isLetterOrDigit(field.charAt(field.length() > 1 && field.startsWith("-") ? 1 : 0))
+                            && field.chars().noneMatch(this::mayNeedQuotes);
         }
         return isNeedless;
+    }
+
+    private boolean mayNeedQuotes(int c) {
+        return c == layout.delimiter() || ",;|\t\r\n\"'\\".indexOf(c) >= 0;
     }
 
     @Override
@@ -233,6 +240,11 @@ final class RowParser implements ValueReader.Fields {
         }
         member = storedIndex(name);
         if (member < 0) {
+            return null;
+        }
+        String own = columns.get(member).name();
+        if (!name.equals(own) && !tableNames.isStrict(name) && JsonRows.hasMember(object, own)) {
+            requireSkippable(name); // as `_id` beside `id`
             return null;
         }
         if (lengths[member] != MISSING) {
@@ -261,15 +273,21 @@ final class RowParser implements ValueReader.Fields {
     /// Returns -1 for a name that the command leaves out.
     private int storedIndex(String name) throws BadRowException {
         int index = tableNames.unambiguousIndex(name);
-        if (index < 0 && !context.isListed() && !options.columnsSkipped.contains(name)) {
-            throw new BadRowException("no column matches '%s'; SKIPCOLS skips it".formatted(name));
+        if (index < 0) {
+            requireSkippable(name);
         }
         return index < 0 ? -1 : indexes[index];
     }
 
+    private void requireSkippable(String name) throws BadRowException {
+        if (!context.isListed() && !options.columnsSkipped.contains(name)) {
+            throw new BadRowException("no column matches '%s'; SKIPCOLS skips it".formatted(name));
+        }
+    }
+
     private void cellTime(String name, @Nullable String text) throws BadRowException {
         CellTimeField field = Objects.requireNonNull(CellTimeField.parse(name));
-        boolean isWholeRow = field.column().equals(CopyColumn.ALL);
+        boolean isWholeRow = field.isWholeRow();
         int column = isWholeRow ? ParsedRow.WHOLE_ROW : storedIndex(field.column());
         if (column < 0 && !isWholeRow) {
             return;

@@ -18,10 +18,12 @@ public final class RecordTimes implements CellTimes {
     public static final int TTL_MAX = 20 * 365 * 24 * 60 * 60;
 
     /// An input field with the TTL or the write time of a column.
-    public record Field(ColumnSchema column, boolean isTtl) {
+    ///
+    /// @param column null for the whole row
+    public record Field(@Nullable ColumnSchema column, boolean isTtl) {
         @Override
         public String toString() {
-            return "%s(%s)".formatted(isTtl ? "ttl" : "writetime", column.name());
+            return "%s(%s)".formatted(isTtl ? "ttl" : "writetime", column == null ? "*" : column.name());
         }
     }
 
@@ -52,15 +54,19 @@ public final class RecordTimes implements CellTimes {
     }
 
     private final TimeUnit unit;
-    private final Numbers[] timestamps; // by column id
+    private final Numbers[] timestamps; // by slot
     private final Numbers[] ttls;
     private boolean isEmpty = true;
 
     public RecordTimes(TableSchema table) {
         unit = table.options().compaction().timestampUnit();
-        int ids = 1 + table.columns().stream().mapToInt(ColumnSchema::id).max().orElse(0);
+        int ids = 1 + slot(table.columns().stream().mapToInt(ColumnSchema::id).max().orElse(0));
         timestamps = Stream.generate(Numbers::new).limit(ids).toArray(Numbers[]::new);
         ttls = Stream.generate(Numbers::new).limit(ids).toArray(Numbers[]::new);
+    }
+
+    private static int slot(int columnId) {
+        return columnId - ROW;
     }
 
     public boolean isEmpty() {
@@ -78,10 +84,12 @@ public final class RecordTimes implements CellTimes {
     /// @param text null for no TTL, as CQL returns it, or for an unknown write time
     public void set(Field field, @Nullable String text) throws BadRowException {
         isEmpty = false;
-        Numbers numbers = (field.isTtl() ? ttls : timestamps)[field.column().id()];
+        ColumnSchema column = field.column();
+        Numbers numbers =
+                (field.isTtl() ? ttls : timestamps)[slot(column == null ? ROW : column.id())];
         String whole = text == null ? "" : text.strip();
         boolean isList =
-                field.column().isMultiCell() && whole.startsWith("[") && whole.endsWith("]");
+                column != null && column.isMultiCell() && whole.startsWith("[") && whole.endsWith("]");
         numbers.count = 0;
         numbers.list = isList ? field : null;
         try {
@@ -127,11 +135,11 @@ public final class RecordTimes implements CellTimes {
 
     @Override
     public long timestamp(int columnId, int element, long otherwise) {
-        return timestamps[columnId].get(element, otherwise);
+        return timestamps[slot(columnId)].get(element, timestamps[slot(ROW)].get(0, otherwise));
     }
 
     @Override
     public int ttl(int columnId, int element, int otherwise) {
-        return (int) ttls[columnId].get(element, otherwise);
+        return (int) ttls[slot(columnId)].get(element, ttls[slot(ROW)].get(0, otherwise));
     }
 }

@@ -305,7 +305,8 @@ public final class InputProfile {
                 .filter(column -> {
                     CellTimeField time = CellTimeField.parse(column.field());
                     return options.isChosen().test(column.field())
-                            && (time == null || fields.index(time.column()) < 0);
+                            && (time == null
+                                    || !time.isWholeRow() && fields.index(time.column()) < 0);
                 })
                 .toList();
     }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads one CSV file, and detects the parts of its dialect that the user has not set. One thread.
 ///
 /// The layout is detected at the start. The meanings of quotes and of backslashes are detected where the first of each occurs,
-/// however late. A record that has two plausible readings carries a problem that names the options for both.
+/// however late. A record that has two plausible readings carries a problem that names the options for both; if one reading is the
+/// standard one, it is taken with a warning.
 public final class CsvFile implements Rows {
     private static final int SAMPLE_CHARS = 1 << 18;
 
@@ -47,6 +48,12 @@ public final class CsvFile implements Rows {
     private boolean awaitsBackslash;
     private boolean awaitsQuote;
     private boolean hadEmptyField;
+    private boolean hasSequenceNulls;
+
+    // At most one warning of each kind.
+    private final List<String> warnings = new ArrayList<>();
+    private boolean hasBackslashWarning;
+    private boolean hasQuoteWarning;
 
     /// Reads up to the end of the header.
     ///
@@ -76,7 +83,7 @@ public final class CsvFile implements Rows {
         fields = header == null ? expected.fields() : header.fieldCount();
         awaitsBackslash = !given.contains(Setting.ESCAPE);
         awaitsQuote = !given.contains(Setting.QUOTE) && dialect().delimiter() == '\t';
-        detectQuoting(0);
+        detectQuoting(null);
     }
 
     private void detectLayout(Expected expected) throws IOException {
@@ -100,23 +107,34 @@ public final class CsvFile implements Rows {
         }
     }
 
-    /// @param firstChars the length of the next record, which the sample must include
-    private void detectQuoting(int firstChars) throws IOException {
+    /// @param first the next record, which the sample must include; null at the start of the file
+    private void detectQuoting(@Nullable RawRow first) throws IOException {
+        int firstChars = first == null ? 0 : first.text().length();
         CsvSample sample = rows.upcoming(Math.max(sampleChars, firstChars + 2));
         QuotingDetector quoting = new QuotingDetector(sample, fields);
         if (firstChars == 0 && !given.contains(Setting.NULL) && quoting.hasWordNull(dialect())) {
             adopt(dialect().withNullMarker("NULL"), "NULL for null");
         }
         if (awaitsBackslash && isEarly(sample, '\\', firstChars)) {
-            awaitsBackslash = false;
-            detectBackslashes(quoting);
+            boolean isInValue = first != null && first.hasBackslashInValue();
+            hasSequenceNulls |=
+                    first != null && !isInValue && first.text().contains("\\")
+                            || quoting.hasSequenceNull(dialect());
+            if (isInValue || quoting.hasBackslashInValue(dialect())) {
+                awaitsBackslash = false;
+                detectBackslashes(quoting);
+            }
+            detectSequenceNull();
         }
         boolean isTextFormat = dialect().escaping() == Escaping.SEQUENCES;
         if (awaitsQuote && isTextFormat) {
             awaitsQuote = false;
             rows.use(dialect().withoutQuote());
         } else if (awaitsQuote && isEarly(sample, dialect().quote(), firstChars)) {
-            if (quoting.lacksQuoting(dialect())) {
+            if (quoting.lacksQuoting(dialect())
+                    || hasSequenceNulls
+                            && !given.contains(Setting.NULL)
+                            && !quoting.hasCsvQuoting(dialect())) {
                 adopt(dialect().withoutQuote(), "no quoting");
             }
         }
@@ -130,8 +148,8 @@ public final class CsvFile implements Rows {
     }
 
     private void detectBackslashes(QuotingDetector quoting) throws IOException {
-        backslashes = quoting.backslashes(dialect());
-        boolean hasNulls = quoting.hasSequenceNull(dialect());
+        backslashes =
+                quoting.backslashes(dialect(), hasSequenceNulls, given.contains(Setting.NULL));
         switch (backslashes) {
             case COPY ->
                     adopt(
@@ -142,18 +160,22 @@ public final class CsvFile implements Rows {
                     adopt(
                             dialect().withEscape('\\', Escaping.SEQUENCES),
                             "the backslash escapes of PostgreSQL and MySQL");
-            case USUAL, PERHAPS_COPY, PERHAPS_SEQUENCES -> {}
+            case USUAL, PERHAPS_COPY, PERHAPS_SEQUENCES, PROBABLY_USUAL -> {}
         }
-        if ((hasNulls || backslashes == Backslashes.SEQUENCES)
+    }
+
+    private void detectSequenceNull() throws IOException {
+        if ((hasSequenceNulls || backslashes == Backslashes.SEQUENCES)
                 && !given.contains(Setting.NULL)
                 && dialect().nullMarker().isEmpty()) {
             if (hadEmptyField) {
                 throw new IOException(
-                        "%s:%s: the file writes null as \\N, but earlier empty fields were read as null; specify %s"
+                        "%s:%s: the file writes null as \\N, but earlier empty fields were read as null; specify %s, or %s if \\N is text"
                                 .formatted(
                                         rows.file(),
                                         line(),
-                                        options.nullMarker(CsvDialect.SEQUENCE_NULL)));
+                                        options.nullMarker(CsvDialect.SEQUENCE_NULL),
+                                        options.nullMarker("")));
             }
             adopt(dialect().withNullMarker(CsvDialect.SEQUENCE_NULL), "\\N for null");
         }
@@ -181,6 +203,13 @@ public final class CsvFile implements Rows {
         return List.copyOf(detected);
     }
 
+    /// Returns the warnings since the last call, about records that were accepted but may have been misread.
+    public List<String> takeWarnings() {
+        List<String> taken = List.copyOf(warnings);
+        warnings.clear();
+        return taken;
+    }
+
     @Override
     public @Nullable RawRow next() throws IOException {
         RawRow row = rows.next();
@@ -188,14 +217,16 @@ public final class CsvFile implements Rows {
             return null;
         }
         boolean isFirstQuoted = awaitsQuote && row.hasQuotedField();
-        if (isFirstQuoted || awaitsBackslash && row.text().contains("\\")) {
+        boolean hasBackslash =
+                hasSequenceNulls ? row.hasBackslashInValue() : row.text().contains("\\");
+        if (isFirstQuoted || awaitsBackslash && hasBackslash) {
             rows.unread(row);
-            detectQuoting(row.text().length());
+            detectQuoting(row);
             awaitsQuote &= !isFirstQuoted;
             return next();
         }
         hadEmptyField = hadEmptyField || awaitsBackslash && row.hasEmptyField();
-        if (!awaitsBackslash && row.text().contains("\\")) {
+        if (hasBackslash) {
             row = checkBackslashes(row);
         }
         return rows.line() > row.line() || row.problem() != null ? checkQuotes(row) : row;
@@ -209,6 +240,9 @@ public final class CsvFile implements Rows {
             return row.withProblem(
                     "its backslashes may be escapes or ordinary characters: "
                             + escapeChoice(isCopy));
+        }
+        if (backslashes == Backslashes.PROBABLY_USUAL && !hasBackslashWarning) {
+            warnOfBackslashes(row, "may be escapes: " + escapeChoice(false));
         }
         if (isCopy || backslashes == Backslashes.SEQUENCES) {
             if (!QuotingDetector.escapesOnly(
@@ -224,13 +258,33 @@ public final class CsvFile implements Rows {
             // A path such as C:\logs\ would escape the delimiter, quote or line break after it.
             RawRow literal = rows.reread(row, dialect.withoutEscape());
             return literal.fits(fields) ? literal : rows.reread(literal, dialect);
+        } else if (dialect.escaping() == Escaping.DETECTED
+                && !hasBackslashWarning
+                && mayBeUnescaped(row)) {
+            warnOfBackslashes(row, "were read as escapes: " + escapeChoice(true));
         }
         return row;
+    }
+
+    /// Whether a record lacks the line ending of `COPY TO`, and has other values as standard CSV.
+    private boolean mayBeUnescaped(RawRow row) throws IOException {
+        if (rows.isAtReturn() || !row.text().contains("\\\\") && !row.hasQuotedField()) {
+            return false;
+        }
+        RawRow literal = rows.reread(row, dialect().withoutEscape());
+        RawRow _ = rows.reread(literal, dialect());
+        return literal.fits(fields) && !literal.fields().equals(row.fields());
+    }
+
+    private void warnOfBackslashes(RawRow row, String text) {
+        hasBackslashWarning = true;
+        warnings.add("%s: backslashes here and in later records %s".formatted(row.place(), text));
     }
 
     private boolean mayEndWithBackslash(RawRow row) {
         return !row.fits(fields)
                 || rows.hasEscapedLineBreak()
+                        && (fields < 2 || row.text().endsWith("\n") || row.text().endsWith("\r"))
                 || rows.line() > row.line() && JoinedLines.looksLikeRecords(row, dialect(), fields);
     }
 
@@ -260,13 +314,22 @@ public final class CsvFile implements Rows {
                 || !JoinedLines.looksLikeRecords(row, dialect, fields)) {
             return row;
         }
-        return row.withProblem(
+        String doubt =
                 "quotes join lines %s to %s, which look like separate records: specify %s if they are, or %s if they are one"
                         .formatted(
                                 row.line(),
                                 rows.line(),
                                 options.quote(""),
-                                options.quote(String.valueOf(dialect.quote()))));
+                                options.quote(String.valueOf(dialect.quote())));
+        // Quoting is standard in CSV, but many tab-separated files have none.
+        if (dialect.delimiter() == '\t') {
+            return row.withProblem(doubt);
+        }
+        if (!hasQuoteWarning) {
+            hasQuoteWarning = true;
+            warnings.add(row.place() + ": " + doubt);
+        }
+        return row;
     }
 
     @Override

@@ -223,7 +223,8 @@ public final class CsvRows implements Rows {
                 int start = at - recordStart;
                 plainField();
                 isQuoted =
-                        at - recordStart - start != field.length()
+                        dialect.escaping() == Escaping.SEQUENCES
+                                && at - recordStart - start != field.length()
                                 && CsvDialect.SEQUENCE_NULL.contentEquals(field);
             }
             if (fields.size() == quoted.length) {

@@ -24,7 +24,12 @@ final class JoinedLines {
                         .filter(line -> !line.isEmpty())
                         .map(line -> separator.split(line, -1))
                         .toList();
-        List<String[]> whole = lines.stream().filter(line -> line.length == fields).toList();
+        // Indented lines, as in code and stack traces, continue a value.
+        List<String[]> whole =
+                lines.stream()
+                        .filter(line -> line.length == fields)
+                        .filter(line -> !line[0].isEmpty() || lines.getFirst()[0].isEmpty())
+                        .toList();
         if (lines.getFirst().length != fields
                 || whole.size() < 2
                 || 2 * whole.size() <= lines.size()) {

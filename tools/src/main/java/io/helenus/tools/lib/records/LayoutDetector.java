@@ -2,15 +2,23 @@ package io.helenus.tools.lib.records;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// Detects the delimiter, a title above the header, and spaces after delimiters from the start of a file. Immutable.
 
 record LayoutDetector(CsvSample sample, CsvFile.Expected expected, boolean mayHaveTitle) {
     private static final int RECORDS = 200;
     private static final int TITLE_RECORDS_MAX = 30;
+    private static final Pattern WORD = Pattern.compile(" \\p{L}\\p{Ll}");
 
     /// Keeps the delimiter unless another one fits better.
     CsvDialect withDelimiter(CsvDialect usual) throws IOException {
+        List<RawRow> records = records(usual);
+        int width = records.isEmpty() ? 0 : records.getFirst().fieldCount();
+        if (mayHaveTitle && width > 1 && count(records, width) == records.size()) {
+            // In a regular table, names between other delimiters in a later line are a value.
+            return new LayoutDetector(sample, expected, false).withDelimiter(usual);
+        }
         CsvDialect best = usual;
         long bestScore = score(usual);
         for (char delimiter : CsvDialect.USUAL_DELIMITERS) {
@@ -77,6 +85,9 @@ record LayoutDetector(CsvSample sample, CsvFile.Expected expected, boolean mayHa
                     2 * count(rest, row.fieldCount()) > rest.size()
                             && 2 * filled(row) > row.fieldCount();
             if (expected.fields() > 0) {
+                if (continuesTable(records, i)) {
+                    continue;
+                }
                 if (knownNames(row) >= Math.min(2, expected.fields())
                         || isTable && knownNames(row) > 0) {
                     return widest < filled(row)
@@ -101,6 +112,22 @@ record LayoutDetector(CsvSample sample, CsvFile.Expected expected, boolean mayHa
             widest = Math.max(widest, filled(row));
         }
         return 0;
+    }
+
+    /// Whether a record directly follows a header and a record of its own width, or a header with pandas' unnamed index. It is then
+    /// data, even if its values are the names of columns.
+    private static boolean continuesTable(List<RawRow> records, int index) {
+        RawRow row = records.get(index);
+        List<RawRow> above = records.subList(0, index);
+        if (index == 0
+                || count(above, row.fieldCount()) < index
+                || row.line() > above.getLast().line() + above.getLast().text().lines().count()) {
+            return false;
+        }
+        RawRow first = above.getFirst();
+        return first.field(0).isBlank()
+                ? filled(first) == row.fieldCount() - 1
+                : index > 1 && filled(first) == row.fieldCount();
     }
 
     /// Whether a space precedes every unquoted field. Text may begin with a space, so it takes a name, a number or a quote after
@@ -129,7 +156,10 @@ record LayoutDetector(CsvSample sample, CsvFile.Expected expected, boolean mayHa
             hasEvidence |= isHeader && hasDelimiter;
             isHeader = false;
             for (int i = 1; i < row.fieldCount(); i++) {
-                hasEvidence |= !row.isQuoted(i) && CsvSample.isNumeric(row.field(i));
+                hasEvidence |=
+                        !row.isQuoted(i)
+                                && CsvSample.isNumeric(row.field(i))
+                                && !WORD.matcher(row.field(i)).find();
             }
         }
         return hasDelimiter && hasEvidence;

@@ -32,24 +32,40 @@ record QuotingDetector(CsvSample sample, int fields) {
         /// Either `COPY TO`'s escapes or ordinary characters.
         PERHAPS_COPY,
         /// Either the text format's sequences or ordinary characters.
-        PERHAPS_SEQUENCES
+        PERHAPS_SEQUENCES,
+        /// As [#USUAL], in CSV whose given null marker is that of the text format.
+        PROBABLY_USUAL
     }
 
-    Backslashes backslashes(CsvDialect usual) throws IOException {
+    /// @param hasNulls whether the file has `\N` fields, which CSV may have too
+    /// @param isNullGiven whether an option explains the null marker
+    Backslashes backslashes(CsvDialect usual, boolean hasNulls, boolean isNullGiven)
+            throws IOException {
         CsvDialect literal = usual.withoutEscape();
         List<RawRow> records = sample.records(literal);
         boolean isTabs = usual.delimiter() == '\t';
         boolean hasCrLf = sample.endsRecordsWithCrLf(records);
         boolean isLikeCopy = escapesOnly(sample.text(), COPY_ESCAPES);
-        if (escapesOnly(sample.text(), sequenceEscapes(usual))) {
-            if (hasSequenceNull(usual)
-                    || isTabs
-                            && !hasCrLf
-                            && (anyUnquoted(records, BYTEA.asMatchPredicate())
-                                    || hasWordNull(usual))) {
+        if (escapesOnly(sample.text(), sequenceEscapes(usual)) && !hasCsvQuoting(usual)) {
+            if (hasNulls && !isTabs) {
+                if (misfits(usual.withSequences()) < misfits(literal)
+                        || !isNullGiven && INNER_PAIR.matcher(sample.text()).find()) {
+                    return Backslashes.SEQUENCES;
+                }
+                return isNullGiven ? Backslashes.PROBABLY_USUAL : Backslashes.PERHAPS_SEQUENCES;
+            }
+            boolean isUnquoted =
+                    anyUnquoted(
+                            records,
+                            field ->
+                                    field.contains("\\")
+                                            && !field.equals(CsvDialect.SEQUENCE_NULL));
+            if ((hasNulls || hasWordNull(usual))
+                            && (!isNullGiven || isUnquoted || misfits(literal) > 0)
+                    || isTabs && !hasCrLf && anyUnquoted(records, BYTEA.asMatchPredicate())) {
                 return Backslashes.SEQUENCES;
             }
-            if (isTabs && !hasCrLf && anyUnquoted(records, field -> field.contains("\\"))) {
+            if (isTabs && !hasCrLf && isUnquoted) {
                 CsvDialect plain = literal.withoutQuote();
                 if (misfits(plain.withSequences()) < misfits(plain)
                         || !isLikeCopy && INNER_PAIR.matcher(sample.text()).find()) {
@@ -93,7 +109,8 @@ record QuotingDetector(CsvSample sample, int fields) {
         for (int at = text.indexOf(BACKSLASH);
                 at >= 0 && at + 1 < text.length();
                 at = text.indexOf(BACKSLASH, at + 2)) {
-            boolean isEndMarker = text.startsWith("\n\\.", at - 1);
+            boolean isEndMarker =
+                    text.charAt(at + 1) == '.' && (at == 0 || text.charAt(at - 1) == '\n');
             if (escaped.indexOf(text.charAt(at + 1)) < 0 && !isEndMarker) {
                 return false;
             }
@@ -107,6 +124,31 @@ record QuotingDetector(CsvSample sample, int fields) {
                 .allMatch(row ->
                         row.problem() == null
                                 && row.fields().stream().noneMatch(field -> field.contains("\"")));
+    }
+
+    /// Whether the sample is valid CSV with quoting that the text format lacks: a doubled quote, or a quoted tab or line break.
+    boolean hasCsvQuoting(CsvDialect dialect) throws IOException {
+        CsvDialect literal = dialect.withoutEscape();
+        boolean hasDoubled = false;
+        boolean hasQuoted = false;
+        for (RawRow row : sample.records(literal)) {
+            if (!row.fits(fields)) {
+                return false;
+            }
+            for (int i = 0; i < row.fieldCount(); i++) {
+                hasQuoted |= row.isQuoted(i);
+                hasDoubled |= row.isQuoted(i) && row.field(i).indexOf(dialect.quote()) >= 0;
+            }
+        }
+        return hasDoubled
+                || hasQuoted
+                        && dialect.delimiter() == '\t'
+                        && misfits(literal.withoutQuote().withSequences()) > 0;
+    }
+
+    boolean hasBackslashInValue(CsvDialect dialect) throws IOException {
+        return sample.records(dialect.withoutEscape()).stream()
+                .anyMatch(RawRow::hasBackslashInValue);
     }
 
     boolean hasSequenceNull(CsvDialect dialect) throws IOException {

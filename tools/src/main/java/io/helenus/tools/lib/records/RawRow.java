@@ -102,6 +102,17 @@ public final class RawRow {
         return false;
     }
 
+    /// Whether it has a backslash other than those of `\N` fields.
+    boolean hasBackslashInValue() {
+        int at = text.indexOf('\\');
+        for (int i = 0; i < fields.length && at >= 0; i++) {
+            if (!quoted[i] && fields[i].equals(CsvDialect.SEQUENCE_NULL)) {
+                at = text.indexOf('\\', at + 1);
+            }
+        }
+        return at >= 0;
+    }
+
     boolean hasEmptyField() {
         for (String field : fields) {
             if (field.isEmpty()) {

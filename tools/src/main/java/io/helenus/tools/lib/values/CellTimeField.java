@@ -19,6 +19,11 @@ public record CellTimeField(boolean isTtl, String column) {
         return matcher.matches() ? new CellTimeField(matcher.group(1) != null, matcher.group(2).strip()) : null;
     }
 
+    /// Whether it applies to the row, and to each column that has no field of its own.
+    public boolean isWholeRow() {
+        return column.equals("*");
+    }
+
     /// Parses a write time: the number that `WRITETIME` returns, or ISO 8601 with an offset.
     public static long micros(String field) throws BadRowException {
         String text = field.strip();

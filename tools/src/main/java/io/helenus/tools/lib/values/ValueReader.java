@@ -254,6 +254,7 @@ public final class ValueReader {
         if (token.startsWith("np.str_(")
                 || terminator == ':'
                         && token.contains("=")
+                        && !token.endsWith("==")
                         && !in.text().startsWith(": ", in.position())) {
             throw otherNotation(token + " must be in quotes");
         }

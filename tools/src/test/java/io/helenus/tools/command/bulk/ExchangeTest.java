@@ -2,18 +2,12 @@ package io.helenus.tools.command.bulk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.shell.ShellCommand;
-import io.helenus.shell.options.ShellEnvironment;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -22,7 +16,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /// Every importer reads every type from every exporter without loss. `-Dhelenus.seed=N` draws other values.
 @Tag("ci")
@@ -243,29 +236,9 @@ class ExchangeTest {
     }
 
     private void copy(ToolNode node, String direction, String file, String options) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ShellEnvironment environment =
-                new ShellEnvironment(
-                        InputStream.nullInputStream(),
-                        out,
-                        out,
-                        Map.of(),
-                        directory,
-                        directory,
-                        false,
-                        false,
-                        _ -> {
-                            throw new IOException("there is no terminal");
-                        },
-                        System::nanoTime,
-                        _ -> {});
-        String[] address = node.client().split(":", -1);
         String command = "COPY %s '%s' WITH HEADER = true".formatted(direction, file) + options;
-        int code =
-                new CommandLine(new ShellCommand(environment))
-                        .execute("-e", command, address[0], address[1]);
-        assertThat(code)
-                .as("seed %d: %s: %s", SEED, command, out.toString(StandardCharsets.UTF_8))
+        assertThat(node.shell(directory, command))
+                .as("seed %d: %s: %s", SEED, command, node.err())
                 .isZero();
     }
 }

@@ -3,9 +3,13 @@ package io.helenus.tools.command.bulk;
 import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.shell.ShellCommand;
+import io.helenus.shell.options.ShellEnvironment;
 import io.helenus.testing.Reserved;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
@@ -13,6 +17,8 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
 
 /// A node in this process, and the tool beside it. One test thread.
 final class ToolNode implements AutoCloseable {
@@ -82,6 +88,33 @@ final class ToolNode implements AutoCloseable {
                         new PrintWriter(errText));
         out = outText.toString();
         err = errText.toString();
+        return code;
+    }
+
+    /// Runs a command in the shell, and returns the exit code. [#err] has all its output.
+    int shell(Path directory, String command) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        ShellEnvironment environment =
+                new ShellEnvironment(
+                        InputStream.nullInputStream(),
+                        output,
+                        output,
+                        Map.of(),
+                        directory,
+                        directory,
+                        false,
+                        false,
+                        _ -> {
+                            throw new IOException("there is no terminal");
+                        },
+                        System::nanoTime,
+                        _ -> {});
+        String[] address = client().split(":", -1);
+        int code =
+                new CommandLine(new ShellCommand(environment))
+                        .execute("-e", command, address[0], address[1]);
+        out = "";
+        err = output.toString(StandardCharsets.UTF_8);
         return code;
     }
 

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Files with the columns `id` and `v`, read with the defaults of either tool.
 class CsvFileTest {
@@ -66,10 +65,9 @@ class CsvFileTest {
         assertThat(read(file.text(), COPY)).isEqualTo(file.values());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"\t", ","})
-    void strayQuotesDoNotSwallowRecords(String delimiter) throws IOException {
-        String text = "id,v\n1,\"Open\n2,plain\n3,disc 12\"\n".replace(",", delimiter);
+    @Test
+    void strayQuotesDoNotSwallowRecords() throws IOException {
+        String text = "id\tv\n1\t\"Open\n2\tplain\n3\tdisc 12\"\n";
         assertThat(read(text, BULK))
                 .singleElement()
                 .asString()
