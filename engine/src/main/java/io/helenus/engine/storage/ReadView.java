@@ -121,6 +121,11 @@ public final class ReadView implements AutoCloseable {
         job = reader;
     }
 
+    /// Whether this view has a part of the budget for large rows, which it keeps until it is closed.
+    public boolean holdsBlockMemory() {
+        return reservation != null && reservation.isHeld();
+    }
+
     private void reserve(long rowBytes) {
         if (rowBytes >= BlockMemory.LARGE_BYTES) {
             reservation().cover(rowBytes);

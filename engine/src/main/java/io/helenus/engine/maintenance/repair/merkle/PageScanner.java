@@ -27,9 +27,6 @@ final class PageScanner {
     private static final int KEY_BYTES = 2 << 20;
     private static final int BYTES = 8 << 20;
 
-    /// The scan yields to the throttle after this many bytes, about 0.1 ms of work.
-    private static final int SLICE_BYTES = 32 << 10;
-
     private static final int NONE = -1;
 
     /// What hashes leave out. All replicas of a session use the same times.
@@ -90,7 +87,7 @@ final class PageScanner {
 
     /// @param isLeading whether this scan chooses the end of the page. The others get higher limits, so that they reach
     ///     that end although they have some more rows
-    /// @param throttle takes the bytes of each slice and may block; returns false if the page should end soon
+    /// @param throttle takes the bytes read so far, after each slice, and may block; returns false if the page should end soon
     PageScanner(
             RowTree tree, long seed, Canonical rules, boolean isLeading, LongPredicate throttle) {
         this.tree = tree;
@@ -128,11 +125,6 @@ final class PageScanner {
 
     long bytesRead() {
         return bytesRead;
-    }
-
-    /// The bytes that the throttle has not seen yet.
-    long bytesUnthrottled() {
-        return bytesRead - bytesThrottled;
     }
 
     private byte[] scan(RowCursor cursor, KeyRange range) {
@@ -197,8 +189,8 @@ final class PageScanner {
 
     private void count(int bytes) {
         bytesRead += bytes;
-        if (bytesRead - bytesThrottled >= SLICE_BYTES) {
-            hasTime = throttle.test(bytesRead - bytesThrottled);
+        if (bytesRead - bytesThrottled >= PageThrottle.SLICE_BYTES) {
+            hasTime = throttle.test(bytesRead);
             bytesThrottled = bytesRead;
         }
     }

@@ -149,15 +149,17 @@ final class ReplicaSession {
         }
         long now = environment.nanoTime().getAsLong();
         long endNanos = now + (deadlineNanos - now) / (isLeading ? 8 : 2);
-        LongPredicate throttle =
-                bytes -> {
-                    pace.charge(bytes);
-                    if (rate > 0) { // only automatic repairs have a rate of their own
-                        server.automaticThrottle().charge(bytes);
-                    }
-                    server.throttle().charge(bytes);
-                    return environment.nanoTime().getAsLong() - endNanos < 0 && !server.isClosed();
-                };
+        long throttledUntilNanos = now + (deadlineNanos - now) / 2;
+        PageThrottle throttle =
+                new PageThrottle(
+                        bytes -> {
+                            pace.charge(bytes);
+                            if (rate > 0) { // only automatic repairs have a rate of their own
+                                server.automaticThrottle().charge(bytes);
+                            }
+                            server.throttle().charge(bytes);
+                        },
+                        () -> hasTime(throttledUntilNanos));
         PageScanner scanner;
         byte[] end;
         try (ReadContext context = environment.storage().newReadContext();
@@ -173,12 +175,23 @@ final class ReplicaSession {
                                     ? RowReader.ALL
                                     : environment.topology().decidingColumn(table.name().id()),
                             isScreening ? excludeCold(view, nowSeconds) : ColdExclusion.NONE);
-            scanner = new PageScanner(tree, id, rules, isLeading, throttle);
+            LongPredicate afterSlice =
+                    bytesRead -> {
+                        if (!view.holdsBlockMemory()) { // for which other jobs may be waiting
+                            throttle.chargeUpTo(bytesRead);
+                        }
+                        return hasTime(endNanos);
+                    };
+            scanner = new PageScanner(tree, id, rules, isLeading, afterSlice);
             end = scanner.scan(view, keys);
         }
-        server.throttle().charge(scanner.bytesUnthrottled());
+        throttle.chargeUpTo(scanner.bytesRead());
         out.writeLong(tree.rootHash()).writeLong(scanner.bytesRead());
         Wire.writeKey(end, out);
+    }
+
+    private boolean hasTime(long untilNanos) {
+        return environment.nanoTime().getAsLong() - untilNanos < 0 && !server.isClosed();
     }
 
     private ColdExclusion excludeCold(ReadView view, long nowSeconds) {

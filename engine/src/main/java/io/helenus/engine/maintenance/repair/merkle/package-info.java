@@ -10,6 +10,7 @@
 /// | `RepairServer` | replica | holds the open sessions and dispatches their requests |
 /// | `ReplicaSession` | replica | serves the requests of one session |
 /// | `PageScanner` | replica | reads one page and hashes its canonical content |
+/// | `PageThrottle` | replica | applies the rate limits to that scan, within its timeout |
 /// | `ColdExclusion`, `ColdObjectChecks` | replica | what a screening scan leaves out; whether the store has the cold objects |
 /// | `RowTree` | replica | the Merkle tree of one page |
 /// | `Wire`, `RepairCounters`, `RepairEnvironment` | both | encoding, progress counters, dependencies |
