@@ -1,5 +1,6 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.budget.BlockMemory;
 import io.helenus.engine.storage.memtable.CountedMemtable;
 import io.helenus.engine.storage.memtable.MemtableCursor;
 import io.helenus.engine.storage.read.DroppedContent;
@@ -96,7 +97,23 @@ final class FlushWriter {
         for (RowCursor.Kind kind = content.next();
                 kind != RowCursor.Kind.END;
                 kind = content.next()) {
+            if (content.valueLength() < BlockMemory.LARGE_BYTES) {
+                splitter.append(kind, content);
+            } else {
+                appendLarge(splitter, kind, content);
+            }
+        }
+    }
+
+    /// A writer copies the row into a block and compresses that. Both buffers end with the reservation.
+    private void appendLarge(WindowSplitter splitter, RowCursor.Kind kind, RowCursor content)
+            throws IOException {
+        try (BlockMemory.Reservation memory = table.engine().flushReservation(table)) {
+            memory.coverOnFlushThread(content.valueLength());
             splitter.append(kind, content);
+            if (drafts.size() == 1) { // the splitter releases those of several windows
+                drafts.getFirst().writer().releaseBuffers();
+            }
         }
     }
 

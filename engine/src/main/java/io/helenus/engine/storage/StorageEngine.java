@@ -10,6 +10,7 @@ import io.helenus.commitlog.ReplayReport;
 import io.helenus.engine.storage.budget.BlockMemory;
 import io.helenus.engine.storage.budget.Job;
 import io.helenus.engine.storage.budget.JobAttempts;
+import io.helenus.engine.storage.budget.SortMemory;
 import io.helenus.engine.storage.directory.Generations;
 import io.helenus.engine.storage.directory.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
@@ -107,6 +108,7 @@ public final class StorageEngine implements AutoCloseable {
                         environment.files(),
                         blockCache,
                         new VectorMemory(blockCache),
+                        new SortMemory(options.heapBytes()),
                         new MemtableReaders(),
                         new ViewPins(environment.executor()),
                         environment.wallMicros());
@@ -349,6 +351,10 @@ public final class StorageEngine implements AutoCloseable {
     /// See [BlockMemory#reservation].
     public BlockMemory.Reservation blockReservation(@Nullable Job job, TableStore table) {
         return blockMemory.reservation(job, attemptsKey(table));
+    }
+
+    BlockMemory.Reservation flushReservation(TableStore table) {
+        return blockMemory.flushReservation(attemptsKey(table));
     }
 
     private static JobAttempts.Table attemptsKey(TableStore table) {

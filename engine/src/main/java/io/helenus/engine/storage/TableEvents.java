@@ -2,6 +2,7 @@ package io.helenus.engine.storage;
 
 import io.helenus.engine.storage.budget.BlockMemory;
 import io.helenus.engine.storage.budget.Job;
+import io.helenus.engine.storage.budget.SortMemory;
 import io.helenus.engine.storage.index.IndexedTable;
 import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.engine.storage.lifecycle.TableFile;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /// Connects a table's tracker and index builds to the engine and its [StorageListener].
 record TableEvents(TableStore table, StorageEngine engine)
@@ -58,8 +58,18 @@ record TableEvents(TableStore table, StorageEngine engine)
     }
 
     @Override
-    public BlockMemory.Reservation blockReservation(@Nullable Job job) {
+    public BlockMemory.Reservation blockReservation(Job job) {
         return engine.blockReservation(job, table);
+    }
+
+    @Override
+    public BlockMemory.Reservation flushReservation() {
+        return engine.flushReservation(table);
+    }
+
+    @Override
+    public SortMemory sortMemory() {
+        return engine.resources().sortMemory();
     }
 
     @Override

@@ -3,8 +3,10 @@ package io.helenus.engine.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.engine.storage.budget.BlockMemory;
 import io.helenus.engine.storage.budget.Job;
 import io.helenus.engine.storage.budget.JobAttempts;
+import io.helenus.engine.storage.budget.SortMemory;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.Projection;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -67,14 +70,76 @@ class BlockMemoryTest {
         }
     }
 
-    /// Returns when another thread has read the row, or waits for memory.
     private FutureTask<Integer> readConcurrently(@Nullable Job job) {
-        FutureTask<Integer> read = new FutureTask<>(() -> rowBytes(job));
-        Thread thread = Thread.ofPlatform().start(read);
-        while (!read.isDone() && thread.getState() != Thread.State.TIMED_WAITING) {
+        return concurrently(() -> rowBytes(job));
+    }
+
+    /// Returns when another thread has done the work, or waits for memory.
+    private static <T> FutureTask<T> concurrently(Callable<T> work) {
+        FutureTask<T> task = new FutureTask<>(work);
+        Thread thread = Thread.ofPlatform().start(task);
+        while (!task.isDone() && thread.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
         }
-        return read;
+        return task;
+    }
+
+    private BlockMemory.Reservation readReservation() {
+        return t.node.engine().blockReservation(null, t.table());
+    }
+
+    @Test
+    void onlyTheOldestReadGrowsBeyondTheBudget() throws Exception {
+        t.node.heapBytes = 512 << 20;
+        t.restart();
+        Callable<Boolean> growingRead =
+                () -> {
+                    try (var memory = readReservation()) {
+                        memory.cover(1 << 20);
+                        memory.cover(15 << 20);
+                        return memory.isHeld();
+                    }
+                };
+        FutureTask<Boolean> later;
+        try (var oldest = readReservation()) {
+            oldest.cover(1 << 20);
+            later = concurrently(growingRead);
+            oldest.cover(15 << 20);
+            assertThat(later).isNotDone();
+        }
+        assertThat(later.get()).isTrue();
+    }
+
+    private int sstablesAfterFlushOf(int column) {
+        flushCell(column);
+        return t.table().sstables().size();
+    }
+
+    @Test
+    void aFlushWaitsForAnotherButNotForAJobOrARead() throws Exception {
+        try (var read = readReservation();
+                var job = t.node.engine().blockReservation(Job.RESTORE, t.table())) {
+            read.cover(CELL_BYTES);
+            job.cover(CELL_BYTES);
+            assertThat(concurrently(() -> sstablesAfterFlushOf(2)).resultNow()).isEqualTo(2);
+        }
+        FutureTask<Integer> flush;
+        try (var other = t.node.engine().flushReservation(t.table())) {
+            other.coverOnFlushThread(CELL_BYTES);
+            flush = concurrently(() -> sstablesAfterFlushOf(3));
+            assertThat(readConcurrently(null).resultNow()).isGreaterThan(3 * CELL_BYTES);
+            assertThat(flush).isNotDone();
+        }
+        assertThat(flush.get()).isEqualTo(3);
+    }
+
+    @Test
+    void indexBuildsBeyondTheBudgetSortInLessMemory() {
+        SortMemory memory = new SortMemory(384 << 20);
+        List<Integer> taken = List.of(memory.take(), memory.take(), memory.take());
+        assertThat(taken).containsExactly(8 << 20, 4 << 20, 1 << 20);
+        taken.forEach(memory::release);
+        assertThat(memory.take()).isEqualTo(8 << 20);
     }
 
     @Test

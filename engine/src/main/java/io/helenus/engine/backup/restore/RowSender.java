@@ -94,13 +94,13 @@ final class RowSender implements ArchivePart.Sink {
     public void mutation(byte[] array, int offset, int length) throws IOException {
         if (tokens.contains(TokenFilter.token(array, offset, length))) {
             try (memory) {
-                beforeLargeBlock(length);
                 add(array, offset, length);
             }
         }
     }
 
     private void add(byte[] array, int offset, int length) throws IOException {
+        beforeLargeBlock(length); // the previous mutation may have ended the reservation
         ByteWriter whole = rewriter.rewrite(array, offset, length);
         if (whole == null) {
             return;

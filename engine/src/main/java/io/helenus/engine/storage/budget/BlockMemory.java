@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The memory budget for the large rows of a node's background jobs and replica reads. Thread-safe.
 ///
-/// One job and one read are admitted whatever their size, so a throttled job never stops reads. The others wait in order.
+/// One job, one read and one flush are admitted whatever their size, so none of them stops the other two. The rest wait in order.
 public final class BlockMemory {
     /// Smaller rows fit into the pages and buffers that each job has anyway.
     public static final int LARGE_BYTES = 1 << 20;
@@ -23,6 +23,12 @@ public final class BlockMemory {
 
     private static final int HEAP_SHARE = 16;
     private static final int WAIT_SECONDS = 10;
+
+    private enum Kind {
+        READ,
+        JOB,
+        FLUSH
+    }
 
     private final long heapBytes;
     private final JobAttempts attempts;
@@ -45,20 +51,27 @@ public final class BlockMemory {
 
     /// An empty reservation.
     ///
-    /// @param job null for a read, and for work that must never be suspended
+    /// @param job null for a read
     public Reservation reservation(@Nullable Job job, JobAttempts.Table table) {
-        return new Reservation(job, table);
+        return new Reservation(job == null ? Kind.READ : Kind.JOB, job, table);
+    }
+
+    /// An empty reservation for a flush, or for indexing a new SSTable. Such work is never suspended.
+    public Reservation flushReservation(JobAttempts.Table table) {
+        return new Reservation(Kind.FLUSH, null, table);
     }
 
     /// The memory for one row at a time. Can be used again after [#close]. One thread at a time.
     public final class Reservation implements AutoCloseable {
+        private final Kind kind;
         private final @Nullable Job job;
         private final JobAttempts.Table table;
         private long bytes;
         private @Nullable Thread thread;
         private @Nullable Runnable attempt;
 
-        private Reservation(@Nullable Job job, JobAttempts.Table table) {
+        private Reservation(Kind kind, @Nullable Job job, JobAttempts.Table table) {
+            this.kind = kind;
             this.job = job;
             this.table = table;
         }
@@ -96,9 +109,15 @@ public final class BlockMemory {
             cover(cursorBytes / COPIES);
         }
 
-        /// As [#cover], for the threads that flush: holders may wait for these. Other work then waits for this reservation.
-        public void coverWithoutWaiting(long rowBytes) {
-            if (!isCovered(rowBytes)) {
+        /// As [#cover], for the threads that flush. Jobs and reads may be waiting for a flush, so this waits only for other
+        /// flushes, and then exceeds the budget rather than fail.
+        public void coverOnFlushThread(long rowBytes) {
+            if (isCovered(rowBytes)) {
+                return;
+            }
+            try {
+                grow(rowBytes, kind == Kind.FLUSH);
+            } catch (RejectedExecutionException _) {
                 grow(rowBytes, false);
             }
         }
@@ -126,14 +145,11 @@ public final class BlockMemory {
             }
             lock.lock();
             try {
+                thread = Thread.currentThread();
+                if (mayWait && holders.stream().noneMatch(this::isAnotherOfThisThread)) {
+                    await(wanted);
+                }
                 if (!isHeld()) {
-                    thread = Thread.currentThread();
-                    if (mayWait
-                            && holders.stream()
-                                    .noneMatch(
-                                            each -> Thread.currentThread().equals(each.thread))) {
-                        await(wanted);
-                    }
                     holders.add(this);
                 }
                 reservedBytes += wanted - bytes;
@@ -141,6 +157,10 @@ public final class BlockMemory {
             } finally {
                 lock.unlock();
             }
+        }
+
+        private boolean isAnotherOfThisThread(Reservation other) {
+            return !equals(other) && Thread.currentThread().equals(other.thread);
         }
 
         private void await(long wanted) {
@@ -168,14 +188,18 @@ public final class BlockMemory {
             }
         }
 
+        /// The oldest holder of a kind never waits, so holders that grow cannot deadlock. They go ahead of new reservations.
         private boolean isAdmitted(long wanted) {
-            return waiting.subList(0, waiting.indexOf(this)).stream().noneMatch(this::isSameKind)
-                    && (reservedBytes + wanted <= budgetBytes(heapBytes)
-                            || holders.stream().noneMatch(this::isSameKind));
+            List<Reservation> ahead = waiting.subList(0, waiting.indexOf(this));
+            if (!isHeld() && ahead.stream().anyMatch(this::isSameKind)) {
+                return false;
+            }
+            return reservedBytes + wanted - bytes <= budgetBytes(heapBytes)
+                    || equals(holders.stream().filter(this::isSameKind).findFirst().orElse(this));
         }
 
         private boolean isSameKind(Reservation other) {
-            return (job == null) == (other.job == null);
+            return kind == other.kind;
         }
 
         @Override

@@ -1,15 +1,16 @@
 /// The memory for large blocks and rows outside compaction. `StorageEngine` owns it. Every `ReadView` has a reservation, and
-/// index builds, streaming and restore take their own, on threads that may do I/O.
+/// flushes, index builds, streaming and restore take their own, on threads that may do I/O.
 ///
 /// | class | job |
 /// |---|---|
 /// | `BlockMemory` | the budget and its reservations |
+/// | `SortMemory` | the budget for the sort buffers of index builds |
 /// | `Job` | the background jobs that restart by themselves |
 /// | `JobAttempts` | detects jobs that the node does not survive |
 ///
 /// A job holds one large row at a time, however many SSTables it merges ([io.helenus.sstable.file.DeferredValues]). It reserves
-/// a few copies of that row before it allocates the block, and keeps them until the end of its page. Only a thread without a
-/// reservation waits, so reservations cannot deadlock. A client's request waits in the request budget instead, because two
+/// a few copies of that row before it allocates the block, and keeps them until the end of its page. The oldest holder of each
+/// kind never waits, so reservations cannot deadlock. A client's request waits in the request budget instead, because two
 /// requests could otherwise each hold one budget and wait for the other.
 ///
 /// # `job_attempts`

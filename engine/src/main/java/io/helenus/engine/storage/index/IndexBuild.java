@@ -1,6 +1,7 @@
 package io.helenus.engine.storage.index;
 
 import io.helenus.engine.storage.budget.BlockMemory;
+import io.helenus.engine.storage.budget.SortMemory;
 import io.helenus.engine.storage.directory.ComponentDraft;
 import io.helenus.engine.storage.index.format.IndexFile;
 import io.helenus.engine.storage.index.format.IndexedEntry;
@@ -24,9 +25,6 @@ public final class IndexBuild implements AutoCloseable {
     /// Files for sorting beside one SSTable, for each index.
     private static final int RUNS_MAX = 1 << 16;
 
-    /// Of postings in memory.
-    private static final int SORTED_BYTES_MAX = 8 << 20;
-
     /// A part that is made.
     private record Part(IndexedTerms index, PostingSorter sorter) {}
 
@@ -38,6 +36,8 @@ public final class IndexBuild implements AutoCloseable {
     private final DeferredValues deferred;
     private final ReadBuffer buffer = new ReadBuffer();
     private final SSTableCursor cursor;
+    private final SortMemory sortMemory;
+    private int sortBytes;
     private boolean scanned;
     private long bytesScanned;
     private @Nullable ComponentDraft draft;
@@ -47,21 +47,24 @@ public final class IndexBuild implements AutoCloseable {
             IndexParts ofTable,
             TableFile sstable,
             List<IndexedTerms> missing,
-            BlockMemory.Reservation memory) {
+            BlockMemory.Reservation memory,
+            SortMemory sortMemory) {
+        this.sortMemory = sortMemory;
         this.memory = memory;
-        deferred = new DeferredValues(memory::coverWithoutWaiting);
+        deferred = new DeferredValues(memory::coverOnFlushThread);
         cursor = new SSTableCursor(buffer).deferValues(deferred);
         this.ofTable = ofTable;
         this.sstable = sstable;
+        if (!missing.isEmpty()) {
+            SSTableCursor _ = cursor.openAll(sstable.reader(), false, ReadMode.SCAN);
+            sortBytes = sortMemory.take();
+        }
         for (IndexedTerms index : missing) {
             PostingSorter sorter =
                     new PostingSorter(
                             ofTable.newRuns(sstable, parts.size() * RUNS_MAX),
-                            SORTED_BYTES_MAX / missing.size());
+                            sortBytes / missing.size());
             parts.add(new Part(index, sorter));
-        }
-        if (!missing.isEmpty()) {
-            SSTableCursor _ = cursor.openAll(sstable.reader(), false, ReadMode.SCAN);
         }
     }
 
@@ -107,6 +110,7 @@ public final class IndexBuild implements AutoCloseable {
         List<Component> made = List.copyOf(finished);
         finished.clear(); // the table's from here on
         parts.clear();
+        releaseSortMemory();
         ofTable.add(sstable, made);
         return true;
     }
@@ -143,8 +147,14 @@ public final class IndexBuild implements AutoCloseable {
         }
     }
 
+    private void releaseSortMemory() {
+        sortMemory.release(sortBytes);
+        sortBytes = 0;
+    }
+
     @Override
     public void close() throws IOException {
+        releaseSortMemory();
         cursor.close();
         ComponentDraft open = draft;
         draft = null;

@@ -2,13 +2,13 @@ package io.helenus.engine.storage.index;
 
 import io.helenus.engine.storage.budget.BlockMemory;
 import io.helenus.engine.storage.budget.Job;
+import io.helenus.engine.storage.budget.SortMemory;
 import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.engine.storage.lifecycle.TableFile;
 import io.helenus.sstable.file.CorruptSSTableException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /// What index builds need of their table, beyond its files. Its string form is the table's name. Any thread.
 public interface IndexedTable {
@@ -24,7 +24,12 @@ public interface IndexedTable {
     void noteDamage(CorruptSSTableException damage);
 
     /// See [BlockMemory#reservation].
-    BlockMemory.Reservation blockReservation(@Nullable Job job);
+    BlockMemory.Reservation blockReservation(Job job);
+
+    /// See [BlockMemory#flushReservation].
+    BlockMemory.Reservation flushReservation();
+
+    SortMemory sortMemory();
 
     void onIndexed(TableFile sstable);
 

@@ -75,7 +75,8 @@ public final class TableIndexes {
         List<IndexedTerms> missing = missing(sstable);
         return missing.isEmpty()
                 ? null
-                : new IndexBuild(parts, sstable, missing, table.blockReservation(null));
+                : new IndexBuild(
+                        parts, sstable, missing, table.flushReservation(), table.sortMemory());
     }
 
     public void complete(TableFile sstable) throws IOException {
@@ -351,7 +352,7 @@ public final class TableIndexes {
                 building = sstable;
                 BlockMemory.Reservation memory = table.blockReservation(Job.INDEX_BUILD);
                 memory.requireNotSuspended();
-                return new IndexBuild(parts, sstable, missing(sstable), memory);
+                return new IndexBuild(parts, sstable, missing(sstable), memory, table.sortMemory());
             }
         }
         return null;

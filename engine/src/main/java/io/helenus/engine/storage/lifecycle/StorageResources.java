@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.lifecycle;
 
+import io.helenus.engine.storage.budget.SortMemory;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.index.cache.VectorMemory;
 import io.helenus.engine.storage.memtable.MemtableReaders;
@@ -15,6 +16,7 @@ public record StorageResources(
         StorageFiles files,
         BlockCache blockCache,
         VectorMemory vectorMemory,
+        SortMemory sortMemory,
         MemtableReaders readers,
         ViewPins pins,
         WallClock wallMicros) {
