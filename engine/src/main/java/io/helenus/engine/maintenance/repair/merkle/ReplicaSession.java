@@ -38,6 +38,9 @@ final class ReplicaSession {
     /// About 2 % of the rows of a segment: reading more of them one by one is slower than a scan.
     private static final int CHANGED_TOKENS_MAX = 8_192;
 
+    /// Each changed token costs a block of every sorted run, so a table with many runs is scanned sooner.
+    private static final int SEEKS_MAX = 4 * CHANGED_TOKENS_MAX;
+
     private final RepairEnvironment environment;
     private final RepairServer server;
     private final long id;
@@ -112,7 +115,9 @@ final class ReplicaSession {
     void describe(ByteWriter out) {
         List<VerifiedRange> verified = environment.topology().verifications(table, ranges);
         long fingerprint = fingerprint(verified);
-        ChangedTokens search = new ChangedTokens(table.tracker(), CHANGED_TOKENS_MAX);
+        int runs = Math.max(1, table.tracker().view().runs.count());
+        ChangedTokens search =
+                new ChangedTokens(table.tracker(), Math.min(CHANGED_TOKENS_MAX, SEEKS_MAX / runs));
         SortedSet<Long> changed = isFull || fingerprint == 0 ? null : search.find(verified);
         out.writeLong(environment.nowMillis() / 1_000).writeLong(table.nanosSinceTruncation());
         out.writeLong(fingerprint).writeLong(search.bytesRead()).writeByte(changed == null ? 0 : 1);
