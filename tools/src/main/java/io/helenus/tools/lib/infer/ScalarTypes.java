@@ -59,6 +59,9 @@ final class ScalarTypes {
     private static final String UUID_FORM = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
     private static final Pattern YEAR = Pattern.compile("(?<!\\d)[12]\\d{3}(?!\\d)");
 
+    /// `2024.1.2` can be a release, which a date would spell differently.
+    private static final Pattern VERSION = Pattern.compile("\\d{4}\\.\\d+\\.\\d+");
+
     /// `12E3` is more likely a code.
     private static final Pattern SCIENTIFIC =
             Pattern.compile("-?\\d(\\.\\d+[eE][-+]?|[eE][-+])\\d{1,3}");
@@ -178,7 +181,8 @@ final class ScalarTypes {
             plausible |= TIME;
         } else if (number(text) == 0
                 && skipDigits(text, 0) < text.length()
-                && YEAR.matcher(text).find()) {
+                && YEAR.matcher(text).find()
+                && !VERSION.matcher(text).matches()) {
             plausible |= TIMESTAMP | (text.contains(":") ? 0 : DATE);
         }
         plausible &= open;

@@ -89,6 +89,7 @@ class CreateTableTest {
                     1 | 9223372036854775808 | varint
                     1 | 007 | text
                     1 | +41 | text
+                    2024.1.2 | 2024.3.1 | text
                     1 | 12E3 | text
                     1 | NULL | int
                     1 | 1e-05 | double
