@@ -30,8 +30,8 @@ class Node:
         self.address, self.pid = address, pid
         self.clients = [Cql(address) for _ in range(connections)]
         first = self.clients[0]
-        first.query("CREATE KEYSPACE b WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}",
-                    ONE)
+        first.query("CREATE KEYSPACE b WITH replication ="
+                    " {'class': 'SimpleStrategy', 'replication_factor': 1}", ONE)
         first.query("CREATE TABLE b.t (k bigint, at bigint, v blob, PRIMARY KEY (k, at))"
                     f" WITH compaction = {{'class': '{STRATEGIES[table]}'}}", ONE)
         insert = b"INSERT INTO b.t (k, at, v) VALUES (?, ?, ?)"
