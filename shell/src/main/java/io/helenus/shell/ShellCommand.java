@@ -1,17 +1,15 @@
 package io.helenus.shell;
 
-import io.helenus.shell.text.Encodings;
 import io.helenus.shell.client.ClientFactory;
 import io.helenus.shell.client.DriverClient;
 import io.helenus.shell.client.ShellVersion;
 import io.helenus.shell.options.ShellEnvironment;
 import io.helenus.shell.options.ShellOptions;
 import io.helenus.shell.options.ShellOptions.InvalidOptionException;
+import io.helenus.shell.text.Encodings;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
-import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
-import java.nio.charset.UnsupportedCharsetException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -134,7 +134,9 @@ final class CellRetimer {
                     times.timestamp(
                             id,
                             0,
-                            cell.isTombstone() ? newest(times, cell.timestamp()) : cell.timestamp());
+                            cell.isTombstone()
+                                    ? newest(times, cell.timestamp())
+                                    : cell.timestamp());
             int ttl = times.ttl(id, 0, cell.ttl());
             if (cell.isTombstone()) {
                 writer.tombstone(id, timestamp, cell.time());
@@ -157,7 +159,8 @@ final class CellRetimer {
     private void writeElement(EntryCursor entry, CellTimes times, long seconds) {
         if (!stepElement(entry)) {
             boolean isEmpty = oldestByColumn[column] == Long.MAX_VALUE;
-            long deleted = isEmpty ? newest(times, element.timestamp()) : oldestByColumn[column] - 1;
+            long deleted =
+                    isEmpty ? newest(times, element.timestamp()) : oldestByColumn[column] - 1;
             if (element.isColumnDeletion()) {
                 RowWriter.columnDeletion(value, deleted, element.deletionTime());
             } else {

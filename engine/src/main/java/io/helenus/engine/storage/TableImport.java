@@ -1,6 +1,5 @@
 package io.helenus.engine.storage;
 
-import org.jspecify.annotations.Nullable;
 import io.helenus.engine.storage.directory.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.manifest.ManifestEdit;
@@ -28,6 +27,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Imports SSTables that were written elsewhere into a table: from a snapshot, from a backup, or files that an operator
 /// put into the table's directory. Each file is verified in full and gets a new generation. It is hard-linked, or

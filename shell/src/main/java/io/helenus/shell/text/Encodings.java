@@ -15,7 +15,8 @@ public final class Encodings {
         String key = fold(name);
         String translated =
                 switch (key) {
-                    case "utf8", MARKED_UTF_8, "utf", "u8", "cp65001", "utf8mb3", "utf8mb4" -> "UTF-8";
+                    case "utf8", MARKED_UTF_8, "utf", "u8", "cp65001", "utf8mb3", "utf8mb4" ->
+                            "UTF-8";
                     case "u16", "u32" -> "UTF-" + key.substring(1);
                     case "latin", "latin1", "8859" -> "ISO-8859-1";
                     case "latin7", "l7" -> "ISO-8859-13";
@@ -26,13 +27,20 @@ public final class Encodings {
                     case "maclatin2" -> "MacCentralEurope";
                     case "macromanian" -> "MacRomania";
                     case "shiftjis2004", "shiftjisx0213" -> "x-SJIS_0213";
-                    default -> key.matches("win\\d+") ? "windows-" + key.substring("win".length()) : name;
+                    default ->
+                            key.matches("win\\d+")
+                                    ? "windows-" + key.substring("win".length())
+                                    : name;
                 };
         try {
             return Charset.forName(translated);
         } catch (IllegalArgumentException _) {
             return Charset.availableCharsets().values().stream()
-                    .filter(each -> fold(each.name()).equals(key) || each.aliases().stream().map(Encodings::fold).anyMatch(key::equals))
+                    .filter(each ->
+                            fold(each.name()).equals(key)
+                                    || each.aliases().stream()
+                                            .map(Encodings::fold)
+                                            .anyMatch(key::equals))
                     .findFirst()
                     .orElseThrow(() -> new UnsupportedCharsetException(name));
         }

@@ -1,7 +1,6 @@
 package io.helenus.tools.command.copy;
 
 import io.helenus.engine.types.CqlType;
-import io.helenus.tools.lib.values.NumberForm;
 import io.helenus.shell.copy.CopyOption;
 import io.helenus.shell.format.TimePattern;
 import io.helenus.shell.text.Encodings;
@@ -16,6 +15,7 @@ import io.helenus.tools.lib.values.CqlshStyle;
 import io.helenus.tools.lib.values.EpochUnit;
 import io.helenus.tools.lib.values.FormSample;
 import io.helenus.tools.lib.values.Notation;
+import io.helenus.tools.lib.values.NumberForm;
 import io.helenus.tools.lib.values.NumberMarks;
 import io.helenus.tools.lib.values.TimeFormats;
 import io.helenus.tools.lib.values.ValueDialect;
@@ -49,7 +49,8 @@ final class CopyOptions {
     private final @Nullable Notation notation;
     private final @Nullable DateTimeFormatter dateFormat;
     private final @Nullable DateTimeFormatter timestampFormat;
-    private final BooleanWords booleans; private final boolean detectsNumbers;
+    private final BooleanWords booleans;
+    private final boolean detectsNumbers;
 
     private enum BlobFormat {
         HEX,
@@ -120,7 +121,10 @@ final class CopyOptions {
         String encodingName = text(CopyOption.ENCODING, "utf8");
         encoding = charset(encodingName);
         writesByteOrderMark = Encodings.needsMark(encodingName);
-        style = style(); detectsNumbers = !given.containsKey(CopyOption.DECIMALSEP.key()) && !given.containsKey(CopyOption.THOUSANDSSEP.key());
+        style = style();
+        detectsNumbers =
+                !given.containsKey(CopyOption.DECIMALSEP.key())
+                        && !given.containsKey(CopyOption.THOUSANDSSEP.key());
         booleans =
                 given.containsKey(CopyOption.BOOLSTYLE.key())
                         ? BooleanWords.of(style.yes(), style.no())
@@ -263,23 +267,23 @@ final class CopyOptions {
 
     /// The formats of a column: those that options set, and otherwise those that its first values show.
     ColumnForms forms(CqlType type, FormSample sample) {
- NumberMarks numbers = style.numbers();
- NumberForm seen = sample.numbers();
- // Between brackets, a comma separates elements.
- if (detectsNumbers && seen != null && type.subTypes().isEmpty()) {
-  String thousands = seen.hasComma() ? "." : ",";
-  numbers = new NumberMarks(seen.hasComma() ? "," : ".", sample.hasGroups() ? thousands : "");
- }
+        NumberMarks numbers = style.numbers();
+        NumberForm seen = sample.numbers();
+        // Between brackets, a comma separates elements.
+        if (detectsNumbers && seen != null && type.subTypes().isEmpty()) {
+            String thousands = seen.hasComma() ? "." : ",";
+            numbers =
+                    new NumberMarks(
+                            seen.hasComma() ? "," : ".", sample.hasGroups() ? thousands : "");
+        }
         BlobForm blobs =
                 switch (blobFormat) {
                     case null -> sample.blobForm();
                     case HEX -> BlobForm.HEX_CHOSEN;
                     case BASE64 -> BlobForm.BASE64;
                 };
-        return new ColumnForms(numbers,
-                blobs,
-                sample.dateOrder(),
-                notation == null ? Notation.AUTO : notation);
+        return new ColumnForms(
+                numbers, blobs, sample.dateOrder(), notation == null ? Notation.AUTO : notation);
     }
 
     private <E extends Enum<E>> @Nullable E choice(CopyOption option, E[] values)

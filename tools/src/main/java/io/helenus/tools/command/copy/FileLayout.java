@@ -42,8 +42,8 @@ record FileLayout(
                             ? table.timeField(name)
                             : indexes[i] < 0 ? null : table.columns().get(indexes[i]);
             // pandas' index has no name, nor has the field after a trailing delimiter.
- boolean isUnnamed = name.isEmpty() && (i == 0 || i >= fields.size());
- if (column == null && !isUnnamed && skips.index(name) < 0) {
+            boolean isUnnamed = name.isEmpty() && (i == 0 || i >= fields.size());
+            if (column == null && !isUnnamed && skips.index(name) < 0) {
                 unknown.add(name.isEmpty() ? "field " + (i + 1) : name);
             }
             boolean isSkipped =

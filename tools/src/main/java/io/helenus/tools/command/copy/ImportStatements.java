@@ -1,11 +1,10 @@
 package io.helenus.tools.command.copy;
 
-import java.util.Optional;
-import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.helenus.shell.copy.CopyRequest;
 import io.helenus.tools.command.copy.CopyColumn.Kind;
 import java.nio.ByteBuffer;
@@ -18,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
@@ -42,7 +42,7 @@ final class ImportStatements {
 
     private record Deletion(int column, boolean hasWriteTime) {}
 
-private final CopyRequest request;
+    private final CopyRequest request;
     private final CopyOptions options;
     private final CopyTable table;
     private final List<CopyColumn> columns;
@@ -50,7 +50,9 @@ private final CopyRequest request;
     private final boolean hasCounters;
     private final boolean hasStatics;
     private final @Nullable Integer defaultTtl;
-    private final Map<Shape, Prepared> prepared = new ConcurrentHashMap<>(); private final Map<Deletion, Optional<Prepared>> deletions = new ConcurrentHashMap<>(); private final boolean deletesNulls;
+    private final Map<Shape, Prepared> prepared = new ConcurrentHashMap<>();
+    private final Map<Deletion, Optional<Prepared>> deletions = new ConcurrentHashMap<>();
+    private final boolean deletesNulls;
 
     /// @param columns the stored ones
     /// @param constrained the names of the columns with constraints
@@ -67,8 +69,8 @@ private final CopyRequest request;
         this.table = table;
         this.columns = columns;
         this.constrained = constrained;
-// A table with siblings takes no batches, and replaces whole rows.
-deletesNulls = !constrained.isEmpty() && !table.keepsSiblings(request.session());
+        // A table with siblings takes no batches, and replaces whole rows.
+        deletesNulls = !constrained.isEmpty() && !table.keepsSiblings(request.session());
         hasCounters = table.hasCounters();
         hasStatics = columns.stream().anyMatch(column -> column.kind() == Kind.STATIC);
         defaultTtl = options.ttl < 0 ? null : Integer.valueOf(options.ttl);
@@ -159,50 +161,73 @@ deletesNulls = !constrained.isEmpty() && !table.keepsSiblings(request.session())
     }
 
     /// A constraint rejects an explicit null, so such a column is left unset, and deleted in the same batch.
- private List<BoundStatement> write(ParsedRow row, Using using, IntPredicate isWritten) {
-  Prepared insert = prepared(using);
-  List<BoundStatement> statements = new ArrayList<>(1);
-  statements.add(bind(insert, row, using, isWritten));
-  if (deletesNulls) {
-   for (int column : insert.markers()) {
-    if (row.values().get(column) == null && isWritten.test(column) && constrained.contains(columns.get(column).name())) {
-      deletions.computeIfAbsent(new Deletion(column, using.writeTime() != null), this::prepareDeletion)
-        .ifPresent(deletion -> statements.add(bindDeletion(deletion, row, using.writeTime())));
+    private List<BoundStatement> write(ParsedRow row, Using using, IntPredicate isWritten) {
+        Prepared insert = prepared(using);
+        List<BoundStatement> statements = new ArrayList<>(1);
+        statements.add(bind(insert, row, using, isWritten));
+        if (deletesNulls) {
+            for (int column : insert.markers()) {
+                if (row.values().get(column) == null
+                        && isWritten.test(column)
+                        && constrained.contains(columns.get(column).name())) {
+                    deletions
+                            .computeIfAbsent(
+                                    new Deletion(column, using.writeTime() != null),
+                                    this::prepareDeletion)
+                            .ifPresent(deletion ->
+                                    statements.add(bindDeletion(deletion, row, using.writeTime())));
+                }
+            }
+        }
+        return statements;
     }
-   }
-  }
-  return statements;
- }
 
- private static BoundStatement bindDeletion(Prepared deletion, ParsedRow row, @Nullable Long writeTime) {
-  BoundStatementBuilder bound = deletion.statement().boundStatementBuilder();
-  int marker = 0;
-  if (writeTime != null) { bound = bound.setLong(marker++, writeTime); }
-  for (int key : deletion.markers()) { bound.setBytesUnsafe(marker++, row.values().get(key)); }
-  return bound.build();
- }
+    private static BoundStatement bindDeletion(
+            Prepared deletion, ParsedRow row, @Nullable Long writeTime) {
+        BoundStatementBuilder bound = deletion.statement().boundStatementBuilder();
+        int marker = 0;
+        if (writeTime != null) {
+            bound = bound.setLong(marker++, writeTime);
+        }
+        for (int key : deletion.markers()) {
+            bound.setBytesUnsafe(marker++, row.values().get(key));
+        }
+        return bound.build();
+    }
 
- private Optional<Prepared> prepareDeletion(Deletion deletion) {
-  CopyColumn column = columns.get(deletion.column());
-  List<Integer> keys = keys(column.kind() == Kind.STATIC);
-  String query = "DELETE %s FROM %s%s WHERE %s".formatted(CopyTable.quoted(column.name()), table.cqlName(), deletion.hasWriteTime() ? " USING TIMESTAMP ?" : "", names(keys, "$ = ?", " AND "));
-  try {
-   return Optional.of(new Prepared(request.session().prepare(query), keys));
-  } catch (InvalidQueryException _) {
-   return Optional.empty(); // NOT NULL, for which the server rejects the INSERT
-  }
- }
+    private Optional<Prepared> prepareDeletion(Deletion deletion) {
+        CopyColumn column = columns.get(deletion.column());
+        List<Integer> keys = keys(column.kind() == Kind.STATIC);
+        String query =
+                "DELETE %s FROM %s%s WHERE %s"
+                        .formatted(
+                                CopyTable.quoted(column.name()),
+                                table.cqlName(),
+                                deletion.hasWriteTime() ? " USING TIMESTAMP ?" : "",
+                                names(keys, "$ = ?", " AND "));
+        try {
+            return Optional.of(new Prepared(request.session().prepare(query), keys));
+        } catch (InvalidQueryException _) {
+            return Optional.empty(); // NOT NULL, for which the server rejects the INSERT
+        }
+    }
 
- private List<Integer> keys(boolean isStatic) { return indexes(isStatic ? Set.of(Kind.PARTITION_KEY) : Set.of(Kind.PARTITION_KEY, Kind.CLUSTERING)); }
+    private List<Integer> keys(boolean isStatic) {
+        return indexes(
+                isStatic
+                        ? Set.of(Kind.PARTITION_KEY)
+                        : Set.of(Kind.PARTITION_KEY, Kind.CLUSTERING));
+    }
 
- private BoundStatement bind(Prepared shape, ParsedRow row, Using using, IntPredicate isWritten) {
-        
+    private BoundStatement bind(
+            Prepared shape, ParsedRow row, Using using, IntPredicate isWritten) {
+
         BoundStatementBuilder bound = shape.statement().boundStatementBuilder();
         int marker = 0;
         for (int index : shape.markers()) {
             CopyColumn column = columns.get(index);
             ByteBuffer value = row.values().get(index);
-            
+
             if (column.isPrimaryKey()
                     || isWritten.test(index)
                             && (value != null || !constrained.contains(column.name()))) {

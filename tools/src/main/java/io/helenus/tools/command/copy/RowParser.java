@@ -1,6 +1,5 @@
 package io.helenus.tools.command.copy;
 
-import java.util.stream.IntStream;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.NativeType;
@@ -26,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Parses the CSV or JSON records of one file. One thread.
@@ -79,9 +79,7 @@ final class RowParser implements ValueReader.Fields {
     /// Detects decimal marks, the encoding of blobs and the order of day and month from the first records of a file.
     static List<ColumnForms> detectForms(Context context, FileLayout layout, List<RawRow> head) {
         List<FormSample> samples = layout.stored().stream().map(_ -> new FormSample()).toList();
-        RowParser parser =
-                new RowParser(
-                        context, layout, forms(context, layout.stored(), samples));
+        RowParser parser = new RowParser(context, layout, forms(context, layout.stored(), samples));
         parser.samples = samples;
         for (RawRow row : head) {
             try {
@@ -90,10 +88,15 @@ final class RowParser implements ValueReader.Fields {
                 // reported when the record is parsed
             }
         }
-        return forms(context, layout.stored(), samples); }
+        return forms(context, layout.stored(), samples);
+    }
 
- private static List<ColumnForms> forms(Context context, List<CopyColumn> columns, List<FormSample> samples) {
-  return IntStream.range(0, columns.size()).mapToObj(i -> context.options().forms(columns.get(i).type(), samples.get(i))).toList(); }
+    private static List<ColumnForms> forms(
+            Context context, List<CopyColumn> columns, List<FormSample> samples) {
+        return IntStream.range(0, columns.size())
+                .mapToObj(i -> context.options().forms(columns.get(i).type(), samples.get(i)))
+                .toList();
+    }
 
     ParsedRow parse(RawRow row) throws BadRowException {
         read(row);
@@ -218,7 +221,9 @@ final class RowParser implements ValueReader.Fields {
                     !field.isEmpty()
                             && !field.equals(row.nullMarker())
                             && !field.equals(FieldWriter.NULL_WORD)
-                            && Character.isLetterOrDigit(field.charAt(field.length() > 1 && field.startsWith("-") ? 1 : 0))
+                            && Character.isLetterOrDigit(
+                                    field.charAt(
+                                            field.length() > 1 && field.startsWith("-") ? 1 : 0))
                             && field.chars().noneMatch(this::mayNeedQuotes);
         }
         return isNeedless;

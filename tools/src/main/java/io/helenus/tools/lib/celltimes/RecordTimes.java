@@ -23,7 +23,8 @@ public final class RecordTimes implements CellTimes {
     public record Field(@Nullable ColumnSchema column, boolean isTtl) {
         @Override
         public String toString() {
-            return "%s(%s)".formatted(isTtl ? "ttl" : "writetime", column == null ? "*" : column.name());
+            return "%s(%s)"
+                    .formatted(isTtl ? "ttl" : "writetime", column == null ? "*" : column.name());
         }
     }
 
@@ -89,7 +90,10 @@ public final class RecordTimes implements CellTimes {
                 (field.isTtl() ? ttls : timestamps)[slot(column == null ? ROW : column.id())];
         String whole = text == null ? "" : text.strip();
         boolean isList =
-                column != null && column.isMultiCell() && whole.startsWith("[") && whole.endsWith("]");
+                column != null
+                        && column.isMultiCell()
+                        && whole.startsWith("[")
+                        && whole.endsWith("]");
         numbers.count = 0;
         numbers.list = isList ? field : null;
         try {

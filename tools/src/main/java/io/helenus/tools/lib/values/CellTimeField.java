@@ -11,12 +11,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param column as it is written between the parentheses
 public record CellTimeField(boolean isTtl, String column) {
-    private static final Pattern NAME = Pattern.compile("(?is)\\s*(?:(ttl)|writetime)\\s*\\((.+)\\)\\s*");
+    private static final Pattern NAME =
+            Pattern.compile("(?is)\\s*(?:(ttl)|writetime)\\s*\\((.+)\\)\\s*");
 
     /// Returns null for any other name.
     public static @Nullable CellTimeField parse(String name) {
         Matcher matcher = NAME.matcher(name);
-        return matcher.matches() ? new CellTimeField(matcher.group(1) != null, matcher.group(2).strip()) : null;
+        return matcher.matches()
+                ? new CellTimeField(matcher.group(1) != null, matcher.group(2).strip())
+                : null;
     }
 
     /// Whether it applies to the row, and to each column that has no field of its own.
@@ -30,7 +33,8 @@ public record CellTimeField(boolean isTtl, String column) {
         try {
             return text.indexOf(':') < 0
                     ? Long.parseLong(text)
-                    : ChronoUnit.MICROS.between(Instant.EPOCH, Instant.parse(text.replace(' ', 'T')));
+                    : ChronoUnit.MICROS.between(
+                            Instant.EPOCH, Instant.parse(text.replace(' ', 'T')));
         } catch (NumberFormatException | DateTimeException | ArithmeticException _) {
             throw new BadRowException(
                     "'%s' is not a valid write time: it must be microseconds since 1970, or as in 2024-05-31T10:15:00.123456Z"

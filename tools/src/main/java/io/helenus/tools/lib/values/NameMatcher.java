@@ -17,7 +17,8 @@ public final class NameMatcher {
     private static final int CACHED_CHARS_MAX = 256;
     private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]+");
     private static final Pattern WORD_START =
-            Pattern.compile("(?<=[\\p{Ll}\\p{N}])(?=\\p{Lu}\\p{L})|(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll}{2})");
+            Pattern.compile(
+                    "(?<=[\\p{Ll}\\p{N}])(?=\\p{Lu}\\p{L})|(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll}{2})");
 
     /// `q1.2` is not `q12`, so a separator between digits counts.
     private static final Pattern IGNORED = Pattern.compile("(?<!\\d)_|_(?!\\d)");
@@ -80,8 +81,16 @@ public final class NameMatcher {
     /// A conventional name that matches the written one: `first_name` for `First Name` or `firstName`. It is empty if
     /// there is no letter or digit.
     public static String snakeCase(String written) {
-        String words = WORD_START.matcher(Normalizer.normalize(written, Normalizer.Form.NFC)).replaceAll(" ");
-        return SEPARATORS.matcher(words).replaceAll(" ").strip().replace(' ', '_').toLowerCase(Locale.ROOT);
+        String words =
+                WORD_START
+                        .matcher(Normalizer.normalize(written, Normalizer.Form.NFC))
+                        .replaceAll(" ");
+        return SEPARATORS
+                .matcher(words)
+                .replaceAll(" ")
+                .strip()
+                .replace(' ', '_')
+                .toLowerCase(Locale.ROOT);
     }
 
     private static String fold(String name) {
@@ -110,7 +119,9 @@ public final class NameMatcher {
         }
         boolean isQuoted = name.length() > 2 && name.startsWith("\"") && name.endsWith("\"");
         return exact.getOrDefault(
-                isQuoted ? name.substring(1, name.length() - 1).replace("\"\"", "\"") : name.toLowerCase(Locale.ROOT),
+                isQuoted
+                        ? name.substring(1, name.length() - 1).replace("\"\"", "\"")
+                        : name.toLowerCase(Locale.ROOT),
                 List.of());
     }
 }

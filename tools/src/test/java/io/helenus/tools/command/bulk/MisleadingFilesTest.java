@@ -142,7 +142,8 @@ class MisleadingFilesTest {
     @Test
     void anExactMemberWinsOverASimilarOne() throws IOException {
         create(TEXTS);
-        Files.writeString(directory.resolve("a.json"), "{\"_id\":\"x\",\"id\":\"a\",\"v\":\"b\"}\n");
+        Files.writeString(
+                directory.resolve("a.json"), "{\"_id\":\"x\",\"id\":\"a\",\"v\":\"b\"}\n");
         assertThat(node.shell(directory, "COPY %s (id, v) FROM 'a.json'".formatted(table)))
                 .as(node.err())
                 .isZero();
@@ -158,10 +159,14 @@ class MisleadingFilesTest {
             table += "_new";
             port = " --native-port " + node.client().split(":", -1)[1];
         }
-        load(0, "id,v,w,ttl(w),ttl(*),writetime(*)\n1,a,b,7999,3999,5\n2,,,NULL,3999,5\n", options + port);
+        load(
+                0,
+                "id,v,w,ttl(w),ttl(*),writetime(*)\n1,a,b,7999,3999,5\n2,,,NULL,3999,5\n",
+                options + port);
         assertThat(select("ttl(v) / 1000 AS v, ttl(w) / 1000 AS w, writetime(w) AS t"))
                 .containsExactly("[v=3, w=7, t=5]", "[v=null, w=null, t=null]");
-        node.session().execute("DELETE FROM %s USING TIMESTAMP 5 WHERE id IN (1, 2)".formatted(table));
+        node.session()
+                .execute("DELETE FROM %s USING TIMESTAMP 5 WHERE id IN (1, 2)".formatted(table));
         assertThat(select("*")).isEmpty();
     }
 

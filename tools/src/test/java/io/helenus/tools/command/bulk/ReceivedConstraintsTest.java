@@ -3,8 +3,8 @@ package io.helenus.tools.command.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.helenus.engine.bulk.BulkSchema;
 import io.helenus.engine.EmbeddedSession;
+import io.helenus.engine.bulk.BulkSchema;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.shell.ClientSecurity;
 import io.helenus.tools.lib.load.LoadSettings;

@@ -9,10 +9,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NameMatcherTest {
-    private final NameMatcher matcher = new NameMatcher(List.of("id", "first_name", "Id", "a_b", "ab", "q12", "%"));
+    private final NameMatcher matcher =
+            new NameMatcher(List.of("id", "first_name", "Id", "a_b", "ab", "q12", "%"));
 
     @ParameterizedTest
-    @CsvSource({"id,0", "ID,0", "Id,2", "\"Id\",2", "First Name,1", "firstName,1", "FIRST-NAME\u200b,1", "AB,4", "Q 12,5", "q1.2,-1", "%,6", "-,-1"})
+    @CsvSource({
+        "id,0",
+        "ID,0",
+        "Id,2",
+        "\"Id\",2",
+        "First Name,1",
+        "firstName,1",
+        "FIRST-NAME\u200b,1",
+        "AB,4",
+        "Q 12,5",
+        "q1.2,-1",
+        "%,6",
+        "-,-1"
+    })
     void theClosestNameMatches(String written, int index) {
         assertThat(matcher.index(written)).isEqualTo(index);
     }
@@ -24,11 +38,17 @@ class NameMatcherTest {
 
     @Test
     void anExactFieldOfAHeaderWins() {
-        assertThat(matcher.indexes(List.of("First Name", "first_name", "Q 12"))).containsExactly(-1, 1, 5);
+        assertThat(matcher.indexes(List.of("First Name", "first_name", "Q 12")))
+                .containsExactly(-1, 1, 5);
     }
 
     @ParameterizedTest
-    @CsvSource({"Price (EUR),price_eur", "HTTPStatus,http_status", "userIDs,user_ids", "Größe,größe"})
+    @CsvSource({
+        "Price (EUR),price_eur",
+        "HTTPStatus,http_status",
+        "userIDs,user_ids",
+        "Größe,größe"
+    })
     void aConventionalNameMatchesItsOrigin(String written, String name) {
         assertThat(NameMatcher.snakeCase(written)).isEqualTo(name);
         assertThat(new NameMatcher(List.of(name)).index(written)).isZero();

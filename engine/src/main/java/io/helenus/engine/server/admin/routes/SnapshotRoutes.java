@@ -1,12 +1,12 @@
 package io.helenus.engine.server.admin.routes;
 
-import io.helenus.engine.schema.options.FormerColumnNames;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.query.constraint.SSTableConstraints;
 import io.helenus.engine.replication.ChangeEvents;
 import io.helenus.engine.schema.ChangeLogTable;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.FormerColumnNames;
 import io.helenus.engine.schema.sstable.SchemaHeader;
 import io.helenus.engine.server.admin.AdminException;
 import io.helenus.engine.server.admin.AdminRequest;
@@ -316,7 +316,7 @@ public final class SnapshotRoutes {
         TableImport importer =
                 table.store()
                         .importer()
-.checkingSnapshots(cql -> requireNoForeignRenames(cql, table.schema().id()))
+                        .checkingSnapshots(cql -> requireNoForeignRenames(cql, table.schema().id()))
                         .checkingHeaders(header ->
                                 SchemaHeader.requireFits(
                                         SchemaHeader.decode(header), table.schema()));
@@ -338,7 +338,8 @@ public final class SnapshotRoutes {
 
     /// SSTables keep the column names of their time, so matching them by name could exchange columns.
     private static void requireNoForeignRenames(String snapshotCql, UUID target) {
-        if (snapshotCql.contains(FormerColumnNames.OPTION) && !snapshotCql.contains(target.toString())) {
+        if (snapshotCql.contains(FormerColumnNames.OPTION)
+                && !snapshotCql.contains(target.toString())) {
             throw new IllegalArgumentException(
                     "it is in a snapshot of another table, whose columns were renamed; load it with 'helenus bulk load'");
         }

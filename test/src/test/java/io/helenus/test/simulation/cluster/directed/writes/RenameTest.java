@@ -1,11 +1,11 @@
 package io.helenus.test.simulation.cluster.directed.writes;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.util.json.Json;
@@ -121,9 +121,15 @@ final class RenameTest {
         script.define(SWAP_COLUMNS);
         script.post(node, "/v1/snapshots", Json.object().put("tag", "late").put("keyspaces", "ks"));
         String snapshot = script.table(node, "kv").directory().resolve("snapshots/late").toString();
-        Json.Members request = Json.object().put("keyspace", "ks").put("table", "u").putTexts("directories", List.of(snapshot)).put("copy", true);
+        Json.Members request =
+                Json.object()
+                        .put("keyspace", "ks")
+                        .put("table", "u")
+                        .putTexts("directories", List.of(snapshot))
+                        .put("copy", true);
 
-        assertThatThrownBy(() -> script.post(node, "/v1/import", request)).hasMessageContaining("whose columns were renamed");
+        assertThatThrownBy(() -> script.post(node, "/v1/import", request))
+                .hasMessageContaining("whose columns were renamed");
         assertThat(script.execute(ONE, "SELECT * FROM u")).isEmpty();
     }
 
