@@ -112,12 +112,16 @@ final class ReplicaSession {
         }
     }
 
+    /// The number of tokens above which scanning the segment is cheaper on this replica.
+    int soughtTokensMax() {
+        return SEEKS_MAX / Math.max(1, table.tracker().view().runs.count());
+    }
+
     void describe(ByteWriter out) {
         List<VerifiedRange> verified = environment.topology().verifications(table, ranges);
         long fingerprint = fingerprint(verified);
-        int runs = Math.max(1, table.tracker().view().runs.count());
-        ChangedTokens search =
-                new ChangedTokens(table.tracker(), Math.min(CHANGED_TOKENS_MAX, SEEKS_MAX / runs));
+        int tokensMax = Math.min(CHANGED_TOKENS_MAX, soughtTokensMax());
+        ChangedTokens search = new ChangedTokens(table.tracker(), tokensMax);
         SortedSet<Long> changed = isFull || fingerprint == 0 ? null : search.find(verified);
         out.writeLong(environment.nowMillis() / 1_000).writeLong(table.nanosSinceTruncation());
         out.writeLong(fingerprint).writeLong(search.bytesRead()).writeByte(changed == null ? 0 : 1);

@@ -213,6 +213,8 @@ public final class SegmentRepair {
         }
         requireNoTruncation(truncations.first(), truncations.last());
         isFull |= fingerprints.size() > 1;
+        // The tokens may come from a replica with far fewer SSTables.
+        isFull |= changed.size() > client.localSession().soughtTokensMax();
         boolean sharesVerification = fingerprints.size() == 1 && !fingerprints.contains(0L);
         screens = verifiesCold && sharesVerification && mode.avoidsCold();
         List<KeyRange> keys = new ArrayList<>();
