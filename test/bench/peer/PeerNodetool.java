@@ -16,12 +16,10 @@ public final class PeerNodetool implements INodeProbeFactory {
         System.exit(0);
     }
 
-    @Override
     public NodeProbe create(String host, int port) throws IOException {
         return new NodeProbe(host, port);
     }
 
-    @Override
     public NodeProbe create(String host, int port, String user, String password)
             throws IOException {
         return new NodeProbe(host, port, user, password);
