@@ -15,6 +15,7 @@ import io.helenus.shell.input.Interpreter;
 import io.helenus.shell.input.PlainInput;
 import io.helenus.shell.input.Prompts;
 import io.helenus.shell.options.ShellEnvironment;
+import io.helenus.shell.options.ShellExtension;
 import io.helenus.shell.options.ShellOptions;
 import io.helenus.shell.text.TextFiles;
 import io.helenus.shell.text.UndecodableTextException;
@@ -50,17 +51,27 @@ public final class Shell {
     private final ShellOptions options;
     private final ShellEnvironment environment;
     private final ClientFactory clients;
+    private final ShellExtension extension;
     private @Nullable BufferedReader standardInput; // once it is read
 
-    private Shell(ShellOptions options, ShellEnvironment environment, ClientFactory clients) {
+    private Shell(
+            ShellOptions options,
+            ShellEnvironment environment,
+            ClientFactory clients,
+            ShellExtension extension) {
         this.options = options;
         this.environment = environment;
         this.clients = clients;
+        this.extension = extension;
     }
 
     /// Runs a shell until its input ends, and returns its exit code.
-    static int run(ShellOptions options, ShellEnvironment environment, ClientFactory clients) {
-        return new Shell(options, environment, clients).run();
+    static int run(
+            ShellOptions options,
+            ShellEnvironment environment,
+            ClientFactory clients,
+            ShellExtension extension) {
+        return new Shell(options, environment, clients, extension).run();
     }
 
     private int run() {
@@ -91,7 +102,7 @@ public final class Shell {
         try (ClientHolder holder = connect(options.password())) {
             Interpreter interpreter =
                     interpreter(
-                            new CommandRunner(holder, output, Dialog.NOBODY, environment, options),
+                            new CommandRunner(holder, output, Dialog.NOBODY, environment, options, extension),
                             output);
             boolean isRead = runBatch(interpreter, output);
             output.stopCapture();
@@ -174,12 +185,14 @@ public final class Shell {
         try (Terminal terminal = environment.terminals().open(options.encoding())) {
             Output output = output(terminal.writer(), terminal.writer(), terminal.output());
             output.markPlaces();
+            output.fitTo(() -> terminal.getSize().getColumns());
             InteractiveInput input =
                     new InteractiveInput(
                             terminal,
                             prompts(),
                             InteractiveInput.prepareHistory(historyFile(), output),
-                            output.color());
+                            output.color(),
+                            extension);
             return interact(input, output, input::completeWith);
         }
     }
@@ -193,7 +206,7 @@ public final class Shell {
             }
         }
         try (ClientHolder holder = connect(password)) {
-            CommandRunner commands = new CommandRunner(holder, output, input, environment, options);
+            CommandRunner commands = new CommandRunner(holder, output, input, environment, options, extension);
             completion.accept(new CqlCompleter(holder, commands.names(), environment));
             commands.greet();
             input.run(interpreter(commands, output), holder, output);

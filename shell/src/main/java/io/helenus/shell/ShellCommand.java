@@ -4,6 +4,7 @@ import io.helenus.shell.client.ClientFactory;
 import io.helenus.shell.client.DriverClient;
 import io.helenus.shell.client.ShellVersion;
 import io.helenus.shell.options.ShellEnvironment;
+import io.helenus.shell.options.ShellExtension;
 import io.helenus.shell.options.ShellOptions;
 import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import io.helenus.shell.text.Encodings;
@@ -48,6 +49,7 @@ public final class ShellCommand implements Callable<Integer> {
     private final ShellEnvironment environment;
     private final ClientFactory clients;
     private final boolean ownsProcess;
+    private ShellExtension extension = ShellExtension.NONE;
 
     // Filled by picocli, before call().
     @Spec private @Nullable CommandSpec spec;
@@ -216,6 +218,12 @@ public final class ShellCommand implements Callable<Integer> {
         this.ownsProcess = ownsProcess;
     }
 
+    /// Adds the banner, suggestions and commands of a program that embeds the shell.
+    public ShellCommand extendedBy(ShellExtension added) {
+        extension = added;
+        return this;
+    }
+
     @Override
     public Integer call() {
         ShellOptions options;
@@ -245,7 +253,7 @@ public final class ShellCommand implements Callable<Integer> {
         if (ownsProcess && !debug) {
             silenceLog();
         }
-        return Shell.run(options, environment, clients);
+        return Shell.run(options, environment, clients, extension);
     }
 
     /// The driver's log is for whoever asks for it with `--debug`. Not starting a log at all also

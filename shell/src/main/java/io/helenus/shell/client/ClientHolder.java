@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.shell.client.ClientFactory.Target;
 import io.helenus.shell.client.CqlClient.Page;
 import io.helenus.shell.client.CqlClient.Request;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,10 +65,37 @@ public final class ClientHolder implements AutoCloseable {
 
     /// Goes on as another user, in the same keyspace; as the old one if that fails.
     public void login(String username, String password) {
+        reconnect(target.host(), target.port(), username, password);
+    }
+
+    /// Connects to `node` with the same user and keyspace, unless a connection to it is open.
+    ///
+    /// @return whether a new connection was made
+    public boolean moveTo(InetSocketAddress node) {
+        if (node.equals(new InetSocketAddress(target.host(), target.port())) && responds()) {
+            return false;
+        }
+        reconnect(node.getHostString(), node.getPort(), target.username(), target.password());
+        return true;
+    }
+
+    private boolean responds() {
+        try {
+            var _ = info();
+        } catch (CqlException _) {
+            return false;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return true;
+    }
+
+    private void reconnect(
+            String host, int port, @Nullable String username, @Nullable String password) {
         Target next =
                 new Target(
-                        target.host(),
-                        target.port(),
+                        host,
+                        port,
                         client.keyspace(),
                         username,
                         password,

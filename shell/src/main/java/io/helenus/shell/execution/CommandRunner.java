@@ -11,16 +11,21 @@ import io.helenus.shell.format.NameColumns;
 import io.helenus.shell.format.Paint;
 import io.helenus.shell.help.HelpTexts;
 import io.helenus.shell.options.ShellEnvironment;
+import io.helenus.shell.options.ShellExtension;
+import io.helenus.shell.options.ShellExtension.ExtraCommand;
 import io.helenus.shell.options.ShellOptions;
 import io.helenus.shell.syntax.Command;
 import io.helenus.shell.syntax.CommandException;
 import io.helenus.shell.text.TextFiles;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Executes one [Command], with the same output as `cqlsh`.
@@ -37,6 +42,7 @@ public final class CommandRunner {
     private final Traces traces;
     private final CopyRunner copies;
     private final ShellEnvironment environment;
+    private final ShellExtension extension;
     private int historyShown = HISTORY_SHOWN;
 
     public CommandRunner(
@@ -44,7 +50,11 @@ public final class CommandRunner {
             Output output,
             Dialog dialog,
             ShellEnvironment environment,
-            ShellOptions options) {
+            ShellOptions options,
+            ShellExtension extension) {
+        FailureReport failures = new FailureReport(output, options.debug());
+
+        this.extension = extension;
         this.holder = holder;
         this.settings = new Settings();
         this.output = output;
@@ -59,10 +69,14 @@ public final class CommandRunner {
                         options.traceWait());
         this.statements =
                 new StatementRunner(
-                        holder, settings, output, names, traces, dialog, options.debug());
+                        holder, settings, output, names, traces, dialog, failures);
         this.describer = new Describer(holder, output);
         this.copies = new CopyRunner(holder, settings, output, this::path, options.configuration());
         this.environment = environment;
+    }
+
+    public Set<String> extraCommands() {
+        return extension.commandNames();
     }
 
     public SchemaNames names() {
@@ -106,6 +120,7 @@ public final class CommandRunner {
             case Command.Clear() -> dialog.clear();
             case Command.History(Integer count) -> history(count);
             case Command.Login(String username, String password) -> login(username, password);
+            case Command.Extra(String name, List<String> arguments) -> extra(name, arguments);
             case Command.Exit() -> {
                 return false;
             }
@@ -118,6 +133,25 @@ public final class CommandRunner {
     @FunctionalInterface
     public interface SourceRunner {
         void run(Path file) throws InterruptedException;
+    }
+
+    private void extra(String name, List<String> arguments)
+            throws CommandException, InterruptedException {
+        try {
+            extension.command(name).orElseThrow().action().run(arguments, this::sayNow);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
+        } finally {
+            InetSocketAddress node = extension.node().get().orElse(null);
+            if (node != null && holder.moveTo(node)) {
+                sayNow("The shell is now connected to " + holder.target() + ".");
+            }
+        }
+    }
+
+    private void sayNow(String line) {
+        output.say(line);
+        output.flush();
     }
 
     private Path path(String file) throws CommandException {
@@ -139,13 +173,18 @@ public final class CommandRunner {
     private void help(List<String> topics) {
         if (topics.isEmpty()) {
             output.say("");
-            topics("Documented shell commands:", HelpTexts.commands());
+            topics(
+                    "Documented shell commands:",
+                    Stream.concat(HelpTexts.commands().stream(), extraCommands().stream())
+                            .sorted()
+                            .toList());
             topics("CQL help topics:", HelpTexts.cqlTopics());
             return;
         }
         String phrase = String.join(" ", topics);
         for (String topic : HelpTexts.of(phrase) == null ? topics : List.of(phrase)) {
-            String text = HelpTexts.of(topic);
+            ExtraCommand extra = extension.command(topic).orElse(null);
+            String text = extra == null ? HelpTexts.of(topic) : extra.help();
             if (text == null) {
                 output.error("*** No help on " + topic);
             } else {
@@ -214,6 +253,7 @@ public final class CommandRunner {
         showHost(info);
         showVersion(info);
         output.say("Use HELP for help.");
+        extension.banner().forEach(output::say);
         output.flush();
     }
 

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.ZoneId;
 import java.util.Collection;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Routes the shell's output: results to the console or the CAPTURE file, other messages to the console, and errors to
@@ -36,6 +37,7 @@ public final class Output {
     private boolean isTerminal;
     private boolean hasWarnedOfControls;
     private boolean isProgressOpen;
+    private IntSupplier columns = () -> 0;
 
     /// @param stream what the console writes to
     public Output(
@@ -94,6 +96,16 @@ public final class Output {
     /// Notes that the console is a terminal.
     public void onTerminal() {
         isTerminal = true;
+    }
+
+    /// Sets the source of the terminal's width, which changes when the window is resized.
+    public void fitTo(IntSupplier terminalColumns) {
+        columns = terminalColumns;
+    }
+
+    /// The terminal's width, or 0 if it is unknown.
+    int columns() {
+        return columns.getAsInt();
     }
 
     boolean isTerminal() {

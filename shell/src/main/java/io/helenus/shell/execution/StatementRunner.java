@@ -1,6 +1,5 @@
 package io.helenus.shell.execution;
 
-import io.helenus.cql.PasswordRedaction;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.CqlClient;
 import io.helenus.shell.client.CqlClient.Column;
@@ -37,7 +36,7 @@ final class StatementRunner {
     private final SchemaNames names;
     private final Traces traces;
     private final Dialog dialog;
-    private final boolean debug;
+    private final FailureReport failures;
 
     StatementRunner(
             ClientHolder holder,
@@ -46,14 +45,14 @@ final class StatementRunner {
             SchemaNames names,
             Traces traces,
             Dialog dialog,
-            boolean debug) {
+            FailureReport failures) {
         this.holder = holder;
         this.settings = settings;
         this.output = output;
         this.names = names;
         this.traces = traces;
         this.dialog = dialog;
-        this.debug = debug;
+        this.failures = failures;
     }
 
     /// @param typed whether it comes from somebody at a terminal, who wants to see page after page
@@ -64,10 +63,7 @@ final class StatementRunner {
         try {
             trace = print(kind, execute(kind, cql, traced), typed);
         } catch (CqlException e) {
-            output.failure(e, debug);
-            if (output.marksPlaces() && PasswordRedaction.redact(cql).equals(cql)) {
-                ErrorPosition.marked(cql, e.serverMessage()).forEach(output::errorDetail);
-            }
+            failures.print(cql, e);
             return;
         }
         if (trace != null) {

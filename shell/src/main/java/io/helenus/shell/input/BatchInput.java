@@ -3,7 +3,6 @@ package io.helenus.shell.input;
 import io.helenus.cql.StatementSplitter.Open;
 import io.helenus.shell.execution.DataLines;
 import io.helenus.shell.execution.Output;
-import io.helenus.shell.syntax.StatementCutter;
 import io.helenus.shell.syntax.StatementCutter.Cut;
 import io.helenus.shell.syntax.StatementCutter.Piece;
 import java.io.BufferedReader;
@@ -43,7 +42,7 @@ public final class BatchInput implements DataLines {
             if (!mayEnd(open, text)) {
                 continue;
             }
-            Cut cut = StatementCutter.cut(pending.toString());
+            Cut cut = interpreter.cut(pending.toString());
             for (Piece piece : cut.complete()) {
                 if (!interpreter.run(piece.text(), place(), data == null ? this : data)) {
                     return;

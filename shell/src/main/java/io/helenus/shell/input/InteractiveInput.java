@@ -3,6 +3,7 @@ package io.helenus.shell.input;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.execution.DataLines;
 import io.helenus.shell.execution.Output;
+import io.helenus.shell.options.ShellExtension;
 import io.helenus.shell.syntax.StatementCutter;
 import io.helenus.shell.syntax.StatementLineParser;
 import java.io.IOException;
@@ -36,14 +37,18 @@ public final class InteractiveInput implements Conversation, DataLines {
     /// @param historyFile null keeps no history beyond this session
     /// @param color whether what is typed is coloured
     public InteractiveInput(
-            Terminal terminal, Prompts prompts, @Nullable Path historyFile, boolean color) {
+            Terminal terminal,
+            Prompts prompts,
+            @Nullable Path historyFile,
+            boolean color,
+            ShellExtension extension) {
         this.terminal = terminal;
         this.prompts = prompts;
         LineReaderBuilder builder =
                 LineReaderBuilder.builder()
                         .terminal(terminal)
                         .appName("helenus")
-                        .parser(new StatementLineParser(true))
+                        .parser(new StatementLineParser(true, extension.commandNames()))
                         .completer((line, word, offers) -> completer.complete(line, word, offers))
                         .history(new SecretlessHistory())
                         .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
@@ -57,6 +62,8 @@ public final class InteractiveInput implements Conversation, DataLines {
             builder.highlighter(new CqlLineHighlighter());
         }
         reader = builder.build();
+        reader.getHistory().attach(reader);
+        extension.suggestions().reversed().forEach(reader.getHistory()::add);
         asker =
                 LineReaderBuilder.builder()
                         .terminal(terminal)
@@ -114,7 +121,7 @@ public final class InteractiveInput implements Conversation, DataLines {
             return false;
         }
         try {
-            for (StatementCutter.Piece piece : StatementCutter.cut(text + "\n").complete()) {
+            for (StatementCutter.Piece piece : interpreter.cut(text + "\n").complete()) {
                 if (!interpreter.run(piece.text(), null, this)) {
                     return false;
                 }

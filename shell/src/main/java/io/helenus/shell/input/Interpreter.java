@@ -5,8 +5,10 @@ import io.helenus.shell.execution.CommandRunner;
 import io.helenus.shell.execution.CommandRunner.SourceRunner;
 import io.helenus.shell.execution.DataLines;
 import io.helenus.shell.execution.Output;
+import io.helenus.shell.syntax.Command;
 import io.helenus.shell.syntax.CommandException;
 import io.helenus.shell.syntax.CommandParser;
+import io.helenus.shell.syntax.StatementCutter;
 import io.helenus.shell.text.TextFiles;
 import io.helenus.shell.text.UndecodableTextException;
 import java.io.BufferedReader;
@@ -34,6 +36,10 @@ public final class Interpreter {
         this.debug = debug;
     }
 
+    StatementCutter.Cut cut(String input) {
+        return StatementCutter.cut(input, commands.extraCommands());
+    }
+
     /// @param place where it stands, `file:line`, null if somebody typed it
     /// @param data what follows it
     /// @return false if the input that this came from is to be left
@@ -43,7 +49,8 @@ public final class Interpreter {
         output.at(place);
         try {
             SourceRunner source = this::source;
-            return commands.run(CommandParser.parse(text), place == null, source, data);
+            Command command = CommandParser.parse(text, commands.extraCommands());
+            return commands.run(command, place == null, source, data);
         } catch (CommandException e) {
             output.error(String.valueOf(e.getMessage()));
         } catch (CqlException e) {

@@ -79,7 +79,7 @@ public final class PlainInput implements Conversation, DataLines {
                 typed.setLength(0);
             }
             typed.append(line).append('\n');
-            cut = StatementCutter.cut(typed.toString());
+            cut = interpreter.cut(typed.toString());
         } while (!cut.rest().isEmpty());
         String entry = typed.toString().strip();
         if (!entry.isEmpty() && !SecretlessHistory.mayHavePassword(entry)) {

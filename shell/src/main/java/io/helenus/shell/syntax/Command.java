@@ -78,6 +78,9 @@ public sealed interface Command {
 
     record CaptureState() implements Command {}
 
+    /// A command of the program that embeds the shell.
+    record Extra(String name, List<String> arguments) implements Command {}
+
     record Clear() implements Command {}
 
     record Exit() implements Command {}

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,6 +42,12 @@ public final class CommandParser {
             Pattern.compile("'(?:[^']|'')*'|\"(?:[^\"]|\"\")*\"|[^\\s;'\"]+");
 
     private CommandParser() {}
+
+    /// @param extraCommands the first words of the embedding program's commands
+    public static Command parse(String text, Set<String> extraCommands) throws CommandException {
+        String first = firstWord(text);
+        return extraCommands.contains(first) ? new Command.Extra(first, words(text)) : parse(text);
+    }
 
     public static Command parse(String text) throws CommandException {
         String first = firstWord(text);

@@ -36,10 +36,11 @@ public final class LineCommands {
     private LineCommands() {}
 
     /// @param line from its first word
-    static boolean endsItsLine(String line) {
+    static boolean endsItsLine(String line, Set<String> extraCommands) {
         String first = CommandParser.firstWord(line);
         // USE alone is a statement that goes on in the next line.
         return WORDS.contains(first)
+                || extraCommands.contains(first)
                 || (first.equals(USE)
                         && !CommandParser.firstWord(line.substring(USE.length())).isEmpty());
     }

@@ -7,6 +7,7 @@ import io.helenus.cql.StatementSplitter.Split;
 import io.helenus.cql.StatementSplitter.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /// Splits input into statements, like the parser's [StatementSplitter], and into shell commands, which also end at the
 /// end of their line.
@@ -25,16 +26,23 @@ public final class StatementCutter {
     }
 
     private final String input;
+    private final Set<String> extraCommands;
     private final List<Piece> complete = new ArrayList<>();
     private int countedTo;
     private int lines;
 
-    private StatementCutter(String input) {
+    private StatementCutter(String input, Set<String> extraCommands) {
+        this.extraCommands = extraCommands;
         this.input = input;
     }
 
     public static Cut cut(String input) {
-        return new StatementCutter(input).cut();
+        return cut(input, Set.of());
+    }
+
+    /// @param extraCommands the first words of the embedding program's commands
+    public static Cut cut(String input, Set<String> extraCommands) {
+        return new StatementCutter(input, extraCommands).cut();
     }
 
     private Cut cut() {
@@ -75,7 +83,7 @@ public final class StatementCutter {
         int lineEnd = input.indexOf('\n', start);
         return lineEnd >= 0
                 && lineEnd < end
-                && LineCommands.endsItsLine(input.substring(start, lineEnd));
+                && LineCommands.endsItsLine(input.substring(start, lineEnd), extraCommands);
     }
 
     /// The first word after the last statement and its semicolon.

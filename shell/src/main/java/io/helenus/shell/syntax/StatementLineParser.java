@@ -1,6 +1,7 @@
 package io.helenus.shell.syntax;
 
 import java.util.List;
+import java.util.Set;
 import org.jline.reader.CompletingParsedLine;
 import org.jline.reader.EOFError;
 import org.jline.reader.ParsedLine;
@@ -10,12 +11,17 @@ import org.jline.reader.Parser;
 /// the cursor is in.
 ///
 /// @param multiline false for answers to questions, which end with Enter in any case
-public record StatementLineParser(boolean multiline) implements Parser {
+/// @param extraCommands the first words of the embedding program's commands
+public record StatementLineParser(boolean multiline, Set<String> extraCommands) implements Parser {
+    public StatementLineParser(boolean multiline) {
+        this(multiline, Set.of());
+    }
+
     @Override
     public ParsedLine parse(String line, int cursor, ParseContext context) {
         if (multiline
                 && context == ParseContext.ACCEPT_LINE
-                && !StatementCutter.cut(line + "\n").rest().isEmpty()) {
+                && !StatementCutter.cut(line + "\n", extraCommands).rest().isEmpty()) {
             throw new EOFError(-1, cursor, "the statement goes on");
         }
         boolean isInString = isInString(line, cursor);

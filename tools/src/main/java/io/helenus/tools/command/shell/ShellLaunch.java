@@ -2,9 +2,11 @@ package io.helenus.tools.command.shell;
 
 import io.helenus.shell.ShellCommand;
 import io.helenus.shell.options.ShellEnvironment;
+import io.helenus.shell.options.ShellExtension;
 import io.helenus.tools.lib.cli.Command;
 import io.helenus.tools.lib.cli.Context;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 
@@ -21,7 +23,15 @@ public final class ShellLaunch implements Command {
 
     /// Opens the shell in a process that has other things to do as well.
     public static int on(InetSocketAddress address) {
-        return new CommandLine(new ShellCommand(ShellEnvironment.ofProcess()))
-                .execute(address.getAddress().getHostAddress(), String.valueOf(address.getPort()));
+        return on(address, ShellExtension.NONE);
+    }
+
+    /// @param options of `helenus shell`, such as `-k` and a keyspace
+    public static int on(InetSocketAddress address, ShellExtension extension, String... options) {
+        List<String> arguments = new ArrayList<>(List.of(options));
+        arguments.add(address.getAddress().getHostAddress());
+        arguments.add(String.valueOf(address.getPort()));
+        return new CommandLine(new ShellCommand(ShellEnvironment.ofProcess()).extendedBy(extension))
+                .execute(arguments.toArray(String[]::new));
     }
 }
