@@ -197,7 +197,7 @@ step_old_cpu() {
 extended_step nine-nodes 900 'three data centres through three drivers, at every consistency level'
 step_nine_nodes() { PATH=$PATH:/usr/bin short_lived test/cluster/nine-nodes.sh; }
 
-step manual 1800 "the manual's examples on one cluster; with --all every page, from the unpacked tarball"
+step manual 1800 "the manual's examples on a default node; with --all every page, from the unpacked tarball"
 step_manual() {
   local arguments
   if [ -n "$all" ]; then

@@ -46,7 +46,7 @@ def commands(example: Example) -> str:
 def script(page: Page) -> str:
     """Consecutive CQL blocks share a shell. A later shell continues in the keyspace of the last USE."""
     text, use = "", ""
-    level = "" if page.has_own_nodes else "CONSISTENCY QUORUM;\n"  # a read at ONE can miss a write
+    level = "CONSISTENCY QUORUM;\n" if page.needs_cluster else ""  # a read at ONE can miss a write
     for is_cql, group in itertools.groupby(page.examples, lambda e: e.language == "cql" and not e.file):
         if is_cql:
             cql = use + "".join(CQL_MARKER.format(example.line) + example.text for example in group)
@@ -155,9 +155,12 @@ def main() -> bool:
     paths = arguments.pages or [pages.ROOT / "README.md", *sorted(home.glob("manual/**/*.md"))]
     found = [page for page in map(pages.read, paths) if page.examples]
     results = []
-    if shared := [page for page in found if not page.has_own_nodes]:
+    for start, is_cluster in ("default-node.sh", False), ("shared-cluster.sh", True):
+        shared = [page for page in found if not page.has_own_nodes and page.needs_cluster == is_cluster]
+        if not shared:
+            continue
         with sandbox(home) as place:
-            status, output = place.run((Path(__file__).parent / "shared-cluster.sh").read_text())
+            status, output = place.run((Path(__file__).parent / start).read_text())
             if status:
                 sys.exit(output)
             results += [check(page, place, arguments.verbose) for page in shared]

@@ -23,6 +23,7 @@ class Example:
 class Page:
     path: Path
     has_own_nodes: bool
+    needs_cluster: bool
     examples: list[Example]
 
 
@@ -52,7 +53,7 @@ def read(path: Path) -> Page:
             last.output += body.splitlines()
         else:
             raise ValueError(f"{path}:{line}: nothing runs or compares this '{language}' block")
-    return Page(path, "<!-- starts its own nodes -->" in text, examples)
+    return Page(path, "<!-- starts its own nodes -->" in text, "<!-- needs the shared cluster -->" in text, examples)
 
 
 def normalized(line: str) -> str:

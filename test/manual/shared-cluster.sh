@@ -1,4 +1,4 @@
 # shellcheck shell=bash
-# Starts the cluster for the pages that do not start their own nodes.
+# Starts the cluster for the pages that need replicas or a backup location. No page may rely on its data centre's name.
 mkdir backups
-helenus cluster start --nodes dc1:3 --set dynamic_data_masking_enabled=true --set "backup_location=file://$HOME/backups"
+helenus cluster start --nodes elsewhere:3 --set "backup_location=file://$HOME/backups"
