@@ -42,6 +42,19 @@ public final class GuardrailCheck {
         return warnings == null ? List.of() : warnings;
     }
 
+    /// The replication factor nearest to `wanted` that the guardrails allow. A warning threshold does not raise it above
+    /// the number of nodes.
+    public int nearestReplicationFactor(int wanted, int nodes) {
+        GuardrailLimits.Bounds min = limits.thresholds().get(Threshold.MINIMUM_REPLICATION_FACTOR);
+        GuardrailLimits.Bounds max = limits.thresholds().get(Threshold.MAXIMUM_REPLICATION_FACTOR);
+        long factor = min == null ? wanted : Math.max(wanted, Math.min(nodes, min.warn()));
+        if (max != null) {
+            factor = max.warn() > 0 ? Math.min(factor, max.warn()) : factor;
+            factor = max.fail() > 0 ? Math.min(factor, max.fail()) : factor;
+        }
+        return (int) (min == null ? factor : Math.max(factor, min.fail()));
+    }
+
     public void require(Feature feature) {
         if (limits.disabled().contains(feature)) {
             throw failure(feature.label, feature.message);

@@ -44,6 +44,14 @@ record ConstraintDdl(TableSchema table, ColumnSchema column) {
                     NativeType.TIME,
                     NativeType.TIMESTAMP);
 
+    /// The column of a new table. SQL schemas declare their keys NOT NULL, which holds without a constraint.
+    ColumnSchema created(List<Constraint> written) {
+        return constrained(
+                written.stream()
+                        .filter(each -> !(column.isPrimaryKey() && each instanceof Constraint.NotNull))
+                        .toList());
+    }
+
     /// The column with these constraints instead of its current ones.
     ColumnSchema constrained(List<Constraint> written) {
         if (!written.isEmpty() && (column.isMultiCell() || column.isCounter())) {

@@ -350,7 +350,7 @@ final class CreateTableDdl {
             if (definition == null) {
                 continue;
             }
-            builder.replace(new ConstraintDdl(table, column).constrained(definition.constraints()));
+            builder.replace(new ConstraintDdl(table, column).created(definition.constraints()));
             ColumnMask mask = definition.mask();
             if (mask != null) {
                 builder.masked(

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// @param views binds the WHERE clauses of materialized views
 /// @param featureLevel of the cluster
 /// @param readBy the replication that a keyspace's reads use, which is the previous one until a change has streamed the data
+/// @param suitableFactor from a datacenter's number of nodes, the factor of a keyspace that is created without options
 public record DdlContext(
         Map<String, Integer> nodesByDatacenter,
         int defaultReplicationFactor,
@@ -35,7 +37,11 @@ public record DdlContext(
         FunctionSupport functions,
         ViewSupport views,
         int featureLevel,
-        Function<KeyspaceSchema, ReplicationParams> readBy) {
+        Function<KeyspaceSchema, ReplicationParams> readBy,
+        IntUnaryOperator suitableFactor) {
+    /// The smallest factor at which QUORUM survives the loss of a node.
+    private static final int USUAL_FACTOR = 3;
+
     /// The id of storage's `ArrivalMarks`, which commit log replay skips.
     private static final UUID ARRIVAL_MARKS =
             UUID.fromString("48656c65-6e75-7341-7272-6976616c7331");
@@ -62,7 +68,8 @@ public record DdlContext(
                 functions,
                 views,
                 Integer.MAX_VALUE,
-                KeyspaceSchema::replication);
+                KeyspaceSchema::replication,
+                DdlContext::usualFactor);
     }
 
     /// Without user-defined functions and materialized views.
@@ -80,6 +87,11 @@ public record DdlContext(
                 allowUnsafeExpiration,
                 FunctionSupport.NONE,
                 ViewSupport.NONE);
+    }
+
+    /// The replication factor that suits a datacenter, if no guardrail asks for another.
+    public static int usualFactor(int nodes) {
+        return Math.min(nodes, USUAL_FACTOR);
     }
 
     /// Of a table to be.

@@ -1,5 +1,6 @@
 package io.helenus.engine.schema.ddl;
 
+import io.helenus.cql.CqlWords;
 import io.helenus.cql.ast.SchemaStatement.AlterKeyspace;
 import io.helenus.cql.ast.SchemaStatement.CreateKeyspace;
 import io.helenus.cql.ast.SchemaStatement.DropKeyspace;
@@ -12,6 +13,9 @@ import io.helenus.engine.schema.options.ForeignOptions;
 import io.helenus.engine.schema.options.Properties;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +38,7 @@ record KeyspaceDdl(Schema schema, DdlContext context, Consumer<String> warnings)
         DdlChecks.requireUserKeyspace(name);
         Properties properties = properties(Properties.of(create.properties()));
         Map<String, String> replication = properties.map(REPLICATION);
-        if (replication == null) {
+        if (replication == null && !create.properties().isEmpty()) {
             throw CqlException.invalid("Missing mandatory option 'replication'");
         }
         if (schema.keyspace(name) != null) {
@@ -45,11 +49,25 @@ record KeyspaceDdl(Schema schema, DdlContext context, Consumer<String> warnings)
                     name, "", "Cannot add existing keyspace \"" + name + "\"");
         }
         ReplicationParams params =
-                replication(name, replication, null)
-                        .withSloppyQuorum(properties.bool(SLOPPY_QUORUM, false));
+                replication == null
+                        ? suitableReplication(name)
+                        : replication(name, replication, null)
+                                .withSloppyQuorum(properties.bool(SLOPPY_QUORUM, false));
         warnIfTooMany(name, params);
         return new SchemaTransformation.CreateKeyspace(
                 name, params, properties.bool(DURABLE_WRITES, true));
+    }
+
+    /// Chooses the replication for a statement without options, and reports the choice to the client.
+    private ReplicationParams suitableReplication(String name) {
+        SortedMap<String, Integer> factors = new TreeMap<>(context.nodesByDatacenter());
+        factors.replaceAll((_, nodes) -> context.suitableFactor().applyAsInt(nodes));
+        StringJoiner shown = new StringJoiner(", ", "{'class': 'NetworkTopologyStrategy', ", "}");
+        factors.forEach((datacenter, factor) -> shown.add(CqlWords.string(datacenter) + ": " + factor));
+        warnings.accept(
+                "Keyspace %s was created with replication = %s. Adding nodes does not change this; ALTER KEYSPACE does."
+                        .formatted(name, shown));
+        return ReplicationParams.networkTopology(factors);
     }
 
     @Nullable SchemaTransformation alter(AlterKeyspace alter) {

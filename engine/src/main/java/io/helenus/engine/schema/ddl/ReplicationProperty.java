@@ -1,5 +1,6 @@
 package io.helenus.engine.schema.ddl;
 
+import io.helenus.cql.CqlWords;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.ReplicationParams.Strategy;
@@ -70,8 +71,13 @@ record ReplicationProperty(
     }
 
     private CqlException unrecognized(String option, Strategy strategy) {
-        return CqlException.config(
+        String message =
                 "Unrecognized strategy option {%s} passed to %s for keyspace %s"
-                        .formatted(option, strategy.simpleName(), keyspace));
+                        .formatted(option, strategy.simpleName(), keyspace);
+        if (strategy == Strategy.NETWORK_TOPOLOGY) {
+            var known = context.nodesByDatacenter().keySet().stream().map(CqlWords::string);
+            message += ". Known datacenters: " + String.join(", ", known.toList());
+        }
+        return CqlException.config(message);
     }
 }

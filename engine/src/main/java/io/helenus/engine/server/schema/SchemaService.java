@@ -278,6 +278,11 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
             this.planner = planner;
         }
 
+        private int suitableFactor(int nodes) {
+            int usual = DdlContext.usualFactor(nodes);
+            return guardrails == null ? usual : guardrails.nearestReplicationFactor(usual, nodes);
+        }
+
         @Override
         public @Nullable ClusterTransformation plan(ClusterState state) {
             if (state.node(hostId()) == null) {
@@ -305,7 +310,8 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
                             functions,
                             views,
                             state.featureLevel(),
-                            state::readBy);
+                            state::readBy,
+                            this::suitableFactor);
             Schema schema = state.schema();
             author.authorization().accept(schema);
             DdlPlan made = planner.apply(schema, context);
