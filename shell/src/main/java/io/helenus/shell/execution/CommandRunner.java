@@ -52,7 +52,7 @@ public final class CommandRunner {
             ShellEnvironment environment,
             ShellOptions options,
             ShellExtension extension) {
-        FailureReport failures = new FailureReport(output, options.debug());
+        FailureReport failures = new FailureReport(holder, output, options.debug());
 
         this.extension = extension;
         this.holder = holder;

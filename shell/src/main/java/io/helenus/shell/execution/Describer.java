@@ -33,9 +33,7 @@ final class Describer {
             pages = fetch(command.cql());
         } catch (CqlException e) {
             output.error(e.serverMessage());
-            if (output.marksPlaces()) {
-                ErrorPosition.marked(command.cql(), e.serverMessage()).forEach(output::errorDetail);
-            }
+            new ErrorAdvice(holder, output).show(command.cql(), e);
             return;
         }
         switch (command.what()) {

@@ -209,7 +209,12 @@ public final class Output {
 
     /// A line that belongs to the error before it.
     void errorDetail(String text) {
-        errors.print(paint(text, Paint.ERROR));
+        errorPainted(paint(text, Paint.ERROR));
+    }
+
+    /// As [#errorDetail], for a line that the caller has escaped: it may have colours.
+    void errorPainted(String line) {
+        errors.print(line);
         errors.print('\n');
         errors.flush();
     }

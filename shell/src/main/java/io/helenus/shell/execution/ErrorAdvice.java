@@ -1,0 +1,63 @@
+package io.helenus.shell.execution;
+
+import com.datastax.oss.driver.api.core.servererrors.AlreadyExistsException;
+import com.datastax.oss.driver.api.core.servererrors.InvalidConfigurationInQueryException;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import com.datastax.oss.driver.api.core.servererrors.SyntaxError;
+import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
+import io.helenus.cql.advice.Advice;
+import io.helenus.cql.advice.Advisor;
+import io.helenus.shell.client.ClientHolder;
+import io.helenus.shell.client.CqlException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Prints the position of an error and the [Advice] for it, if a person is reading. One instance serves one error.
+final class ErrorAdvice {
+    private final ClientHolder holder;
+    private final Output output;
+
+    /// Set when a schema query is interrupted or gets no response, so that the user waits for one timeout at most.
+    private boolean isAbandoned;
+
+    ErrorAdvice(ClientHolder holder, Output output) {
+        this.holder = holder;
+        this.output = output;
+    }
+
+    void show(String cql, CqlException failure) {
+        if (!output.marksPlaces()) {
+            return;
+        }
+        Advice advice = Advisor.advise(cql, code(failure), failure.serverMessage(), holder.client().keyspace(), this::rows);
+        if (!isAbandoned) {
+            new AdviceLayout(output.columns(), output.color()).lines(advice).forEach(output::errorPainted);
+        }
+    }
+
+    private static int code(CqlException failure) {
+        return switch (failure.getCause()) {
+            case SyntaxError _ -> ErrorCode.SYNTAX_ERROR;
+            case InvalidQueryException _ -> ErrorCode.INVALID;
+            case InvalidConfigurationInQueryException _ -> ErrorCode.CONFIG_ERROR;
+            case AlreadyExistsException _ -> ErrorCode.ALREADY_EXISTS;
+            case null, default -> ErrorCode.SERVER_ERROR;
+        };
+    }
+
+    private List<List<@Nullable ByteBuffer>> rows(String select) {
+        if (isAbandoned) {
+            return List.of();
+        }
+        try {
+            return holder.query(select).rows();
+        } catch (CqlException e) {
+            isAbandoned = !(e.getCause() instanceof QueryValidationException);
+        } catch (InterruptedException _) {
+            isAbandoned = true; // Ctrl-C cancels the advice; the statement has already failed
+        }
+        return List.of();
+    }
+}
