@@ -225,7 +225,7 @@ final class ContextTokens extends QuickTokens {
             }
             case LT -> angles += opensTypeArguments(previous) ? 1 : 0;
             case GT -> angles = Math.max(0, angles - 1);
-            case AND, WHERE, SEMICOLON -> angles = 0; // they compared columns called list or map
+            case AND, OR, WHERE, SEMICOLON -> angles = 0; // a column named list or map was compared
             default -> {}
         }
         if (brackets.size() + angles > nestingMax) {

@@ -2,6 +2,7 @@ package io.helenus.cql;
 
 import io.helenus.cql.ast.CqlStatement;
 import io.helenus.cql.ast.QualifiedName;
+import io.helenus.cql.ast.Relation;
 import io.helenus.cql.ast.Term;
 import io.helenus.cql.ast.TypeName;
 
@@ -24,5 +25,10 @@ public final class CqlFormatter {
 
     public static String format(TypeName type) {
         return new TermFormatter().type(type).text();
+    }
+
+    /// Formats one relation of a WHERE clause. An OR is put in parentheses.
+    public static String formatRelation(Relation relation) {
+        return StatementFormatter.format(relation);
     }
 }

@@ -125,19 +125,30 @@ final class DataBuilder {
 
     List<Relation> where(CqlGrammar.@Nullable WhereContext context) {
         List<Relation> relations = new ArrayList<>();
-        if (context != null) {
-            for (CqlGrammar.RelationContext relation : context.relation()) {
+        if (context == null) {
+            return relations;
+        }
+        List<List<Relation>> branches = new ArrayList<>();
+        for (ParseTree child : context.children) {
+            if (child instanceof CqlGrammar.RelationContext relation) {
                 addRelation(relation, relations);
+            } else if (((TerminalNode) child).getSymbol().getType() == CqlGrammar.OR) {
+                branches.add(relations);
+                relations = new ArrayList<>();
             }
         }
-        return relations;
+        if (branches.isEmpty()) {
+            return relations;
+        }
+        branches.add(relations);
+        return List.of(new Relation.Or(branches));
     }
 
     private void addRelation(CqlGrammar.RelationContext context, List<Relation> relations) {
         CqlGrammar.BetweenContext between =
                 context.getRuleContext(CqlGrammar.BetweenContext.class, 0);
         if (context instanceof CqlGrammar.NestedRelationContext nested) {
-            addRelation(nested.relation(), relations);
+            relations.addAll(where(nested.where()));
         } else if (between == null) {
             relations.add(relation(context));
         } else {
@@ -151,7 +162,7 @@ final class DataBuilder {
         Term value = terms.value(right);
         return switch (left) {
             case CqlGrammar.ColumnRelationContext column ->
-                    new Relation.Compare(terms.identifier(column.identifier()), operator, value);
+                    withFunction(column, new Relation.Compare(column(column), operator, value));
             case CqlGrammar.TokenRelationContext token ->
                     new Relation.CompareToken(
                             terms.identifiers(token.identifiers()), operator, value);
@@ -166,7 +177,8 @@ final class DataBuilder {
 
     private Relation relation(CqlGrammar.RelationContext context) {
         return switch (context) {
-            case CqlGrammar.ColumnRelationContext column -> columnRelation(column);
+            case CqlGrammar.ColumnRelationContext column ->
+                    withFunction(column, columnRelation(column));
             case CqlGrammar.TokenRelationContext token ->
                     comparison(token, comparator(token.comparator()), token.term());
             case CqlGrammar.IndexRelationContext index ->
@@ -178,10 +190,35 @@ final class DataBuilder {
         };
     }
 
+    private Identifier column(CqlGrammar.ColumnRelationContext context) {
+        return terms.identifier(context.identifier(context.LPAREN() == null ? 0 : 1));
+    }
+
+    private Relation withFunction(CqlGrammar.ColumnRelationContext context, Relation relation) {
+        if (context.LPAREN() == null) {
+            return relation;
+        }
+        Identifier function = terms.identifier(context.identifier(0));
+        if (!function.text().equals("lower") && !function.text().equals("upper")) {
+            throw Syntax.error(
+                    context.LPAREN().getSymbol(),
+                    Syntax.notViable(context.LPAREN().getSymbol())
+                            + ": WHERE can apply only token(), lower() and upper() to a column");
+        }
+        if (context.IS() != null || context.CONTAINS() != null || context.key != null) {
+            throw Syntax.error(
+                    context.getStart(),
+                    function + "() can only be followed by a comparison, BETWEEN, IN or LIKE");
+        }
+        return new Relation.OnFunction(function, relation);
+    }
+
     private Relation columnRelation(CqlGrammar.ColumnRelationContext context) {
-        Identifier column = terms.identifier(context.identifier());
+        Identifier column = column(context);
         if (context.IS() != null) {
-            return new Relation.IsNotNull(column);
+            return context.NOT() == null
+                    ? new Relation.IsNull(column)
+                    : new Relation.IsNotNull(column);
         }
         if (context.IN() != null) {
             return new Relation.In(column, context.NOT() != null, inValues(context.inValues()));

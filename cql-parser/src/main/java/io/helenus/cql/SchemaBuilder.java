@@ -42,7 +42,7 @@ final class SchemaBuilder {
         return new SchemaStatement.CreateKeyspace(
                 terms.identifier(context.identifier()),
                 context.ifNotExists() != null,
-                properties(context.properties()));
+                context.properties() == null ? List.of() : properties(context.properties()));
     }
 
     SchemaStatement alterKeyspace(CqlGrammar.AlterKeyspaceContext context) {
@@ -68,7 +68,8 @@ final class SchemaBuilder {
                 primaryKeys.add(primaryKey(element.primaryKey()));
                 continue;
             }
-            ColumnDefinition column = columnDefinition(element.columnDefinition());
+            ColumnDefinition column =
+                    columnDefinition(element.columnDefinition(), element.NOT() != null);
             columns.add(column);
             if (element.PRIMARY() != null) {
                 primaryKeys.add(new PrimaryKey(List.of(column.name()), List.of()));
@@ -85,12 +86,13 @@ final class SchemaBuilder {
                 options.properties);
     }
 
-    private ColumnDefinition columnDefinition(CqlGrammar.ColumnDefinitionContext context) {
+    private ColumnDefinition columnDefinition(
+            CqlGrammar.ColumnDefinitionContext context, boolean notNullFollows) {
         Identifier name = terms.identifier(context.identifier());
         TypeName type = terms.type(context.type());
         CqlGrammar.ColumnMaskContext mask = context.columnMask();
         List<Constraint> constraints = new ArrayList<>(constraints(context.check()));
-        if (context.NOT() != null) {
+        if (context.NOT() != null || notNullFollows) {
             constraints.add(new Constraint.NotNull());
         }
         return new ColumnDefinition(
@@ -221,7 +223,7 @@ final class SchemaBuilder {
             case CqlGrammar.AddColumnsContext add ->
                     new SchemaStatement.AddColumns(
                             add.ifNotExists() != null,
-                            Syntax.each(add.columnDefinition(), this::columnDefinition));
+                            Syntax.each(add.columnDefinition(), one -> columnDefinition(one, false)));
             case CqlGrammar.DropColumnsContext drop ->
                     new SchemaStatement.DropColumns(
                             drop.ifExists() != null,

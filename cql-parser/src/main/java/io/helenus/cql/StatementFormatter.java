@@ -35,6 +35,12 @@ final class StatementFormatter {
         return formatter.out.text();
     }
 
+    static String format(Relation relation) {
+        StatementFormatter formatter = new StatementFormatter();
+        formatter.relation(relation, null);
+        return formatter.out.text();
+    }
+
     private void statement(CqlStatement statement) {
         switch (statement) {
             case Select select -> select(select);
@@ -116,20 +122,37 @@ final class StatementFormatter {
 
     void where(List<Relation> relations) {
         if (!relations.isEmpty()) {
-            out.add(" WHERE ").list(relations, " AND ", this::relation);
+            out.add(" WHERE ");
+            if (relations.size() == 1 && relations.getFirst() instanceof Relation.Or or) {
+                out.list(or.branches(), " OR ", this::conjunction);
+            } else {
+                conjunction(relations);
+            }
         }
     }
 
-    private void relation(Relation relation) {
+    private void conjunction(List<Relation> relations) {
+        out.list(relations, " AND ", relation -> relation(relation, null));
+    }
+
+    private TermFormatter operand(@Nullable Identifier function, Identifier column) {
+        return function == null ? out.name(column) : out.name(function).names(List.of(column));
+    }
+
+    private void relation(Relation relation, @Nullable Identifier function) {
         switch (relation) {
+            case Relation.Or or ->
+                    out.add("(").list(or.branches(), " OR ", this::conjunction).add(")");
+            case Relation.OnFunction call -> relation(call.relation(), call.function());
             case Relation.Compare compare ->
-                    out.name(compare.column())
+                    operand(function, compare.column())
                             .add(" " + compare.operator().symbol() + " ")
                             .term(compare.value());
             case Relation.In(Identifier column, boolean negated, InValues values) -> {
-                out.name(column).addIf(negated, " NOT");
+                operand(function, column).addIf(negated, " NOT");
                 in(values);
             }
+            case Relation.IsNull(Identifier column) -> out.name(column).add(" IS NULL");
             case Relation.IsNotNull(Identifier column) -> out.name(column).add(" IS NOT NULL");
             case Relation.CompareElement compare ->
                     out.name(compare.column())

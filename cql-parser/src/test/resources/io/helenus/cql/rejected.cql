@@ -13,16 +13,13 @@ SELECT * , a FROM t ## line 1:9 mismatched input ',', expected FROM
 SELECT a AS FROM t ## line 1:12 no viable alternative at input 'FROM', expected a name; a reserved word needs double quotes to be a name
 SELECT * FROM ## line 1:13 no viable alternative at input '<EOF>', expected a name
 SELECT * FROM t WHERE ## line 1:21 no viable alternative at input '<EOF>', expected a name, TOKEN or '('
-SELECT * FROM t WHERE a ## line 1:23 no viable alternative at input '<EOF>', expected a comparison, BETWEEN, CONTAINS, IN, IS, LIKE, NOT or '['
+SELECT * FROM t WHERE a ## line 1:23 no viable alternative at input '<EOF>', expected a comparison, BETWEEN, CONTAINS, IN, IS, LIKE, NOT, '(' or '['
 SELECT * FROM t WHERE a =  ## line 1:26 no viable alternative at input '<EOF>', expected a name or a value
 SELECT * FROM t WHERE a = b ## line 1:26 no viable alternative at input 'b', expected a value (a string needs single quotes)
 SELECT * FROM t WHERE a == 1 ## line 1:25 no viable alternative at input '=', expected a name or a value
-SELECT * FROM t WHERE a <> 1 ## line 1:25 no viable alternative at input '>', expected a name or a value
 SELECT * FROM t WHERE 1 = a ## line 1:22 no viable alternative at input '1', expected a name, TOKEN or '('
-SELECT * FROM t WHERE a = 1 OR b = 2 ## line 1:28 mismatched input 'OR', expected end of text, ALLOW, AND, GROUP, LIMIT, ORDER, PER, USING, WITH or others
 SELECT * FROM t WHERE a = 1 AND ## line 1:31 no viable alternative at input '<EOF>', expected a name, TOKEN or '('
 SELECT * FROM t WHERE NOT a = 1 ## line 1:22 no viable alternative at input 'NOT', expected a name, TOKEN or '('; a reserved word needs double quotes to be a name
-SELECT * FROM t WHERE a IS NULL ## line 1:27 mismatched input 'NULL', expected NOT
 SELECT * FROM t WHERE a IS NOT 1 ## line 1:31 mismatched input '1', expected NULL
 SELECT * FROM t WHERE a IN 1 ## line 1:27 no viable alternative at input '1', expected '(', ':' or '?'
 SELECT * FROM t WHERE a IN (1,) ## line 1:30 no viable alternative at input ')', expected a name or a value
@@ -30,15 +27,14 @@ SELECT * FROM t WHERE a IN (b) ## line 1:28 no viable alternative at input 'b', 
 SELECT * FROM t WHERE (a, b) = 1 ## line 1:31 no viable alternative at input '1', expected a tuple or a bind marker
 SELECT * FROM t WHERE (a, b) IN (1, 2) ## line 1:33 no viable alternative at input '1', expected a tuple or a bind marker
 SELECT * FROM t WHERE (a, b) LIKE (1, 2) ## line 1:29 no viable alternative at input 'LIKE', expected a comparison, BETWEEN, IN or NOT
-SELECT * FROM t WHERE (a = 1 AND b = 2) ## line 1:29 mismatched input 'AND', expected ')' or an operator
 SELECT * FROM t WHERE token(a) IN (1) ## line 1:31 no viable alternative at input 'IN', expected a comparison or BETWEEN
 SELECT * FROM t WHERE token() > 1 ## line 1:28 no viable alternative at input ')', expected a name
 SELECT * FROM t WHERE token(1) > 1 ## line 1:28 no viable alternative at input '1', expected a name
-SELECT * FROM t WHERE a.b = 1 ## line 1:23 no viable alternative at input '.', expected a comparison, BETWEEN, CONTAINS, IN, IS, LIKE, NOT or '['
+SELECT * FROM t WHERE a.b = 1 ## line 1:23 no viable alternative at input '.', expected a comparison, BETWEEN, CONTAINS, IN, IS, LIKE, NOT, '(' or '['
 SELECT * FROM t WHERE m['x'] IN (1) ## line 1:29 no viable alternative at input 'IN', expected a comparison
 SELECT * FROM t WHERE m['x'] CONTAINS 1 ## line 1:29 no viable alternative at input 'CONTAINS', expected a comparison
-SELECT * FROM t WHERE f(a) = 1 ## line 1:23 no viable alternative at input '(', expected a comparison, BETWEEN, CONTAINS, IN, IS, LIKE, NOT or '['
-SELECT * FROM t WHERE a + 1 = 2 ## line 1:24 no viable alternative at input '+', expected a comparison, BETWEEN, CONTAINS, IN, IS, LIKE, NOT or '['
+SELECT * FROM t WHERE f(a) = 1 ## line 1:23 no viable alternative at input '(': WHERE can apply only token(), lower() and upper() to a column
+SELECT * FROM t WHERE a + 1 = 2 ## line 1:24 no viable alternative at input '+', expected a comparison, BETWEEN, CONTAINS, IN, IS, LIKE, NOT, '(' or '['
 SELECT * FROM t WHERE expr('x', 1) ## line 1:27 no viable alternative at input ''x'', expected a name
 SELECT * FROM t WHERE a = count(*) ## line 1:26 COUNT(*) is allowed only in a SELECT list, expected a value
 SELECT * FROM t WHERE a = ttl(b) ## line 1:26 ttl(…) is allowed only in a SELECT list, expected a value
@@ -135,7 +131,7 @@ UPDATE t SET a = 1 WHERE k = 1 IF a = 1 OR b = 2 ## line 1:40 no viable alternat
 UPDATE t SET a = 1 WHERE k = 1 IF l[0] CONTAINS 1 ## line 1:39 CONTAINS applies to a whole column, not to an element or field
 UPDATE t SET a = 1 WHERE k = 1 IF a LIKE 'x' ## line 1:36 no viable alternative at input 'LIKE', expected a comparison, CONTAINS, IN, '[' or '.'
 UPDATE t SET a = 1 WHERE k = 1 IF a NOT IN (1) ## line 1:36 no viable alternative at input 'NOT', expected a comparison, CONTAINS, IN, '[' or '.'
-UPDATE t SET a = 1 WHERE k = 1 USING TTL 5 ## line 1:31 no viable alternative at input 'USING', expected end of text, AND, IF, ';' or an operator
+UPDATE t SET a = 1 WHERE k = 1 USING TTL 5 ## line 1:31 no viable alternative at input 'USING', expected end of text, AND, IF, OR, ';' or an operator
 UPDATE t WHERE k = 1 ## line 1:9 mismatched input 'WHERE', expected SET, USING or '.'
 DELETE FROM t ## line 1:13 mismatched input '<EOF>', expected USING, WHERE or '.'
 DELETE * FROM t WHERE k = 1 ## line 1:7 no viable alternative at input '*', expected a name or FROM
@@ -165,7 +161,6 @@ TRUNCATE ## line 1:8 no viable alternative at input '<EOF>', expected a name or 
 TRUNCATE t, u ## line 1:10 no viable alternative at input ',', expected end of text, ';' or '.'
 CREATE ## line 1:6 no viable alternative at input '<EOF>', expected AGGREGATE, CUSTOM, FUNCTION, INDEX, KEYSPACE, MATERIALIZED, OR, ROLE, SCHEMA or others
 CREATE FOO x ## line 1:7 no viable alternative at input 'FOO', expected AGGREGATE, CUSTOM, FUNCTION, INDEX, KEYSPACE, MATERIALIZED, OR, ROLE, SCHEMA or others
-CREATE KEYSPACE ks ## line 1:18 mismatched input '<EOF>', expected WITH
 CREATE KEYSPACE ks WITH ## line 1:23 no viable alternative at input '<EOF>', expected a name
 CREATE KEYSPACE ks WITH replication ## line 1:35 no viable alternative at input '<EOF>', expected '='
 CREATE KEYSPACE ks WITH replication = {'class': } ## line 1:48 no viable alternative at input '}', expected a constant for property 'class'
@@ -177,7 +172,7 @@ CREATE TABLE t (a int PRIMARY KEY) WITH compression = {'class': 'LZ4Compressor',
 CREATE KEYSPACE ks WITH replication = ? ## line 1:38 no viable alternative at input '?', expected '{', a constant or a word that is not reserved
 CREATE KEYSPACE ks WITH replication = [1] ## line 1:38 no viable alternative at input '[', expected '{', a constant or a word that is not reserved
 CREATE KEYSPACE ks WITH durable_writes = yes ## line 1:41 no viable alternative at input 'yes', expected '{', a constant or a word that is not reserved
-CREATE KEYSPACE a.b WITH durable_writes = true ## line 1:17 mismatched input '.', expected WITH
+CREATE KEYSPACE a.b WITH durable_writes = true ## line 1:17 mismatched input '.', expected end of text, WITH or ';'
 CREATE TABLE t ## line 1:14 no viable alternative at input '<EOF>', expected LIKE, '(' or '.'
 CREATE TABLE t () ## line 1:16 no viable alternative at input ')', expected a name or PRIMARY
 CREATE TABLE t (k) ## line 1:17 no viable alternative at input ')', expected a type
@@ -187,17 +182,17 @@ CREATE TABLE t (k int, PRIMARY KEY ()) ## line 1:36 no viable alternative at inp
 CREATE TABLE t (k int, PRIMARY KEY (())) ## line 1:37 no viable alternative at input ')', expected a name
 CREATE TABLE t (k int, PRIMARY KEY (k)) WITH CLUSTERING ORDER BY (k) ## line 1:67 no viable alternative at input ')', expected ASC or DESC
 CREATE TABLE t (k int, PRIMARY KEY (k)) WITH CLUSTERING ORDER BY k ASC ## line 1:65 mismatched input 'k', expected '('
-CREATE TABLE t (k list<>) ## line 1:23 no viable alternative at input '>', expected a type
+CREATE TABLE t (k list<>) ## line 1:22 no viable alternative at input '<>', expected CHECK, MASKED, NOT, PRIMARY, STATIC, ')' or ','
 CREATE TABLE t (k map<int> PRIMARY KEY) ## line 1:25 mismatched input '>', expected ','
 CREATE TABLE t (k vector<int> PRIMARY KEY) ## line 1:28 mismatched input '>', expected ','
 CREATE TABLE t (k vector<int, x> PRIMARY KEY) ## line 1:30 no viable alternative at input 'x', expected '-' or an integer
 CREATE TABLE t (k vector<int, 99999999999> PRIMARY KEY) ## line 1:30 a vector cannot have 99999999999 dimensions (NumberFormatException)
-CREATE TABLE t (k tuple<> PRIMARY KEY) ## line 1:24 no viable alternative at input '>', expected a type
+CREATE TABLE t (k tuple<> PRIMARY KEY) ## line 1:23 no viable alternative at input '<>', expected CHECK, MASKED, NOT, PRIMARY, STATIC, ')' or ','
 CREATE TABLE t (k int<int> PRIMARY KEY) ## line 1:21 no viable alternative at input '<', expected CHECK, MASKED, NOT, PRIMARY, STATIC, ')' or ','
 CREATE TABLE t (k byte PRIMARY KEY) ## line 1:18 Invalid (reserved) user type name byte: it needs double quotes
 CREATE TABLE t (k int MASKED PRIMARY KEY) ## line 1:29 mismatched input 'PRIMARY', expected WITH
 CREATE TABLE t (k int MASKED WITH f PRIMARY KEY) ## line 1:36 mismatched input 'PRIMARY', expected '('
-CREATE TABLE t (k int PRIMARY KEY STATIC) ## line 1:34 mismatched input 'STATIC', expected ')' or ','
+CREATE TABLE t (k int PRIMARY KEY STATIC) ## line 1:34 mismatched input 'STATIC', expected NOT, ')' or ','
 CREATE TABLE "t (k int PRIMARY KEY) ## line 1:13 found a quoted name without its closing ", expected a name or IF
 CREATE TABLE t (select int PRIMARY KEY) ## line 1:16 no viable alternative at input 'select', expected a name or PRIMARY; a reserved word needs double quotes to be a name
 CREATE TABLE t (true int PRIMARY KEY) ## line 1:16 no viable alternative at input 'true', expected a name or PRIMARY; a reserved word needs double quotes to be a name

@@ -238,24 +238,25 @@ truncate
     : TRUNCATE TABLE? tableName
     ;
 
+// OR, IS NULL and a function of a column are extensions of Helenus. The builder gives AND precedence.
 where
-    : relation (AND relation)*
+    : relation ((AND | OR) relation)*
     ;
 
 relation
-    : identifier
+    : identifier (LPAREN identifier RPAREN)?
       ( comparator value=term
       | between
       | NOT? CONTAINS CONTAINS_KEY? value=term
       | LIKE value=term
-      | IS NOT NULL
+      | IS NOT? NULL
       | NOT? IN inValues
       | LBRACKET key=term RBRACKET comparator value=term
       )                                                                        # columnRelation
     | TOKEN LPAREN identifiers RPAREN (comparator term | between)              # tokenRelation
     | EXPR LPAREN identifier COMMA term RPAREN                                 # indexRelation
     | LPAREN identifiers RPAREN (comparator term | between | NOT? IN inValues) # tupleRelation
-    | LPAREN relation RPAREN                                                   # nestedRelation
+    | LPAREN where RPAREN                                                      # nestedRelation
     ;
 
 between
@@ -347,7 +348,7 @@ intValue
 // Schema
 
 createKeyspace
-    : CREATE (KEYSPACE | SCHEMA) ifNotExists? identifier WITH properties
+    : CREATE (KEYSPACE | SCHEMA) ifNotExists? identifier (WITH properties)?
     ;
 
 alterKeyspace
@@ -365,7 +366,7 @@ createTable
     ;
 
 tableElement
-    : columnDefinition (PRIMARY KEY)?
+    : columnDefinition (PRIMARY KEY (NOT NULL)?)?
     | primaryKey
     ;
 
@@ -374,7 +375,7 @@ columnDefinition
     ;
 
 check
-    : CHECK constraint (AND constraint)*
+    : CHECK (constraint (AND constraint)* | LPAREN constraint (AND constraint)* RPAREN)
     ;
 
 constraint
@@ -421,13 +422,14 @@ alterTable
     : ALTER TABLE ifExists? tableName tableChange
     ;
 
+// COLUMN is the name of a column wherever it can be one.
 tableChange
     : ALTER identifier TYPE type                                                # alterColumnType
     | ALTER ifExists? identifier (columnMask | DROP MASKED)                     # alterColumnMask
     | ALTER ifExists? identifier (check | DROP CHECK)                           # alterColumnCheck
-    | ADD ifNotExists? (columnDefinition
-                       | LPAREN columnDefinition (COMMA columnDefinition)* RPAREN) # addColumns
-    | DROP ifExists? (identifier | LPAREN identifiers RPAREN)
+    | ADD COLUMN?? ifNotExists?
+      (columnDefinition | LPAREN columnDefinition (COMMA columnDefinition)* RPAREN) # addColumns
+    | DROP COLUMN?? ifExists? (identifier | LPAREN identifiers RPAREN)
       (USING TIMESTAMP MINUS? INTEGER_VALUE)?                                   # dropColumns
     | DROP COMPACT STORAGE                                                      # dropCompactStorage
     | RENAME ifExists? renames                                                  # renameColumns

@@ -232,6 +232,7 @@ SLASH      : '/';
 PERCENT    : '%';
 EQ         : '=';
 NE         : '!=';
+SQL_NE     : '<>' -> type(NE);
 LE         : '<=';
 GE         : '>=';
 LT         : '<';

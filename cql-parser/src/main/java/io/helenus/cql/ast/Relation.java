@@ -19,6 +19,19 @@ public sealed interface Relation {
     /// `column IS NOT NULL`
     record IsNotNull(Identifier column) implements Relation {}
 
+    /// `column IS NULL`
+    record IsNull(Identifier column) implements Relation {}
+
+    /// `branch OR branch …`, with at least two branches. The relations of a branch are combined with AND.
+    record Or(List<List<Relation>> branches) implements Relation {
+        public Or {
+            branches = branches.stream().<List<Relation>>map(List::copyOf).toList();
+        }
+    }
+
+    /// A [Compare] or an [In] with `function(column)` in place of its column. The function is `lower` or `upper`.
+    record OnFunction(Identifier function, Relation relation) implements Relation {}
+
     /// `column[key] operator value`, with one of the six symbols.
     record CompareElement(Identifier column, Term key, ComparisonOperator operator, Term value)
             implements Relation {}

@@ -5,13 +5,13 @@ import static io.helenus.engine.cluster.auth.Permission.MODIFY;
 import static io.helenus.engine.cluster.auth.Permission.SELECT;
 import static io.helenus.engine.cluster.auth.Permission.UNMASK;
 
-import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.Relation;
 import io.helenus.cql.ast.Select;
 import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.query.modification.IfClause;
 import io.helenus.engine.query.modification.ModificationPlan;
+import io.helenus.engine.query.plan.Relations;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
@@ -132,22 +132,11 @@ public final class DataPermissions {
     private static Set<String> restrictedColumns(Select select, TableSchema table) {
         Set<String> names = new HashSet<>();
         for (Relation relation : select.where()) {
-            List<Identifier> columns =
-                    switch (relation) {
-                        case Relation.Compare compare -> List.of(compare.column());
-                        case Relation.In in -> List.of(in.column());
-                        case Relation.IsNotNull notNull -> List.of(notNull.column());
-                        case Relation.CompareElement element -> List.of(element.column());
-                        case Relation.CompareToken token -> token.columns();
-                        case Relation.CompareTuple tuple -> tuple.columns();
-                        case Relation.InTuple tuple -> tuple.columns();
-                        // The expression is opaque, so it may be about any column.
-                        case Relation.IndexExpression _ ->
-                                table.columns().stream()
-                                        .map(column -> Identifier.of(column.name()))
-                                        .toList();
-                    };
-            columns.forEach(column -> names.add(column.text()));
+            if (relation instanceof Relation.IndexExpression) {
+                // The expression is opaque, so it may be about any column.
+                table.columns().forEach(column -> names.add(column.name()));
+            }
+            Relations.columns(relation).forEach(column -> names.add(column.text()));
         }
         for (Select.Ordering ordering : select.orderBy()) {
             if (ordering instanceof Select.ByNearest nearest) {

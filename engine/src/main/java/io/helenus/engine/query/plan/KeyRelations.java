@@ -26,6 +26,7 @@ public record KeyRelations(
         KeyRelations keys =
                 new KeyRelations(table, new ArrayList<>(), new HashSet<>(), new ArrayList<>());
         for (Relation relation : relations) {
+            Relations.refuseSelectOnly(relation, kind);
             requireOperator(table, relation, kind);
             keys.add(relation);
         }
@@ -41,15 +42,7 @@ public record KeyRelations(
     }
 
     private static List<Identifier> columns(Relation relation) {
-        return switch (relation) {
-            case Relation.Compare compare -> List.of(compare.column());
-            case Relation.In in -> List.of(in.column());
-            case Relation.CompareTuple tuple -> tuple.columns();
-            case Relation.InTuple in -> in.columns();
-            case Relation.CompareElement element -> List.of(element.column());
-            case Relation.IsNotNull isNotNull -> List.of(isNotNull.column());
-            case Relation.CompareToken _, Relation.IndexExpression _ -> List.of();
-        };
+        return relation instanceof Relation.CompareToken ? List.of() : Relations.columns(relation);
     }
 
     private void add(Relation relation) {

@@ -52,6 +52,9 @@ public final class RelationBinder {
                     throw CqlException.invalid(
                             "Unsupported restriction: %s IS NOT NULL"
                                     .formatted(isNotNull.column()));
+            case Relation.Or _, Relation.IsNull _, Relation.OnFunction _ ->
+                    throw CqlException.invalid(
+                            "Unsupported restriction: " + CqlFormatter.formatRelation(relation));
             case Relation.IndexExpression _ ->
                     throw new IllegalArgumentException("An expression of an index has no column");
         };

@@ -70,6 +70,7 @@ public final class ViewWhere implements ViewSupport {
         Restrictions all = new Restrictions();
         List<ViewCondition> conditions = new ArrayList<>();
         for (Relation relation : where) {
+            Relations.refuseSelectOnly(relation, "CREATE MATERIALIZED VIEW");
             switch (relation) {
                 case Relation.IsNotNull(var name) ->
                         conditions.add(
