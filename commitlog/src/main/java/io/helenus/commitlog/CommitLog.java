@@ -168,6 +168,9 @@ public final class CommitLog implements AutoCloseable {
 
     /// Has the write agent append a record. The caller bounds the queue by heeding [#mayAppend].
     public void enqueue(QueuedAppend append) {
+        if (tagBytes == 0) {
+            append.record().precomputeChecksum(); // all event loops share the one agent
+        }
         writer.add(append);
     }
 
@@ -204,7 +207,7 @@ public final class CommitLog implements AutoCloseable {
         int end = at + recordBytes;
         int length = recordBytes - SegmentFormat.RECORD_HEADER_BYTES;
         try {
-            segment.memory().probe(end);
+            segment.memory().beginRecord(end);
             RecordCipher cipher = segment.cipher;
             if (cipher == null) {
                 int salt = SegmentFormat.salt(segment.id, at, length);
@@ -219,9 +222,7 @@ public final class CommitLog implements AutoCloseable {
             failure.compareAndSet(null, failed);
             throw failed;
         }
-        for (int part = 0; part < parts.count(); part++) {
-            segment.dirty.mark(parts.tableIdHigh(part), parts.tableIdLow(part), end);
-        }
+        parts.markTables(segment.dirty, end);
         segment.advanceTo(end);
         long position = LogPosition.of(segment.id, end);
         // Volatile: a flush that reads an older position has set a flag that this writer must see.

@@ -15,6 +15,16 @@ public abstract sealed class LogRecord permits RecordBuffer, RecordParts {
 
     abstract long tableIdLow(int part);
 
+    /// Marks the tables of all parts as dirty up to an offset.
+    void markTables(DirtyTables dirty, int offset) {
+        for (int part = 0; part < count(); part++) {
+            dirty.mark(tableIdHigh(part), tableIdLow(part), offset);
+        }
+    }
+
+    /// Does the work of [#checksum] in advance, if the record can keep the result.
+    void precomputeChecksum() {}
+
     /// CRC32C of all parts as they will stand in the segment. Not salted yet.
     abstract int checksum();
 

@@ -25,10 +25,15 @@ public final class RecordBuffer extends LogRecord {
     private int[] headersAt = new int[INITIAL_PARTS];
     private int count;
     private int end = RECORD_HEADER_BYTES;
+    private int checksummedTo = RECORD_HEADER_BYTES;
+    private boolean hasSeveralTables;
 
     public void clear() {
         count = 0;
         end = RECORD_HEADER_BYTES;
+        checksummedTo = RECORD_HEADER_BYTES;
+        hasSeveralTables = false;
+        crc.reset();
     }
 
     /// The size of a record with this many parts and this many bytes in them.
@@ -51,6 +56,7 @@ public final class RecordBuffer extends LogRecord {
                 .putInt(end + PART_LENGTH_AT, length);
         headersAt[count++] = end;
         end = newEnd;
+        hasSeveralTables |= tableIdHigh != tableIdHigh(0) || tableIdLow != tableIdLow(0);
     }
 
     /// Holds the bytes of all parts, until the next [#add].
@@ -87,9 +93,23 @@ public final class RecordBuffer extends LogRecord {
     }
 
     @Override
+    void markTables(DirtyTables dirty, int offset) {
+        if (hasSeveralTables) {
+            super.markTables(dirty, offset);
+        } else {
+            dirty.mark(tableIdHigh(0), tableIdLow(0), offset);
+        }
+    }
+
+    @Override
+    void precomputeChecksum() {
+        crc.update(buffer.array(), checksummedTo, end - checksummedTo);
+        checksummedTo = end;
+    }
+
+    @Override
     int checksum() {
-        crc.reset();
-        crc.update(buffer.array(), RECORD_HEADER_BYTES, end - RECORD_HEADER_BYTES);
+        precomputeChecksum();
         return (int) crc.getValue();
     }
 

@@ -1,5 +1,6 @@
 package io.helenus.commitlog;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,6 +56,10 @@ class QueuedAppendTest {
         return new LogHarness(LogHarness.options(directory, kind), new NioLogFiles());
     }
 
+    private LogHarness openLarge(SegmentKind kind) throws IOException {
+        return new LogHarness(LogHarness.options(directory, kind).withSegmentBytes(1 << 20), new NioLogFiles());
+    }
+
     private List<List<Long>> storedTables() throws IOException {
         return LogHarness.read(directory).stream()
                 .map(record -> record.parts().stream().map(LogHarness.Part::low).toList())
@@ -104,14 +109,29 @@ class QueuedAppendTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"MAPPED", "MEMORY_SEGMENT"})
+    @EnumSource
+    void smallAndLargeRecordsSharePages(SegmentKind kind) throws IOException {
+        List<Integer> sizes = List.of(1, 9, 2, 130, 8, 9, 1);
+        try (LogHarness harness = openLarge(kind)) {
+            for (int parts : sizes) {
+                long _ = harness.log.prepareAgent().doWork(0);
+                harness.log.enqueue(new Append(new long[parts]));
+                long _ = harness.log.writeAgent().doWork(0);
+            }
+        }
+
+        assertThat(storedTables()).map(List::size).isEqualTo(sizes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MAPPED, 1", "MAPPED, 10", "MEMORY_SEGMENT, 1", "MEMORY_SEGMENT, 10"})
     @EnabledOnOs(OS.LINUX)
-    void aMappingThatLostItsFileFailsTheLogAndNotTheProcess(SegmentKind kind) throws IOException {
-        try (LogHarness harness = open(kind)) {
+    void aMappingThatLostItsFileFailsTheLogAndNotTheProcess(SegmentKind kind, int parts) throws IOException {
+        try (LogHarness harness = openLarge(kind)) {
             try (var file = new RandomAccessFile(harness.log.active().path.toFile(), "rw")) {
                 file.setLength(0);
             }
-            harness.log.enqueue(new Append(1));
+            harness.log.enqueue(new Append(new long[parts]));
             long _ = harness.log.writeAgent().doWork(0);
 
             assertThat(failures).hasSize(1);

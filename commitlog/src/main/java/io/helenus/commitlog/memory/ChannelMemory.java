@@ -14,7 +14,7 @@ public final class ChannelMemory extends SegmentMemory {
     }
 
     @Override
-    public void probe(int end) {
+    public void beginRecord(int end) {
         // A write reports its own failure.
     }
 

@@ -38,9 +38,9 @@ public final class ChronicleMemory extends SegmentMemory {
     }
 
     @Override
-    public void probe(int end) {
+    public void beginRecord(int end) {
         if (stores != null) {
-            stores.probe(end);
+            stores.beginRecord(end);
         }
     }
 

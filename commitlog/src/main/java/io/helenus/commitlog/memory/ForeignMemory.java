@@ -34,9 +34,9 @@ public final class ForeignMemory extends SegmentMemory {
     }
 
     @Override
-    public void probe(int end) {
+    public void beginRecord(int end) {
         if (stores != null) {
-            stores.probe(end);
+            stores.beginRecord(end);
         }
     }
 

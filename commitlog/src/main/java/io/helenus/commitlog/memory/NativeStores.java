@@ -18,9 +18,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A store to a mapping can wait for the disk in a page fault. A thread that does so in Java code cannot reach a
 /// safepoint, so the next garbage collection would stop the whole process until the disk responds. The JVM does not wait
-/// for a thread in native code. There, however, a failed fault is fatal, which is why [#probe] precedes each record.
+/// for a thread in native code. There, however, a failed fault is fatal, which is why a read of the file precedes each record.
+///
+/// Long runs of bytes are written through the file instead, which shares its pages with the mapping: one system call costs
+/// less than a fault for each page.
 final class NativeStores {
-    private static final int STAGING_BYTES = 16 << 10;
+    private static final int STAGING_BYTES = 8 << 10;
+
+    /// Bounds the native copy that the JDK makes for a write.
+    private static final int WRITE_BYTES_MAX = 120 << 10;
 
     /// Linux reads at most its read-ahead size for one `madvise`.
     private static final int ADVICE_BYTES = 128 << 10;
@@ -32,10 +38,11 @@ final class NativeStores {
     private final RandomAccessFile file; // unlike a channel, it survives an interrupt
     private final int descriptor;
     private final MemorySegment staging = Arena.ofAuto().allocate(STAGING_BYTES, Long.BYTES);
+    private int unprobedEnd; // of the current record, or 0
 
     private NativeStores(Path path, long address) throws IOException {
         this.address = address;
-        file = new RandomAccessFile(path.toFile(), "r");
+        file = new RandomAccessFile(path.toFile(), "rw");
         descriptor = numberOf(file.getFD());
     }
 
@@ -67,26 +74,49 @@ final class NativeStores {
         }
     }
 
-    /// Reads the byte before `end` through the file. That turns a truncated file, an unreadable page and a file system
-    /// that has shut down into an exception.
-    void probe(int end) {
+    /// The record's first store to the mapping reads the byte before `end` through the file. That turns a
+    /// truncated file, an unreadable page and a file system that has shut down into an exception.
+    void beginRecord(int end) {
+        unprobedEnd = end;
+    }
+
+    /// One thread at a time.
+    void put(int at, byte[] source, int offset, int length) {
         try {
-            file.seek(end - 1L);
-            if (file.read() < 0) {
-                throw new EOFException("the segment has been truncated");
+            if (length > STAGING_BYTES) {
+                write(at, source, offset, length);
+            } else {
+                store(at, source, offset, length);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
     }
 
-    /// One thread at a time.
-    void put(int at, byte[] source, int offset, int length) {
-        for (int done = 0; done < length; done += STAGING_BYTES) {
-            int bytes = Math.min(STAGING_BYTES, length - done);
-            MemorySegment.copy(source, offset + done, staging, ValueLayout.JAVA_BYTE, 0, bytes);
-            MemoryCalls.copy(address + at + done, staging.address(), bytes);
+    private void store(int at, byte[] source, int offset, int length) throws IOException {
+        if (unprobedEnd > 0) {
+            file.seek(unprobedEnd - 1L);
+            if (file.read() < 0) {
+                throw truncated();
+            }
+            unprobedEnd = 0;
         }
+        MemorySegment.copy(source, offset, staging, ValueLayout.JAVA_BYTE, 0, length);
+        MemoryCalls.copy(address + at, staging.address(), length);
+    }
+
+    private void write(int at, byte[] source, int offset, int length) throws IOException {
+        if (file.length() < at + length) {
+            throw truncated(); // the write would hide it
+        }
+        file.seek(at);
+        for (int done = 0; done < length; done += WRITE_BYTES_MAX) {
+            file.write(source, offset + done, Math.min(WRITE_BYTES_MAX, length - done));
+        }
+    }
+
+    private static EOFException truncated() {
+        return new EOFException("the segment has been truncated");
     }
 
     /// Starts reading the pages that a recycled segment no longer has in the page cache.
@@ -104,7 +134,7 @@ final class NativeStores {
         try {
             file.close();
         } catch (IOException _) {
-            // Nothing was written through it.
+            // The segment's fsync reports what could not be written.
         }
     }
 }

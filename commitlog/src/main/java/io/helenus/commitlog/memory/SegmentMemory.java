@@ -8,8 +8,8 @@ public abstract sealed class SegmentMemory permits ChannelMemory, ChronicleMemor
     public static final boolean FORCE_COVERS_MAPPINGS =
             System.getProperty("os.name").equals("Linux");
 
-    /// Called before the puts of a record that ends at this offset. Throws if they could not succeed.
-    public abstract void probe(int end);
+    /// Called before the puts of a record that ends at this offset. They throw if the record cannot be written.
+    public abstract void beginRecord(int end);
 
     /// May wait for the disk.
     public abstract void put(int at, byte[] source, int offset, int length);
