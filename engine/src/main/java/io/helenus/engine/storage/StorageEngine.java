@@ -353,6 +353,10 @@ public final class StorageEngine implements AutoCloseable {
         return blockMemory.reservation(job, attemptsKey(table));
     }
 
+    public BlockMemory blockMemory() {
+        return blockMemory;
+    }
+
     BlockMemory.Reservation flushReservation(TableStore table) {
         return blockMemory.flushReservation(attemptsKey(table));
     }

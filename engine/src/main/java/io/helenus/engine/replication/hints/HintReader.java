@@ -79,6 +79,11 @@ final class HintReader implements Closeable {
         position = to;
     }
 
+    /// The uncompressed size of the next hint, from its header alone; 0 at the end and at damage.
+    int nextBytes() throws IOException {
+        return isRecordHeader(position) ? HintFormat.plain(window, (int) (position - windowAt)) : 0;
+    }
+
     /// Null at the end.
     @Nullable Hint next() throws IOException {
         if (position >= size) {
@@ -104,13 +109,20 @@ final class HintReader implements Closeable {
                         payload,
                         position);
         position += HintFormat.RECORD_HEADER_BYTES + length;
+        if (window.capacity() > WINDOW_BYTES) {
+            window = ByteBuffer.allocate(0); // or it would outlive the hint's reservation
+        }
         return hint;
+    }
+
+    private boolean isRecordHeader(long at) throws IOException {
+        return has(at, HintFormat.RECORD_HEADER_BYTES)
+                && format.isRecordHeader(window, (int) (at - windowAt), at);
     }
 
     /// Whether a whole record is there. It is in the window then.
     private boolean isRecord(long at) throws IOException {
-        if (!has(at, HintFormat.RECORD_HEADER_BYTES)
-                || !format.isRecordHeader(window, (int) (at - windowAt), at)) {
+        if (!isRecordHeader(at)) {
             return false;
         }
         int length = HintFormat.length(window, (int) (at - windowAt));

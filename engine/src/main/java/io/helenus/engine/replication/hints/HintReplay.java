@@ -24,6 +24,7 @@ final class HintReplay {
     private static final long BYTES_MIN = 1 << 10;
     private static final long BYTES_MAX = 1 << 20;
     private static final int PAGES_A_SECOND = 8;
+    private static final long MEMORY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final double SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /// What a replay needs of the hints that it is a part of.
@@ -60,6 +61,7 @@ final class HintReplay {
     private @Nullable HintFile file;
     private @Nullable HintReader reader;
     private @Nullable HintProgress progress;
+    private @Nullable Runnable reservation; // for the large hint that ends the current page
     private boolean isCancelled;
     private long delivered;
 
@@ -87,6 +89,10 @@ final class HintReplay {
             HintPage page = nextPage();
             if (page == null) {
                 finish(true);
+                return;
+            }
+            if (page.size() == 0) {
+                context.later().run(MEMORY_RETRY_NANOS, this::run);
                 return;
             }
             long began = context.environment().nanoTime().getAsLong();
@@ -160,7 +166,7 @@ final class HintReplay {
         }
     }
 
-    /// Null at the end of the file.
+    /// Null at the end of the file, and empty if there is no memory for the next hint.
     private @Nullable HintPage fill(HintReader from) throws IOException {
         long rate = context.bytesPerSecond().getAsLong();
         long bytesMax =
@@ -168,6 +174,9 @@ final class HintReplay {
         long nowSeconds = TimeUnit.MILLISECONDS.toSeconds(context.environment().wallMillis());
         HintPage page = new HintPage();
         while (page.size() < HINTS_MAX && page.bytes() < bytesMax) {
+            if (!tryReserve(from.nextBytes())) {
+                return page;
+            }
             HintReader.Hint hint = from.next();
             if (hint == null) {
                 break;
@@ -181,7 +190,24 @@ final class HintReplay {
         return page.size() == 0 ? null : page;
     }
 
+    private boolean tryReserve(int hintBytes) {
+        release(); // the previous hint has expired
+        if (hintBytes < BYTES_MAX) {
+            return true;
+        }
+        reservation = context.environment().memory().tryReserve(hintBytes);
+        return reservation != null;
+    }
+
+    private void release() {
+        if (reservation != null) {
+            reservation.run();
+            reservation = null;
+        }
+    }
+
     private void answered(HintPage page, long beganNanos) {
+        release();
         int done = page.done();
         int deferred = 0;
         if (done == 0 && ++host.firstLeft >= FIRST_LEFT_MAX && defer(page)) {
@@ -270,6 +296,7 @@ final class HintReplay {
     }
 
     private void finish(boolean all) {
+        release();
         close();
         if (delivered > 0) {
             LOG.info(

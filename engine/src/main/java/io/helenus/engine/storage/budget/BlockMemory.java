@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The memory budget for the large rows of a node's background jobs and replica reads. Thread-safe.
 ///
-/// One job, one read and one flush are admitted whatever their size, so none of them stops the other two. The rest wait in order.
+/// One job, one read, one flush and one hint are admitted whatever their size, so none of them stops the others. The rest wait in order.
 public final class BlockMemory {
     /// Smaller rows fit into the pages and buffers that each job has anyway.
     public static final int LARGE_BYTES = 1 << 20;
@@ -39,6 +39,7 @@ public final class BlockMemory {
     private final List<Reservation> holders = new ArrayList<>();
     private final List<Reservation> waiting = new ArrayList<>();
     private long reservedBytes;
+    private int hints;
 
     public BlockMemory(long heapBytes, JobAttempts attempts) {
         this.heapBytes = heapBytes;
@@ -59,6 +60,36 @@ public final class BlockMemory {
     /// An empty reservation for a flush, or for indexing a new SSTable. Such work is never suspended.
     public Reservation flushReservation(JobAttempts.Table table) {
         return new Reservation(Kind.FLUSH, null, table);
+    }
+
+    /// Reserves the memory for replaying a large hint. Never waits, because the same thread stores new hints.
+    ///
+    /// @return releases the memory, once; null if the budget is in use
+    public @Nullable Runnable tryReserveHint(long hintBytes) {
+        long wanted = hintBytes * COPIES;
+        lock.lock();
+        try {
+            if (hints > 0
+                    && (!waiting.isEmpty() || reservedBytes + wanted > budgetBytes(heapBytes))) {
+                return null;
+            }
+            hints++;
+            reservedBytes += wanted;
+        } finally {
+            lock.unlock();
+        }
+        return () -> releaseHint(wanted);
+    }
+
+    private void releaseHint(long bytes) {
+        lock.lock();
+        try {
+            hints--;
+            reservedBytes -= bytes;
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// The memory for one row at a time. Can be used again after [#close]. One thread at a time.

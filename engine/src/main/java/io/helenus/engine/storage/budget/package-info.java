@@ -1,5 +1,5 @@
 /// The memory for large blocks and rows outside compaction. `StorageEngine` owns it. Every `ReadView` has a reservation, and
-/// flushes, index builds, streaming and restore take their own, on threads that may do I/O.
+/// flushes, index builds, streaming, restore and hint replay take their own, on threads that may do I/O.
 ///
 /// | class | job |
 /// |---|---|

@@ -1,5 +1,7 @@
 package io.helenus.engine.replication.hints;
 
+import io.helenus.engine.storage.budget.BlockMemory;
+import io.helenus.engine.storage.budget.JobAttempts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.Timing;
@@ -26,6 +28,7 @@ final class HintWorld implements Hints.Members {
     static final UUID ADA = new UUID(1, 1);
     static final UUID BOB = new UUID(2, 2);
     static final UUID EVE = new UUID(3, 3);
+    private static final long HEAP_BYTES = 256 << 20;
     private static final long BEGIN_NANOS = TimeUnit.DAYS.toNanos(20_000);
 
     private record Event(long atNanos, long order, int life, Runnable action) {}
@@ -56,6 +59,9 @@ final class HintWorld implements Hints.Members {
 
     /// Whether other hosts take what is for one that is away.
     boolean othersTakeOver;
+
+    long inFlightBytesMax;
+    private long inFlightBytes;
 
     private final HintsOptions options;
     Hints hints;
@@ -115,7 +121,8 @@ final class HintWorld implements Hints.Members {
                                         () -> nowNanos,
                                         () -> TimeUnit.NANOSECONDS.toMicros(nowNanos),
                                         (delay, action) -> at(delay, mine, action),
-                                        random)),
+                                        random),
+                                new BlockMemory(HEAP_BYTES, new JobAttempts(disk, DIRECTORY, 0, () -> nowNanos))::tryReserveHint),
                         this);
         made.deliverWith(this::deliver);
         up.forEach(host -> made.isUp(host, true));
@@ -144,11 +151,14 @@ final class HintWorld implements Hints.Members {
         if (space > 0 && Long.parseLong(text.substring(0, space)) <= nowSeconds()) {
             tooLate.add(text);
         }
+        inFlightBytes += text.length();
+        inFlightBytesMax = Math.max(inFlightBytesMax, inFlightBytes);
         long delay = latencyNanos + random.nextLong(latencyNanos + 1);
         at(delay, life, () -> answer(host, text, answer));
     }
 
     private void answer(UUID host, String text, Hints.Answer answer) {
+        inFlightBytes -= text.length();
         boolean isTaken = up.contains(host) || othersTakeOver || !datacenters.containsKey(host);
         Manner manner = isTaken ? manners.getOrDefault(host, Manner.TAKES) : Manner.BUSY;
         boolean takes =

@@ -1,5 +1,8 @@
 package io.helenus.engine.replication.hints;
 
+import java.util.UUID;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static io.helenus.engine.replication.hints.HintWorld.ADA;
 import static io.helenus.engine.replication.hints.HintWorld.BOB;
 import static io.helenus.engine.replication.hints.HintWorld.EVE;
@@ -33,6 +36,27 @@ class HintsTest {
         assertThat(world.takenBy(BOB)).isEmpty();
         assertThat(world.files()).singleElement().asString().startsWith(BOB.toString());
         assertThat(world.hints.statistics().delivered()).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2", "3, 1", "5, 1"})
+    void largeHintsAreReplayedWithinTheMemoryBudget(int mebibytes, int atOnce) {
+        String large = "x".repeat(mebibytes << 20);
+        for (UUID host : List.of(ADA, BOB, EVE, ADA, BOB, EVE)) {
+            assertThat(world.store(host, large)).isTrue();
+            world.pass(1, TimeUnit.MINUTES);
+        }
+        world.latencyNanos = TimeUnit.SECONDS.toNanos(20);
+        world.manners.put(ADA, HintWorld.Manner.BUSY);
+        List.of(ADA, BOB, EVE).forEach(host -> world.setUp(host, true));
+
+        world.pass(15, TimeUnit.MINUTES);
+        assertThat(world.hints.statistics().delivered()).as("beside a busy host").isEqualTo(4);
+
+        world.manners.put(ADA, HintWorld.Manner.TAKES);
+        world.pass(15, TimeUnit.MINUTES);
+        assertThat(world.hints.statistics().delivered()).isEqualTo(6);
+        assertThat(world.inFlightBytesMax).isEqualTo((long) atOnce * large.length());
     }
 
     @Test
