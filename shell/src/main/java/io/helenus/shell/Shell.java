@@ -17,6 +17,8 @@ import io.helenus.shell.input.Prompts;
 import io.helenus.shell.options.ShellEnvironment;
 import io.helenus.shell.options.ShellExtension;
 import io.helenus.shell.options.ShellOptions;
+import io.helenus.shell.terminal.Editor;
+import io.helenus.shell.terminal.Pager;
 import io.helenus.shell.text.TextFiles;
 import io.helenus.shell.text.UndecodableTextException;
 import java.io.BufferedReader;
@@ -186,13 +188,17 @@ public final class Shell {
             Output output = output(terminal.writer(), terminal.writer(), terminal.output());
             output.markPlaces();
             output.fitTo(() -> terminal.getSize().getColumns());
+            output.pageWith(
+                    () -> new Pager(environment, terminal),
+                    !Pager.configured(environment).isEmpty());
             InteractiveInput input =
                     new InteractiveInput(
                             terminal,
                             prompts(),
                             InteractiveInput.prepareHistory(historyFile(), output),
                             output.color(),
-                            extension);
+                            extension,
+                            new Editor(environment));
             return interact(input, output, input::completeWith);
         }
     }
@@ -207,7 +213,8 @@ public final class Shell {
         }
         try (ClientHolder holder = connect(password)) {
             CommandRunner commands = new CommandRunner(holder, output, input, environment, options, extension);
-            completion.accept(new CqlCompleter(holder, commands.names(), environment));
+            completion.accept(
+                    new CqlCompleter(holder, commands.names(), environment, extension));
             commands.greet();
             input.run(interpreter(commands, output), holder, output);
             return DONE;
@@ -272,7 +279,9 @@ public final class Shell {
         }
         if (environment.outputIsTerminal() && !isPlainTerminal()) {
             output.redraws();
+            output.fitTo(environment.terminals()::columns);
         }
+        output.format(options.format());
         return output;
     }
 

@@ -3,6 +3,7 @@ package io.helenus.shell;
 import io.helenus.shell.client.ClientFactory;
 import io.helenus.shell.client.DriverClient;
 import io.helenus.shell.client.ShellVersion;
+import io.helenus.shell.format.RecordFormat;
 import io.helenus.shell.options.ShellEnvironment;
 import io.helenus.shell.options.ShellExtension;
 import io.helenus.shell.options.ShellOptions;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -41,6 +43,8 @@ import picocli.CommandLine.Spec;
 public final class ShellCommand implements Callable<Integer> {
     private static final String HOST_VARIABLE = "CQLSH_HOST";
     private static final String PORT_VARIABLE = "CQLSH_PORT";
+    private static final String PORT_MIX_UP =
+            "-p is the password in this command; use --port for the port";
     private static final String LOG_PROVIDER = "slf4j.provider";
     private static final String NO_LOG = "org.slf4j.helpers.NOP_FallbackServiceProvider";
     private static final String LOG_VERBOSITY = "slf4j.internal.verbosity";
@@ -68,6 +72,12 @@ public final class ShellCommand implements Callable<Integer> {
             description = "The node's CQL port.")
     private @Nullable String port;
 
+    @Option(names = "--host", paramLabel = "HOST", description = "The same as the argument HOST.")
+    private @Nullable String hostOption;
+
+    @Option(names = "--port", paramLabel = "PORT", description = "The same as the argument PORT.")
+    private @Nullable String portOption;
+
     @Option(
             names = {"-e", "--execute"},
             paramLabel = "CQL",
@@ -93,12 +103,22 @@ public final class ShellCommand implements Callable<Integer> {
     private @Nullable String username;
 
     @Option(
-            names = {"-p", "--password"},
+            names = "--password",
             paramLabel = "PASSWORD",
             parameterConsumer = PasswordArgument.class,
             description =
                     "Password (default: $HELENUS_PASSWORD, the credentials file, or a prompt).")
     private @Nullable String password;
+
+    /// Hidden, because `-p` is the port in `nodetool` and `psql`.
+    @Option(names = "-p", hidden = true, parameterConsumer = PasswordArgument.class)
+    private @Nullable String shortPassword;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "Print results as table (default), csv, json or markdown.")
+    private String format = "table";
 
     @Option(
             names = "--insecure-password-without-warning",
@@ -228,6 +248,9 @@ public final class ShellCommand implements Callable<Integer> {
     public Integer call() {
         ShellOptions options;
         try {
+            host = either(host, hostOption, "HOST and --host");
+            port = either(port, portOption, "PORT and --port");
+            password = either(password, shortPassword, "--password and -p");
             Configuration configuration = new Configuration(environment, cqlshrc, credentials);
             options = options(configuration);
             configuration.warnings().forEach(warning -> warn(options.encoding(), "", warning, ""));
@@ -253,7 +276,35 @@ public final class ShellCommand implements Callable<Integer> {
         if (ownsProcess && !debug) {
             silenceLog();
         }
-        return Shell.run(options, environment, clients, extension);
+        int code = Shell.run(options, environment, clients, extension);
+        if (code == Shell.FAILED && mayMeanPort()) {
+            warn(options.encoding(), "Note: " + PORT_MIX_UP + ".");
+        }
+        return code;
+    }
+
+    private boolean mayMeanPort() {
+        return port == null && shortPassword != null && shortPassword.matches("[0-9]{2,5}");
+    }
+
+    private static @Nullable String either(
+            @Nullable String one, @Nullable String other, String names) {
+        if (one != null && other != null) {
+            throw new InvalidOptionException(names + " exclude each other");
+        }
+        return one == null ? other : one;
+    }
+
+    private @Nullable RecordFormat recordFormat() {
+        return switch (format.toLowerCase(Locale.ROOT)) {
+            case "table" -> null;
+            case "csv" -> RecordFormat.CSV;
+            case "json" -> RecordFormat.JSON;
+            case "markdown" -> RecordFormat.MARKDOWN;
+            default ->
+                    throw new InvalidOptionException(
+                            "--format is '" + format + "', must be table, csv, json or markdown");
+        };
     }
 
     /// The driver's log is for whoever asks for it with `--debug`. Not starting a log at all also
@@ -280,6 +331,9 @@ public final class ShellCommand implements Callable<Integer> {
                         configuration.get("connection", "hostname"),
                         ShellOptions.DEFAULT_HOST);
         ClientSecurity security = configuration.security(username, password, ssl, server);
+        if (security.username() == null && mayMeanPort()) {
+            throw new InvalidOptionException(PORT_MIX_UP);
+        }
         boolean isBatch =
                 execute != null || file != null || !(environment.inputIsTerminal() || tty);
         if (ownsProcess && isBatch) {
@@ -313,6 +367,7 @@ public final class ShellCommand implements Callable<Integer> {
                         : protocolVersion,
                 debug,
                 cqlVersion(configuration),
+                recordFormat(),
                 configuration.cqlshrc());
     }
 

@@ -15,6 +15,8 @@
 /// | `syntax`     | splitting statements, parsing shell commands                     |
 /// | `completion` | Tab completion                                                   |
 /// | `execution`  | running a command and printing its result                        |
+/// | `count`      | `count(*)` by token range                                        |
+/// | `terminal`   | the pager and the editor                                         |
 /// | `help`       | the texts of HELP                                                |
 /// | `client`     | the connection to the server                                     |
 /// | `tls`        | TLS, also for `nodetool` and the bulk tool                       |

@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.type.DataType;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,12 +38,27 @@ public interface CqlClient extends AutoCloseable {
     /// One statement and how to run it.
     ///
     /// @param pageSize rows of a page, 0 for everything at once
+    /// @param timeout shortens the session's request timeout; null keeps it
     record Request(
             String cql,
             ConsistencyLevel consistency,
             ConsistencyLevel serialConsistency,
             int pageSize,
-            boolean tracing) {}
+            boolean tracing,
+            @Nullable Duration timeout) {
+        public Request(
+                String cql,
+                ConsistencyLevel consistency,
+                ConsistencyLevel serialConsistency,
+                int pageSize,
+                boolean tracing) {
+            this(cql, consistency, serialConsistency, pageSize, tracing, null);
+        }
+
+        public Request within(Duration limit) {
+            return new Request(cql, consistency, serialConsistency, pageSize, tracing, limit);
+        }
+    }
 
     record Column(String keyspace, String table, String name, DataType type) {}
 
@@ -69,6 +85,11 @@ public interface CqlClient extends AutoCloseable {
             List<List<@Nullable ByteBuffer>> copy = new ArrayList<>(rows);
             rows = Collections.unmodifiableList(copy); // cells may be null
             warnings = List.copyOf(warnings);
+        }
+
+        /// Returns null after the last page.
+        public @Nullable Page fetchNext() throws InterruptedException {
+            return next == null ? null : next.fetch();
         }
 
         public int indexOf(String column) {

@@ -19,6 +19,9 @@ import com.datastax.oss.driver.internal.core.loadbalancing.DcInferringLoadBalanc
 import com.datastax.oss.driver.internal.core.metadata.DefaultEndPoint;
 import com.datastax.oss.driver.internal.core.time.ServerSideTimestampGenerator;
 import io.helenus.shell.client.ClientFactory.Target;
+import io.helenus.shell.client.CqlClient.Column;
+import io.helenus.shell.client.CqlClient.Page;
+import io.helenus.shell.client.CqlClient.Request;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -140,6 +143,10 @@ public final class DriverClient implements CqlClient {
                         .setSerialConsistencyLevel(request.serialConsistency())
                         .setPageSize(request.pageSize())
                         .setTracing(request.tracing());
+        Duration timeout = request.timeout();
+        if (timeout != null && timeout.compareTo(target.requestTimeout()) < 0) {
+            statement = statement.setTimeout(timeout);
+        }
         return page(await(session.executeAsync(statement)));
     }
 

@@ -53,7 +53,8 @@ final class ColumnCompletions {
     private static Set<Paint> fitting(String clause, String before) {
         return switch (clause) {
             case "SET", "DELETE", "DROP", "IF" -> NO_KEY;
-            case "ORDER BY" -> EnumSet.of(Paint.CLUSTERING_COLUMN);
+            case "ORDER BY" ->
+                    SELECT.matcher(before).lookingAt() ? ANY : EnumSet.of(Paint.CLUSTERING_COLUMN);
             case "GROUP BY" -> KEY;
             case "TOKEN(", "TOKEN (" -> EnumSet.of(Paint.PARTITION_KEY_COLUMN);
             case "WHERE" -> SELECT.matcher(before).lookingAt() ? ANY : KEY;

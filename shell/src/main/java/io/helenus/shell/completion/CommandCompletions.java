@@ -77,10 +77,12 @@ final class CommandCompletions {
         }
         return switch (words) {
             case "HELP", "?" -> helpTopics();
-            case "EXPAND", "TRACING", "PAGING" -> List.of("ON", "OFF");
+            case "EXPAND" -> List.of("AUTO", "ON", "OFF");
+            case "TRACING", "PAGING", "PAGER", "TIMING" -> List.of("ON", "OFF");
             case "CAPTURE" -> List.of("OFF", "'");
             case "SOURCE" -> List.of("'");
-            case "SHOW" -> List.of("HOST", "REPLICAS", "SESSION", "VERSION");
+            case "SHOW" -> List.of("HOST", "KEYSPACES", "REPLICAS", "SESSION", "TABLES", "VERSION");
+            case "SHOW TABLES" -> tables.keyspaces();
             case "SERIAL" -> List.of("CONSISTENCY");
             case "CONSISTENCY" -> LEVELS;
             case "SERIAL CONSISTENCY" -> List.of("LOCAL_SERIAL", "SERIAL");

@@ -7,6 +7,8 @@ import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.SchemaNames;
 import io.helenus.shell.format.ControlCharacters;
 import io.helenus.shell.options.ShellEnvironment;
+import io.helenus.shell.options.ShellExtension;
+import io.helenus.shell.options.ShellExtension.ExtraCommand;
 import io.helenus.shell.syntax.CommandParser;
 import io.helenus.shell.syntax.LineCommands;
 import io.helenus.shell.syntax.StatementCutter;
@@ -31,6 +33,8 @@ public final class CqlCompleter implements Completer {
             before(
                     "FROM|INTO|UPDATE|TABLE|TRUNCATE|ON|VIEW|COLUMNFAMILY|CHANGES\\s+OF|ON\\s+COLUMN|TABLE\\s[^(]*\\sLIKE");
     private static final Pattern BEFORE_SOURCE = before("SELECT\\b[^;]*\\bFROM");
+    private static final Pattern BEFORE_FILTER = before("SELECT\\b[^;]*\\b(?:WHERE|AND|OR)");
+    private static final Pattern WATCH = Pattern.compile("(?i)\\\\?WATCH\\s+(?:[\\d.]+s?\\s+)?");
     private static final Pattern BEFORE_KEYSPACE = before("USE|KEYSPACE");
     private static final Pattern BEFORE_TYPE = before("(?:DROP|ALTER|ON)\\s+TYPE|ON\\s+FIELD");
     private static final Pattern BEFORE_INDEX = before("DROP\\s+INDEX");
@@ -94,8 +98,14 @@ public final class CqlCompleter implements Completer {
 
     private final TableCompletions tables;
     private final CommandCompletions commands;
+    private final ShellExtension extension;
 
-    public CqlCompleter(ClientHolder holder, SchemaNames names, ShellEnvironment environment) {
+    public CqlCompleter(
+            ClientHolder holder,
+            SchemaNames names,
+            ShellEnvironment environment,
+            ShellExtension extension) {
+        this.extension = extension;
         tables = new TableCompletions(holder, names);
         commands = new CommandCompletions(tables, environment);
     }
@@ -120,7 +130,7 @@ public final class CqlCompleter implements Completer {
                 boolean isKeyword = Character.isUpperCase(offer.charAt(0));
                 String word = isLowerCase && isKeyword ? lower(offer) : offer;
                 // Without a blank after it where something else follows at once.
-                boolean isOpen = word.equals("'") || isInString;
+                boolean isOpen = word.equals("'") || word.endsWith("(") || isInString;
                 candidates.add(new Candidate(word, word, null, null, null, null, !isOpen));
             }
         } catch (InterruptedException _) {
@@ -137,13 +147,30 @@ public final class CqlCompleter implements Completer {
     List<String> offers(String before, String text) throws InterruptedException {
         if (before.isBlank()) {
             List<String> offers = new ArrayList<>(LineCommands.all());
+            offers.addAll(extension.commandNames());
             addWords(offers, CqlParser.expectedAfter(""));
             return offers;
+        }
+        ExtraCommand extra = extension.command(CommandParser.firstWord(before)).orElse(null);
+        if (extra != null) {
+            return extra.completions();
+        }
+        Matcher watch = WATCH.matcher(before);
+        if (watch.lookingAt()) {
+            String query = before.substring(watch.end());
+            return query.isEmpty() ? List.of("LIST", "SELECT", "SHOW") : offers(query, text);
         }
         Matcher qualified = KEYSPACE_AND_DOT.matcher(before);
         if (qualified.find()) {
             List<String> ofRow = TransactionCompletions.columns(before, qualified.group(1), tables);
             return ofRow == null ? tables.tables(qualified.group(1)) : ofRow;
+        }
+        if (before.startsWith("\\")) {
+            return switch (before.strip()) {
+                case "\\d" -> tables.tables();
+                case "\\c", "\\dt" -> tables.keyspaces();
+                default -> List.of();
+            };
         }
         if (LineCommands.contains(CommandParser.firstWord(before))) {
             return commands.after(before);
@@ -185,6 +212,9 @@ public final class CqlCompleter implements Completer {
         } else if (expected.name()) {
             offers.addAll(TransactionCompletions.rows(before));
             offers.addAll(columns(before, text));
+            if (BEFORE_FILTER.matcher(before).find()) {
+                offers.addAll(List.of("lower(", "upper("));
+            }
         }
         return offers;
     }

@@ -18,9 +18,11 @@ import io.helenus.shell.syntax.Command;
 import io.helenus.shell.syntax.CommandException;
 import io.helenus.shell.text.TextFiles;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.InetSocketAddress;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// Executes one [Command], with the same output as `cqlsh`.
 public final class CommandRunner {
     private static final int HISTORY_SHOWN = 50;
+    private static final int RECORDS_PAGE_SIZE = 1000;
 
     private final ClientHolder holder;
     private final Settings settings;
@@ -43,6 +46,7 @@ public final class CommandRunner {
     private final CopyRunner copies;
     private final ShellEnvironment environment;
     private final ShellExtension extension;
+    private @Nullable Command lastQuery;
     private int historyShown = HISTORY_SHOWN;
 
     public CommandRunner(
@@ -69,10 +73,13 @@ public final class CommandRunner {
                         options.traceWait());
         this.statements =
                 new StatementRunner(
-                        holder, settings, output, names, traces, dialog, failures);
+                        holder, settings, output, names, traces, dialog, failures, environment.nanoTime());
         this.describer = new Describer(holder, output);
         this.copies = new CopyRunner(holder, settings, output, this::path, options.configuration());
         this.environment = environment;
+        if (options.format() != null && !output.isTerminal()) {
+            settings.pageSize = RECORDS_PAGE_SIZE;
+        }
     }
 
     public Set<String> extraCommands() {
@@ -90,16 +97,56 @@ public final class CommandRunner {
     /// @throws CommandException if the command names a file that cannot be one
     public boolean run(Command command, boolean typed, SourceRunner source, DataLines data)
             throws CommandException, InterruptedException {
+        if (command.isQuery()) {
+            lastQuery = command;
+        }
+        if (typed && mayBeLong(command)) {
+            output.beginPager();
+        }
+        try {
+            return dispatch(command, typed, source, data);
+        } finally {
+            output.endPager();
+        }
+    }
+
+    private static boolean mayBeLong(Command command) {
+        return command instanceof Command.Statement
+                || command instanceof Command.Describe
+                || command instanceof Command.Help
+                || command instanceof Command.History
+                || command instanceof Command.ShowSession
+                || command instanceof Command.ShowTables;
+    }
+
+    private boolean dispatch(Command command, boolean typed, SourceRunner source, DataLines data)
+            throws CommandException, InterruptedException {
         switch (command) {
             case Command.Statement(String cql) -> statements.run(cql, typed);
+            case Command.Describe describe when output.format() != null ->
+                    statements.run(describe.cql(), typed);
             case Command.Describe describe -> describer.run(describe);
             case Command.Help(List<String> topics) -> help(topics);
             case Command.Copy copy -> copies.run(copy, data);
             case Command.Consistency(ConsistencyLevel level) -> consistency(level);
             case Command.SerialConsistency(ConsistencyLevel level) -> serialConsistency(level);
             case Command.Paging(Boolean on, Integer pageSize) -> paging(on, pageSize);
-            case Command.Expand(Boolean on) ->
-                    turn("EXPAND", settings.expand, on, state -> settings.expand = state);
+            case Command.Expand(Boolean on) -> expand(on);
+            case Command.ExpandAuto() -> expandAuto();
+            case Command.ToggleExpand() when settings.expand -> expandAuto();
+            case Command.ToggleExpand() -> expand(true);
+            case Command.Timing(Boolean on) -> timing(on);
+            case Command.ToggleTiming() -> timing(!settings.timing);
+            case Command.UsePager(Boolean on) ->
+                    turn("PAGER", output.usesPager(), on, output::usePager);
+            case Command.Edit() -> {
+                if (!typed || !dialog.edit()) {
+                    output.error("EDIT needs an interactive terminal.");
+                }
+            }
+            case Command.Watch(Duration interval, Command query) ->
+                    watch(interval, query == null ? lastQuery : query);
+            case Command.ShowTables(String keyspace) -> statements.showTables(keyspace, typed);
             case Command.Tracing(Boolean on) ->
                     turn("TRACING", settings.tracing, on, state -> settings.tracing = state);
             case Command.ShowVersion() -> showVersion(holder.info());
@@ -133,6 +180,52 @@ public final class CommandRunner {
     @FunctionalInterface
     public interface SourceRunner {
         void run(Path file) throws InterruptedException;
+    }
+
+    private void expand(@Nullable Boolean on) {
+        if (settings.fit && output.columns() > 0) {
+            output.say(on == null ? "EXPAND is AUTO" : "EXPAND set to " + onOff(on));
+            settings.expand = Boolean.TRUE.equals(on);
+        } else {
+            turn("EXPAND", settings.expand, on, state -> settings.expand = state);
+        }
+        settings.fit &= on == null;
+    }
+
+    private void expandAuto() {
+        settings.expand = false;
+        settings.fit = true;
+        output.say("EXPAND set to AUTO");
+    }
+
+    private void timing(@Nullable Boolean on) {
+        turn("TIMING", settings.timing, on, state -> settings.timing = state);
+    }
+
+    private void watch(Duration interval, @Nullable Command query)
+            throws CommandException, InterruptedException {
+        if (query == null) {
+            throw new CommandException("There is no query to repeat; use WATCH 2 SELECT ...");
+        }
+        lastQuery = query;
+        String seconds =
+                BigDecimal.valueOf(interval.toMillis(), 3).stripTrailingZeros().toPlainString();
+        try {
+            for (long run = 1; output.wantsMore(); run++) {
+                output.say("");
+                sayNow("Every " + seconds + " s, run " + run + " (Ctrl-C stops)");
+                if (query instanceof Command.ShowTables(String keyspace)) {
+                    statements.showTables(keyspace, false);
+                } else if (query instanceof Command.Statement(String cql)
+                        && !statements.run(cql, false)) {
+                    return;
+                }
+                output.flush();
+                environment.pause().sleep(interval.toNanos());
+            }
+        } catch (InterruptedException _) {
+            throw new CancelledException("WATCH stopped.");
+        }
     }
 
     private void extra(String name, List<String> arguments)

@@ -13,6 +13,11 @@ public interface Dialog {
 
     void clear();
 
+    /// Opens the last statement in the user's editor before the next prompt; false if the session cannot.
+    default boolean edit() {
+        return false;
+    }
+
     /// What was typed so far, oldest first; null if nothing is kept.
     @Nullable List<String> history();
 

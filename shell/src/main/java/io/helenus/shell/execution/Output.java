@@ -4,7 +4,9 @@ import io.helenus.shell.client.CqlException;
 import io.helenus.shell.format.ControlCharacters;
 import io.helenus.shell.format.DisplayStyle;
 import io.helenus.shell.format.Paint;
+import io.helenus.shell.format.RecordFormat;
 import io.helenus.shell.format.ValueFormatter;
+import io.helenus.shell.terminal.Pager;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -16,12 +18,15 @@ import java.nio.file.StandardOpenOption;
 import java.time.ZoneId;
 import java.util.Collection;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Routes the shell's output: results to the console or the CAPTURE file, other messages to the console, and errors to
 /// the error stream. Confined to the shell's thread.
 public final class Output {
     private record Capture(Path file, PrintWriter writer) {}
+
+    private static final String ERASE_REST_OF_LINE = "\u001b[K";
 
     private final PrintWriter console;
     private final PrintWriter errors;
@@ -31,6 +36,11 @@ public final class Output {
     private final boolean color;
     private @Nullable Capture capture;
     private @Nullable String place;
+    private @Nullable RecordFormat format;
+    private @Nullable Supplier<Pager> pagers;
+    private @Nullable Pager pager;
+    private boolean usesPager;
+    private boolean hasRecords;
     private boolean failed;
     private boolean marksPlaces;
     private boolean redraws;
@@ -70,10 +80,127 @@ public final class Output {
 
     /// A line of a statement's result, which the caller has escaped: it may have colours.
     void result(String line) {
-        Capture current = capture;
-        PrintWriter to = current == null ? console : current.writer;
-        to.print(line);
-        to.print('\n');
+        if (capture == null || format != null) {
+            message(line);
+        } else {
+            capture.writer.append(line).append('\n');
+        }
+    }
+
+    /// Reserves the console for records in this format. All other text goes to the error stream.
+    public void format(@Nullable RecordFormat recordFormat) {
+        format = recordFormat;
+    }
+
+    @Nullable RecordFormat format() {
+        return format;
+    }
+
+    /// Separates a result from the previous one.
+    void beginRecords() {
+        if (hasRecords && format != RecordFormat.JSON) {
+            record("");
+        }
+        hasRecords = true;
+    }
+
+    /// A record of `--format`. It is exact, except on a terminal.
+    void record(String line) {
+        if (capture == null) {
+            show(isTerminal ? ControlCharacters.escape(line) : line);
+        } else {
+            capture.writer.append(line).append('\n');
+        }
+    }
+
+    private void message(String line) {
+        if (format == null || isTerminal) {
+            show(line);
+        } else {
+            errors.append(line).append('\n').flush();
+        }
+    }
+
+    private void show(String line) {
+        if (pager == null) {
+            console.append(line).append('\n');
+        } else {
+            pager.print(line);
+        }
+    }
+
+    /// Makes a pager available, in an interactive session.
+    public void pageWith(Supplier<Pager> factory, boolean on) {
+        pagers = factory;
+        usesPager = on;
+    }
+
+    boolean usesPager() {
+        return usesPager;
+    }
+
+    void usePager(boolean on) {
+        usesPager = on;
+    }
+
+    /// Sends the console's lines to the pager, if it is on, until [#endPager] or an error.
+    void beginPager() {
+        if (usesPager && pagers != null && capture == null) {
+            pager = pagers.get();
+        }
+    }
+
+    boolean isInPager() {
+        return pager != null;
+    }
+
+    void endPager() {
+        Pager current = pager;
+        pager = null;
+        try {
+            if (current != null) {
+                current.finish();
+            }
+        } catch (IOException e) {
+            usesPager = false;
+            error("Output is incomplete: " + e.getMessage() + " ($PAGER). PAGER is now OFF.");
+        }
+    }
+
+    /// Flushes, and returns false if the reader has quit the pager or closed the pipe, or the disk is full.
+    boolean wantsMore() {
+        flush();
+        return pager != null ? pager.wantsMore() : capture != null || !console.checkError();
+    }
+
+    /// Reports records that were lost, so that a script does not take a partial file for the result.
+    void checkRecords() {
+        if (format != null && capture == null && console.checkError()) {
+            error("Could not write the whole result to standard output.");
+        }
+    }
+
+    /// Shows a temporary line on a terminal, in place of the previous one. The empty string erases it.
+    void status(String line) {
+        if (redraws) {
+            int width = columns();
+            int end = width > 0 ? Math.min(line.length(), width - 1) : line.length();
+            console.append('\r').append(line, 0, end).append(ERASE_REST_OF_LINE).flush();
+        }
+    }
+
+    /// Reports that Ctrl-C has stopped a command.
+    public void interrupted(InterruptedException cause) {
+        say(""); // after ^C
+        notice(
+                cause instanceof CancelledException
+                        ? String.valueOf(cause.getMessage())
+                        : "Interrupted; the statement may still be running.");
+    }
+
+    /// The width that results should fit, or 0 for no limit.
+    int resultColumns() {
+        return capture == null ? columns() : 0;
     }
 
     /// A statement of DESCRIBE. CQL has no escapes, so a file or pipe gets the exact text, which recreates
@@ -161,8 +288,7 @@ public final class Output {
     /// As [#say], for a line whose variable parts went through [#paint].
     void sayPainted(String line) {
         endProgress();
-        console.print(line);
-        console.print('\n');
+        message(line);
     }
 
     /// Escapes control characters, and adds a colour if colours are on.
@@ -200,6 +326,7 @@ public final class Output {
 
     /// For the error stream, but nothing that failed.
     public void notice(String text) {
+        endPager();
         endProgress();
         console.flush();
         errors.print(paint(place == null ? text : place + ":" + text, Paint.ERROR));

@@ -4,7 +4,7 @@ import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.shell.client.CqlClient;
 
-/// The session settings of CONSISTENCY, PAGING, EXPAND and TRACING. Confined to the shell's thread.
+/// The session settings of CONSISTENCY, PAGING, EXPAND, TIMING and TRACING. Confined to the shell's thread.
 final class Settings {
     static final int DEFAULT_PAGE_SIZE = 100;
 
@@ -13,6 +13,8 @@ final class Settings {
     boolean paging = true;
     int pageSize = DEFAULT_PAGE_SIZE;
     boolean expand;
+    boolean fit = true; // EXPAND AUTO
+    boolean timing;
     boolean tracing;
 
     CqlClient.Request request(String cql, boolean traced) {

@@ -5,9 +5,9 @@ import io.helenus.shell.client.Cells;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.CqlClient.Page;
 import io.helenus.shell.client.CqlException;
+import io.helenus.shell.format.FittedTable;
 import io.helenus.shell.format.FormattedText;
 import io.helenus.shell.format.Paint;
-import io.helenus.shell.format.TableFormatter;
 import io.helenus.shell.format.ValueFormatter;
 import io.helenus.shell.options.ShellEnvironment.Pause;
 import java.nio.ByteBuffer;
@@ -115,8 +115,10 @@ final class Traces {
                 (formatter.color() ? Paint.TRACE.apply("Tracing session: ") : "Tracing session: ")
                         + id);
         output.result("");
-        TableFormatter.table(names, rows(session, events, formatter), true, formatter.color())
-                .forEach(output::result);
+        FittedTable.Content trace =
+                new FittedTable.Content(
+                        names, rows(session, events, formatter), 1, 0, formatter.color());
+        new FittedTable().lines(trace, true, output.resultColumns()).forEach(output::result);
         output.result("");
         output.flush();
     }

@@ -6,11 +6,15 @@ import org.jline.utils.WCWidth;
 final class DisplayWidth {
     private DisplayWidth() {}
 
+    static int of(int codePoint) {
+        return codePoint < 0x7f ? 1 : Math.max(0, WCWidth.wcwidth(codePoint));
+    }
+
     static int of(String text) {
         int columns = 0;
         for (int i = 0; i < text.length(); ) {
             int codePoint = text.codePointAt(i);
-            columns += codePoint < 0x7f ? 1 : Math.max(0, WCWidth.wcwidth(codePoint));
+            columns += of(codePoint);
             i += Character.charCount(codePoint);
         }
         return columns;

@@ -2,6 +2,7 @@ package io.helenus.shell.format;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /// Lays out rows as a table, names to the left and values to the right of their columns:
 ///
@@ -20,6 +21,8 @@ import java.util.List;
 ///  name | Alice
 /// ```
 public final class TableFormatter {
+    private static final int VALUE_WIDTH_MIN = 10;
+
     private TableFormatter() {}
 
     /// @param withHeader whether the names and the rule stand above the rows
@@ -38,6 +41,10 @@ public final class TableFormatter {
             boolean withHeader,
             boolean color,
             int proseColumns) {
+        return table(names, rows, withHeader, color, i -> i < proseColumns);
+    }
+
+    static int[] widths(List<FormattedText> names, List<List<FormattedText>> rows) {
         int[] widths = new int[names.size()];
         for (int i = 0; i < widths.length; i++) {
             widths[i] = names.get(i).width();
@@ -45,6 +52,16 @@ public final class TableFormatter {
                 widths[i] = Math.max(widths[i], row.get(i).width());
             }
         }
+        return widths;
+    }
+
+    static List<String> table(
+            List<FormattedText> names,
+            List<List<FormattedText>> rows,
+            boolean withHeader,
+            boolean color,
+            IntPredicate isLeftAligned) {
+        int[] widths = widths(names, rows);
         List<String> lines = new ArrayList<>(rows.size() + 2);
         if (withHeader) {
             List<String> header = new ArrayList<>();
@@ -61,7 +78,7 @@ public final class TableFormatter {
             for (int i = 0; i < widths.length; i++) {
                 FormattedText cell = row.get(i);
                 cells.add(
-                        i < proseColumns
+                        isLeftAligned.test(i)
                                 ? cell.padRight(widths[i], color)
                                 : cell.padLeft(widths[i], color));
             }
@@ -71,15 +88,21 @@ public final class TableFormatter {
     }
 
     /// @param firstRow the number of the first of these rows in the whole result, from 1
+    /// @param width at which values wrap; 0 for no limit
     public static List<String> expanded(
             List<FormattedText> names,
             List<List<FormattedText>> rows,
-            int firstRow,
-            boolean color) {
+            long firstRow,
+            boolean color,
+            int width) {
         int nameWidth = widest(names);
         int valueWidth = 0;
         for (List<FormattedText> row : rows) {
             valueWidth = Math.max(valueWidth, widest(row));
+        }
+        if (width > 0) {
+            int available = width - nameWidth - "  |  ".length();
+            valueWidth = Math.min(valueWidth, Math.max(VALUE_WIDTH_MIN, available));
         }
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
@@ -87,12 +110,11 @@ public final class TableFormatter {
             lines.add("-" + "-".repeat(nameWidth) + "-+-" + "-".repeat(valueWidth) + "-");
             List<FormattedText> row = rows.get(i);
             for (int column = 0; column < row.size(); column++) {
-                FormattedText value = row.get(column);
-                lines.add(
-                        " "
-                                + names.get(column).padRight(nameWidth, color)
-                                + " | "
-                                + value.padRight(value.width(), color));
+                String name = names.get(column).padRight(nameWidth, color);
+                for (FormattedText part : TextWrapper.wrap(row.get(column), valueWidth)) {
+                    lines.add(" " + name + " | " + part.padRight(0, color));
+                    name = " ".repeat(nameWidth);
+                }
             }
             lines.add("");
         }

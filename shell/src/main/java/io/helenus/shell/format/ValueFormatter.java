@@ -206,17 +206,17 @@ public final class ValueFormatter {
         return join("[", parts, "]");
     }
 
-    private static @Nullable ByteBuffer next(ByteBuffer rest) {
+    static @Nullable ByteBuffer next(ByteBuffer rest) {
         int length = rest.getInt();
         return length < 0 ? null : slice(rest, length);
     }
 
     /// The next component of a tuple or user type; those that were added later are not there yet.
-    private static @Nullable ByteBuffer nextOrNull(ByteBuffer rest) {
+    static @Nullable ByteBuffer nextOrNull(ByteBuffer rest) {
         return rest.hasRemaining() ? next(rest) : null;
     }
 
-    private static ByteBuffer slice(ByteBuffer rest, int length) {
+    static ByteBuffer slice(ByteBuffer rest, int length) {
         ByteBuffer value = rest.slice(rest.position(), length);
         rest.position(rest.position() + length);
         return value;

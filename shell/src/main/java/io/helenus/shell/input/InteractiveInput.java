@@ -4,8 +4,12 @@ import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.execution.DataLines;
 import io.helenus.shell.execution.Output;
 import io.helenus.shell.options.ShellExtension;
+import io.helenus.shell.syntax.CommandParser;
+import io.helenus.shell.syntax.LineCommands;
 import io.helenus.shell.syntax.StatementCutter;
 import io.helenus.shell.syntax.StatementLineParser;
+import io.helenus.shell.terminal.Editor;
+import io.helenus.shell.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,20 +22,26 @@ import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.reader.impl.completer.NullCompleter;
+import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp;
+import org.jline.widget.AutosuggestionWidgets;
 import org.jspecify.annotations.Nullable;
 
 /// An interactive terminal session, with prompts, line editing, history and questions to the user. Ctrl-C discards the
 /// line or cancels the wait for the server; Ctrl-D exits.
 public final class InteractiveInput implements Conversation, DataLines {
-    private static final String MORE = "---MORE---";
+    private static final String MORE = "---MORE--- (Enter: next page, q: quit)";
+    private static final String NEXT_KEYS = " \r\n";
+    private static final String QUIT_KEYS = "qQ\u0003\u0004"; // with Ctrl-C and Ctrl-D
     private static final String COPIED = "[copy] ";
 
     private final Terminal terminal;
     private final Prompts prompts;
     private final LineReader reader;
     private final LineReader asker;
+    private final Editor editor;
+    private @Nullable String toEdit;
     private Completer completer = NullCompleter.INSTANCE;
 
     /// @param historyFile null keeps no history beyond this session
@@ -41,7 +51,9 @@ public final class InteractiveInput implements Conversation, DataLines {
             Prompts prompts,
             @Nullable Path historyFile,
             boolean color,
-            ShellExtension extension) {
+            ShellExtension extension,
+            Editor editor) {
+        this.editor = editor;
         this.terminal = terminal;
         this.prompts = prompts;
         LineReaderBuilder builder =
@@ -64,6 +76,10 @@ public final class InteractiveInput implements Conversation, DataLines {
         reader = builder.build();
         reader.getHistory().attach(reader);
         extension.suggestions().reversed().forEach(reader.getHistory()::add);
+        reader.getWidgets().put(LineReader.EDIT_AND_EXECUTE_COMMAND, this::editBuffer);
+        if (color) { // without colours, a suggestion would look like typed text
+            new AutosuggestionWidgets(reader).enable();
+        }
         asker =
                 LineReaderBuilder.builder()
                         .terminal(terminal)
@@ -112,7 +128,7 @@ public final class InteractiveInput implements Conversation, DataLines {
     private boolean runOnce(Interpreter interpreter, ClientHolder holder, Output output) {
         String text;
         try {
-            text = read(holder);
+            text = read(holder, initialText(output));
         } catch (UserInterruptException _) {
             return true;
         } catch (EndOfFileException e) {
@@ -126,18 +142,17 @@ public final class InteractiveInput implements Conversation, DataLines {
                     return false;
                 }
             }
-        } catch (InterruptedException _) {
-            output.say(""); // after ^C
-            output.flush();
-            output.notice("Interrupted; the statement may still be running.");
+        } catch (InterruptedException e) {
+            output.interrupted(e);
         }
         return true;
     }
 
-    private String read(ClientHolder holder) {
+    private String read(ClientHolder holder, String initialText) {
         String keyspace = holder.client().keyspace();
         reader.setVariable(LineReader.SECONDARY_PROMPT_PATTERN, Prompts.continuation(keyspace));
-        return reader.readLine(prompts.first(holder.target().username(), keyspace));
+        String prompt = prompts.first(holder.target().username(), keyspace);
+        return reader.readLine(prompt, null, initialText);
     }
 
     private void save(Output output) {
@@ -168,11 +183,60 @@ public final class InteractiveInput implements Conversation, DataLines {
 
     @Override
     public boolean more() {
+        Attributes before = terminal.enterRawMode();
         try {
-            asker.readLine(MORE, '\0');
-            return true;
-        } catch (UserInterruptException | EndOfFileException _) {
+            Attributes raw = terminal.getAttributes();
+            raw.setLocalFlag(Attributes.LocalFlag.ISIG, false); // Ctrl-C arrives as a key
+            terminal.setAttributes(raw);
+            terminal.writer().append(MORE).flush();
+            int key;
+            do {
+                key = terminal.reader().read();
+            } while (key >= 0 && NEXT_KEYS.indexOf(key) < 0 && QUIT_KEYS.indexOf(key) < 0);
+            return NEXT_KEYS.indexOf(key) >= 0;
+        } catch (IOException _) {
             return false;
+        } finally {
+            terminal.setAttributes(before);
+            terminal.writer().append("\r" + " ".repeat(MORE.length()) + "\r").flush();
+        }
+    }
+
+    @Override
+    public boolean edit() {
+        toEdit =
+                history().reversed().stream()
+                        .filter(line -> !line.startsWith("\\"))
+                        .filter(line -> !LineCommands.contains(CommandParser.firstWord(line)))
+                        .findFirst()
+                        .orElse("");
+        return true;
+    }
+
+    /// Ends the line first, so that the editor gets the terminal in its normal mode.
+    private boolean editBuffer() {
+        if (reader.getBuffer().length() == 0) {
+            edit();
+        } else {
+            toEdit = reader.getBuffer().toString();
+        }
+        reader.getBuffer().clear();
+        reader.callWidget(LineReader.ACCEPT_LINE);
+        return true;
+    }
+
+    /// Runs the editor if it was requested, and returns the text with which the next input starts.
+    private String initialText(Output output) {
+        String text = toEdit;
+        toEdit = null;
+        if (text == null) {
+            return "";
+        }
+        try {
+            return editor.edit(text);
+        } catch (IOException e) {
+            output.error("The statement is unchanged: " + TextFiles.reason(e) + ".");
+            return text;
         }
     }
 

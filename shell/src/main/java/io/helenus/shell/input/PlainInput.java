@@ -91,10 +91,8 @@ public final class PlainInput implements Conversation, DataLines {
                     return false;
                 }
             }
-        } catch (InterruptedException _) {
-            output.say(""); // after ^C
-            output.flush();
-            output.notice("Interrupted; the statement may still be running.");
+        } catch (InterruptedException e) {
+            output.interrupted(e);
         }
         return true;
     }
@@ -164,7 +162,8 @@ public final class PlainInput implements Conversation, DataLines {
 
     @Override
     public boolean more() {
-        return answer(MORE) != null;
+        String line = answer(MORE);
+        return line != null && !line.strip().equalsIgnoreCase("q");
     }
 
     @Override

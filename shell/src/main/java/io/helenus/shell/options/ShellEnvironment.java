@@ -11,11 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
-import org.jline.terminal.TerminalBuilder;
 
 /// The shell's injected dependencies: streams, environment variables, directories, terminal and clock.
 ///
@@ -34,9 +32,6 @@ public record ShellEnvironment(
         TerminalFactory terminals,
         LongSupplier nanoTime,
         Pause pause) {
-    private static final int COLUMNS = 80;
-    private static final int ROWS = 24;
-
     public ShellEnvironment {
         variables = Map.copyOf(variables);
     }
@@ -70,6 +65,11 @@ public record ShellEnvironment(
     @FunctionalInterface
     public interface TerminalFactory {
         Terminal open(Charset encoding) throws IOException;
+
+        /// The terminal's width for a session that does not open it; 0 if unknown.
+        default int columns() {
+            return 0;
+        }
     }
 
     /// Lets time pass.
@@ -90,25 +90,9 @@ public record ShellEnvironment(
                 Path.of("").toAbsolutePath(),
                 both || isTerminal(0),
                 both || isTerminal(1),
-                ShellEnvironment::systemTerminal,
+                new SystemTerminal(),
                 System::nanoTime,
-                ShellEnvironment::park);
-    }
-
-    private static Terminal systemTerminal(Charset encoding) throws IOException {
-        // Without a question to the terminal, whose late answer would look as if it were typed.
-        Terminal terminal =
-                TerminalBuilder.builder()
-                        .system(true)
-                        .graphemeCluster(false)
-                        .encoding(encoding)
-                        .stdinEncoding(encoding) // or the locale's
-                        .stdoutEncoding(encoding)
-                        .build();
-        if (terminal.getSize().getColumns() <= 0 || terminal.getSize().getRows() <= 0) {
-            terminal.setSize(Size.of(COLUMNS, ROWS)); // of a window that nobody has sized
-        }
-        return terminal;
+                TimeUnit.NANOSECONDS::sleep);
     }
 
     /// The JVM tells only whether both are one. Without Linux's `/proc` this one counts as none.
@@ -124,13 +108,6 @@ public record ShellEnvironment(
                     || device.equals("/dev/console");
         } catch (IOException | UnsupportedOperationException _) {
             return false;
-        }
-    }
-
-    private static void park(long nanos) throws InterruptedException {
-        LockSupport.parkNanos(nanos);
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
         }
     }
 }

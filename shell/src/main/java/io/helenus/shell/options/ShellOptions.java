@@ -1,9 +1,11 @@
 package io.helenus.shell.options;
 
 import io.helenus.shell.format.DisplayStyle;
+import io.helenus.shell.format.RecordFormat;
 import io.helenus.shell.format.TimePattern;
 import io.helenus.shell.tls.TlsOptions;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param protocolVersion null to negotiate
 /// @param debug also prints the origin of each error
 /// @param cqlVersion the version that the server must support, null for any
+/// @param format of results; null for tables
 /// @param configuration the remaining settings: how values are displayed, and the options of COPY
 public record ShellOptions(
         String host,
@@ -43,6 +46,7 @@ public record ShellOptions(
         @Nullable Integer protocolVersion,
         boolean debug,
         @Nullable String cqlVersion,
+        @Nullable RecordFormat format,
         Cqlshrc configuration) {
     public static final String DEFAULT_HOST = "127.0.0.1";
     public static final int DEFAULT_PORT = 9042;
@@ -68,6 +72,9 @@ public record ShellOptions(
                 !requestTimeout.isNegative() && !requestTimeout.isZero(),
                 "--request-timeout must be at least 1 second");
         check(execute == null || file == null, "-e and -f exclude each other");
+        check(
+                format == null || encoding.contains(StandardCharsets.UTF_8),
+                "--format needs a Unicode encoding, but the encoding is " + encoding);
         check(password == null || username != null, "-p needs a user name (-u)");
         check(
                 protocolVersion == null

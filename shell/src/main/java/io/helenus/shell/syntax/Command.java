@@ -1,15 +1,24 @@
 package io.helenus.shell.syntax;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// A shell command, or a statement for the server.
 public sealed interface Command {
+    /// Whether this only reads rows, so that WATCH may repeat it.
+    default boolean isQuery() {
+        return this instanceof ShowTables
+                || (this instanceof Statement(String cql)
+                        && Set.of("SELECT", "LIST").contains(CommandParser.firstWord(cql)));
+    }
+
     /// CQL, sent as it is.
     record Statement(String cql) implements Command {}
 
@@ -57,6 +66,27 @@ public sealed interface Command {
 
     /// @param on null asks for the current state
     record Tracing(@Nullable Boolean on) implements Command {}
+
+    /// `EXPAND AUTO`.
+    record ExpandAuto() implements Command {}
+
+    record ToggleExpand() implements Command {}
+
+    /// @param on null asks for the current state
+    record Timing(@Nullable Boolean on) implements Command {}
+
+    record ToggleTiming() implements Command {}
+
+    /// @param on null asks for the current state
+    record UsePager(@Nullable Boolean on) implements Command {}
+
+    record Edit() implements Command {}
+
+    /// @param query null for the last one
+    record Watch(Duration interval, @Nullable Command query) implements Command {}
+
+    /// @param keyspace null for the one in use, or else all
+    record ShowTables(@Nullable String keyspace) implements Command {}
 
     record ShowVersion() implements Command {}
 

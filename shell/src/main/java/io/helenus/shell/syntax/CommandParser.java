@@ -23,6 +23,7 @@ import io.helenus.shell.syntax.Command.Source;
 import io.helenus.shell.syntax.Command.Statement;
 import io.helenus.shell.syntax.Command.Tracing;
 import io.helenus.shell.syntax.Command.Unicode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -41,6 +42,9 @@ public final class CommandParser {
     private static final Pattern WORD =
             Pattern.compile("'(?:[^']|'')*'|\"(?:[^\"]|\"\")*\"|[^\\s;'\"]+");
 
+    private static final Pattern INTERVAL = Pattern.compile("(-?\\d*\\.?\\d+)s?(?:[\\s;]+|$)");
+    private static final double WATCH_SECONDS = 2;
+
     private CommandParser() {}
 
     /// @param extraCommands the first words of the embedding program's commands
@@ -49,7 +53,8 @@ public final class CommandParser {
         return extraCommands.contains(first) ? new Command.Extra(first, words(text)) : parse(text);
     }
 
-    public static Command parse(String text) throws CommandException {
+    public static Command parse(String typed) throws CommandException {
+        String text = CommandAliases.expand(typed);
         String first = firstWord(text);
         return switch (first) {
             case "HELP", "?" -> new Help(words(text));
@@ -57,7 +62,14 @@ public final class CommandParser {
             case "CONSISTENCY" -> new Consistency(level(first, words(text)));
             case "SERIAL" -> serial(words(text));
             case "PAGING" -> paging(words(text));
-            case "EXPAND" -> new Expand(onOff(first, words(text)));
+            case "EXPAND" -> expand(words(text));
+            case "TIMING" ->
+                    isOnly("TOGGLE", words(text))
+                            ? new Command.ToggleTiming()
+                            : new Command.Timing(onOff(first, words(text)));
+            case "PAGER" -> new Command.UsePager(onOff(first, words(text)));
+            case "EDIT" -> none(first, words(text), new Command.Edit());
+            case "WATCH" -> watch(text.strip().substring(first.length()).strip());
             case "TRACING" -> new Tracing(onOff(first, words(text)));
             case "SHOW" -> show(words(text));
             case "SOURCE" -> new Source(string(first, words(text)));
@@ -96,6 +108,36 @@ public final class CommandParser {
             throw improper(first, "specify what to describe; see HELP DESCRIBE");
         }
         return new Describe(text, words.getFirst().toLowerCase(Locale.ROOT));
+    }
+
+    private static boolean isOnly(String word, List<String> words) {
+        return words.size() == 1 && words.getFirst().equalsIgnoreCase(word);
+    }
+
+    private static Command expand(List<String> words) throws CommandException {
+        if (isOnly("AUTO", words)) {
+            return new Command.ExpandAuto();
+        }
+        return isOnly("TOGGLE", words)
+                ? new Command.ToggleExpand()
+                : new Expand(onOff("EXPAND", words));
+    }
+
+    private static Command watch(String arguments) throws CommandException {
+        Matcher interval = INTERVAL.matcher(arguments);
+        boolean hasInterval = interval.lookingAt();
+        double seconds = hasInterval ? Double.parseDouble(interval.group(1)) : WATCH_SECONDS;
+        if (seconds < 0.1 || seconds > 86_400) {
+            throw improper(
+                    "WATCH",
+                    "the interval is " + interval.group(1) + ", must be 0.1 to 86400 seconds");
+        }
+        String rest = arguments.substring(hasInterval ? interval.end() : 0);
+        Command query = firstWord(rest).isEmpty() ? null : parse(rest);
+        if (query != null && !query.isQuery()) {
+            throw improper("WATCH", "only SELECT, LIST and SHOW TABLES can be repeated");
+        }
+        return new Command.Watch(Duration.ofMillis(Math.round(seconds * 1000)), query);
     }
 
     private static Command serial(List<String> words) throws CommandException {
@@ -168,6 +210,11 @@ public final class CommandParser {
         if (what.equals("VERSION") && words.size() == 1) {
             return new ShowVersion();
         }
+        if (what.equals("TABLES")
+                && (words.size() <= 2
+                        || (words.size() == 3 && words.get(1).matches("(?i)FROM|IN")))) {
+            return new Command.ShowTables(words.size() == 1 ? null : name(words.getLast()));
+        }
         if (what.equals("HOST") && words.size() == 1) {
             return new ShowHost();
         }
@@ -183,7 +230,7 @@ public final class CommandParser {
         }
         throw improper(
                 "SHOW",
-                "expected SHOW VERSION, SHOW HOST, SHOW SESSION id or SHOW REPLICAS token [keyspace]");
+                "expected SHOW VERSION, SHOW HOST, SHOW TABLES [keyspace], SHOW SESSION id or SHOW REPLICAS token [keyspace]");
     }
 
     private static Command capture(List<String> words) throws CommandException {

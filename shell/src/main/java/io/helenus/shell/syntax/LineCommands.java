@@ -17,18 +17,22 @@ public final class LineCommands {
                     "DEBUG",
                     "DESC",
                     "DESCRIBE",
+                    "EDIT",
                     "EXIT",
                     "EXPAND",
                     "HELP",
                     "HISTORY",
                     "LOGIN",
+                    "PAGER",
                     "PAGING",
                     "QUIT",
                     "SERIAL",
                     "SHOW",
                     "SOURCE",
+                    "TIMING",
                     "TRACING",
-                    "UNICODE");
+                    "UNICODE",
+                    "WATCH");
 
     private static final String COPY = "COPY";
     private static final String USE = "USE";
@@ -40,6 +44,7 @@ public final class LineCommands {
         String first = CommandParser.firstWord(line);
         // USE alone is a statement that goes on in the next line.
         return WORDS.contains(first)
+                || first.startsWith("\\")
                 || extraCommands.contains(first)
                 || (first.equals(USE)
                         && !CommandParser.firstWord(line.substring(USE.length())).isEmpty());

@@ -11,6 +11,7 @@ import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.CqlClient.Request;
 import io.helenus.shell.client.SchemaNames;
 import io.helenus.shell.options.ShellEnvironment;
+import io.helenus.shell.options.ShellExtension;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -103,7 +104,8 @@ class CqlCompleterTest {
                                     throw new IOException("there is none");
                                 },
                                 System::nanoTime,
-                                _ -> {}));
+                                _ -> {}),
+                        ShellExtension.NONE);
     }
 
     record Offered(String before, String after, List<String> some) {}
@@ -134,6 +136,11 @@ class CqlCompleterTest {
                 new Offered("SELECT * FROM ks.", "", List.of("people", "pets")),
                 new Offered("SELECT ", " FROM people", List.of("id", "name")),
                 new Offered("SELECT * FROM people WHERE ", "", List.of("id", "name")),
+                new Offered("SELECT * FROM people WHERE id = 1 ", "", List.of("AND", "OR")),
+                new Offered("SELECT * FROM people WHERE id = 1 OR ", "", List.of("at", "lower(")),
+                new Offered("SELECT * FROM people WHERE name IS ", "", List.of("NOT", "NULL")),
+                new Offered("WATCH 2 SELECT * FROM ", "", List.of("people")),
+                new Offered("\\d ", "", List.of("people")),
                 new Offered("USE ", "", List.of("ks", "\"Odd\"")),
                 new Offered("DESC ", "", List.of("TABLES", "people")),
                 new Offered("describe keyspace ", "", List.of("ks")),
@@ -176,7 +183,10 @@ class CqlCompleterTest {
                 new Exactly("UPDATE people SET ", "", List.of("\"Home\"", "name")),
                 new Exactly(
                         "UPDATE people SET name = 'x' WHERE ", "", List.of("TOKEN", "at", "id")),
-                new Exactly("SELECT * FROM people ORDER BY ", "", List.of("at")),
+                new Exactly(
+                        "SELECT * FROM people ORDER BY ",
+                        "",
+                        List.of("\"Home\"", "at", "id", "name")),
                 new Exactly("INSERT INTO people (id, ", "", List.of("\"Home\"", "at", "name")),
                 new Exactly(
                         "ALTER TABLE ks.people RENAME ",

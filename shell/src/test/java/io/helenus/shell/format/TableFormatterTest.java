@@ -43,7 +43,7 @@ class TableFormatterTest {
 
     @Test
     void expandedRowsAreNumberedAndListColumns() {
-        assertThat(TableFormatter.expanded(NAMES, ROWS, 3, false))
+        assertThat(TableFormatter.expanded(NAMES, ROWS, 3, false, 0))
                 .containsExactly(
                         "@ Row 3",
                         "------+-------",
