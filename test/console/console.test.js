@@ -1,6 +1,7 @@
 // Each view of the console against a real cluster; see run.sh. The tests run in order and share the cluster.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { after, afterEach, before, describe, test } from 'node:test';
@@ -183,6 +184,72 @@ describe('the console', () => {
     assert.deepEqual(await cells(), ['9007199254740993']);
     await run(`SELECT "${SCRIPT}" FROM carts`);
     await see(card('Result'), 'INVALID', SCRIPT);
+  });
+
+  test('completes keywords, tables and columns', async () => {
+    const editor = page.getByLabel('CQL statements');
+    const menu = page.getByRole('listbox', { name: 'Completions' });
+    for (const [typed, completed] of Object.entries({
+      'USE shop; sel': 'USE shop; SELECT ',
+      'SELECT * FROM sho': 'SELECT * FROM shop',
+      'SELECT * FROM shop.ph': 'SELECT * FROM shop.photos',
+      "UPDATE carts SET items = ['; from x'] WHERE cus": 'WHERE customer',
+      'CREATE TABLE t (k timeu': '(k timeuuid',
+    })) {
+      await editor.fill(typed);
+      await editor.press('Tab');
+      await see(page.locator('.editor pre'), completed);
+    }
+    await editor.fill(' FROM notes');
+    await editor.press('Home');
+    await editor.pressSequentially('SELECT ');
+    await editor.press('Control+Space');
+    await see(menu.getByRole('option'), 'big', 'bigint');
+    await screenshot('completion');
+    for (const key of ['ArrowDown', 'ArrowUp', 'Enter']) await editor.press(key);
+    assert.equal(await editor.inputValue(), `SELECT "${SCRIPT}" FROM notes`);
+  });
+
+  test('marks the position of an error, and offers a statement that runs', async () => {
+    await run(`SELECT "${SCRIPT}",\n  bigg FROM notes WHERE k = 2`);
+    assert.equal(await card('Result').locator('mark').textContent(), 'bigg');
+    await see(card('Result'), 'Line 2');
+    await screenshot('advice');
+    await press('Add to editor');
+    await press('Run');
+    assert.deepEqual(await cells(), ['null', '9007199254740993']);
+  });
+
+  test('downloads all pages without changing a value', async () => {
+    const saved = async (/** @type {string} */ format) => {
+      const [download] = await Promise.all([page.waitForEvent('download'), press(`Download ${format}`)]);
+      return readFile(await download.path(), 'utf8');
+    };
+    await run('SELECT n FROM notes WHERE k = 1');
+    await press('Next');
+    assert.equal(await saved('CSV'), ['"n"', ...Array(25).keys(), ''].join('\r\n'));
+    await run(
+      `SELECT big, (int) -1 AS big, "${SCRIPT}" AS a, (text) '' AS b, (text) '=1,"é"\n' AS "@c" FROM notes WHERE k = 2`,
+    );
+    assert.equal(await saved('CSV'), `"big","big_2","a","b","'@c"\r\n9007199254740993,-1,,"","'=1,""é""\n"\r\n`);
+    assert.equal(await saved('JSON'), '{"big":9007199254740993,"big_2":-1,"a":null,"b":"","@c":"=1,\\"é\\"\\n"}\n');
+    await run('INSERT INTO notes (k, n) VALUES (3, 0) IF NOT EXISTS');
+    assert.equal(await saved('JSON'), '{"[applied]":true}\n');
+  });
+
+  test('keeps a history without passwords', async () => {
+    const stored = async () => String(await page.evaluate('JSON.stringify(localStorage)'));
+    await run("CREATE ROLE clerk WITH PASSWORD = 'hunter2'");
+    await run("CREATE ROLE clerk WITH PASWORD 'hunter2'");
+    await run('hunter2');
+    assert.doesNotMatch(await stored(), /hunter2/);
+    await page.reload();
+    await page.getByLabel('Search the history').fill('select n from');
+    await card('History').getByRole('button', { name: 'SELECT' }).click();
+    assert.equal(await page.getByLabel('CQL statements').inputValue(), 'SELECT n FROM notes WHERE k = 1;');
+    await card('History').getByRole('button', { name: 'Clear' }).click();
+    assert.doesNotMatch(await stored(), /SELECT/);
+    await page.getByLabel('Consistency').selectOption('ALL');
   });
 
   test('shows query plans', async () => {

@@ -32,7 +32,7 @@ import java.util.function.BooleanSupplier;
 final class CqlExecution implements RequestHandler.Completion, Recipient {
     private static final Set<String> PARAMETERS =
             Set.of("statement", "keyspace", "consistency", "page_size", "paging_state");
-    private static final int PROTOCOL_VERSION = 5;
+    static final int PROTOCOL_VERSION = 5;
     private static final long PAGE_ROWS = 100;
     private static final long PAGE_ROWS_MAX = 5_000;
     private static final int PAGE_BYTES = 1 << 20;
@@ -41,6 +41,8 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
     private static final int RESULT_BYTES_MAX = 4 << 20;
 
     private final RequestHandler handler;
+    private final Executor requestThreads;
+    private final ErrorAdvice advice;
     private final MonotonicClock nanoTime;
     private final BooleanSupplier isClosed;
     private final String statement;
@@ -52,9 +54,11 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
     CqlExecution(
             WebApplication.Request http,
             RequestHandler handler,
+            Executor requestThreads,
             RequestBudget budget,
             MonotonicClock nanoTime) {
         this.handler = handler;
+        this.requestThreads = requestThreads;
         this.nanoTime = nanoTime;
         isClosed = http.isClosed();
         startNanos = nanoTime.getAsLong();
@@ -71,6 +75,7 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
             client.logIn(role);
         }
         parameters.text("keyspace").ifPresent(client::useKeyspace);
+        advice = new ErrorAdvice(handler, client, budget);
         request.reset(PROTOCOL_VERSION, client);
         request.values.reset(new byte[0]);
         request.consistency = consistency(parameters.text("consistency").orElse("LOCAL_ONE"));
@@ -110,7 +115,7 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
     }
 
     /// Runs off the admin threads, so that slow statements cannot hold up `nodetool`.
-    CompletionStage<Response> start(Executor requestThreads) {
+    CompletionStage<Response> start() {
         try {
             requestThreads.execute(this::run);
         } catch (RejectedExecutionException e) {
@@ -154,7 +159,26 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
 
     @Override
     public void failed(CqlException error) {
-        Json body = Json.object().put("error", error.getMessage()).put("code", error.code().name());
+        Json.Members body = Json.object().put("error", error.getMessage()).put("code", error.code().name());
+        if (ErrorAdvice.appliesTo(statement, error)) {
+            try {
+                // The caller may be an event loop, and the advice reads the schema tables.
+                requestThreads.execute(() -> {
+                    try {
+                        var _ = body.put("advice", advice.of(statement, error));
+                    } finally {
+                        respond(error, body);
+                    }
+                });
+                return;
+            } catch (RejectedExecutionException _) {
+                // An overloaded node reports the error without advice.
+            }
+        }
+        respond(error, body);
+    }
+
+    private void respond(CqlException error, Json body) {
         boolean _ =
                 response.complete(
                         Response.json(error.code() == ErrorCode.UNAUTHORIZED ? 403 : 400, body));

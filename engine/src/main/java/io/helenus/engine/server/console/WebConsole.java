@@ -1,5 +1,9 @@
 package io.helenus.engine.server.console;
 
+import io.helenus.cql.CqlParser;
+import io.helenus.cql.CqlWords;
+import io.helenus.cql.Expected;
+import io.helenus.cql.PasswordRedaction;
 import io.helenus.cql.StatementSplitter;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.server.admin.AdminException;
@@ -12,6 +16,7 @@ import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class WebConsole implements WebApplication {
     /// What one statement of a split text takes, as objects and in the response.
     private static final long STATEMENT_BYTES = 640;
+
+    /// The longest statement that is parsed for completion, history or advice, which the request budget does not cover.
+    static final int ASSISTED_LENGTH_MAX = 16_384;
 
     private final Supplier<@Nullable RequestHandler> handler;
     private final Executor requestThreads;
@@ -48,7 +56,7 @@ public final class WebConsole implements WebApplication {
                 request.path().equals("/")
                         ? "index.html"
                         : request.path().substring(PREFIX.length());
-        boolean takesPost = name.equals("cql") || name.equals("split");
+        boolean takesPost = name.equals("cql") || name.equals("split") || name.equals("complete");
         String method = takesPost ? "POST" : "GET";
         if (!request.method().equals(method)) {
             throw new AdminException(
@@ -58,6 +66,7 @@ public final class WebConsole implements WebApplication {
         return switch (name) {
             case "cql" -> execute(request);
             case "split" -> json(split(request));
+            case "complete" -> json(complete(request));
             case "session" -> json(Json.object().put("role", request.role()));
             default -> CompletableFuture.completedStage(ConsoleFiles.read(name));
         };
@@ -78,7 +87,7 @@ public final class WebConsole implements WebApplication {
             throw AdminException.conflict(
                     "This node does not serve CQL now: its native transport is not running");
         }
-        return new CqlExecution(request, serving, budget, nanoTime).start(requestThreads);
+        return new CqlExecution(request, serving, requestThreads, budget, nanoTime).start();
     }
 
     /// The statements of the editor's text. The last one needs no semicolon.
@@ -98,9 +107,23 @@ public final class WebConsole implements WebApplication {
         return Json.object().put("statements", new Json.Items(statements));
     }
 
+    /// What the grammar allows after the beginning of a statement. The editor adds the names from the schema.
+    private static Json complete(Request request) {
+        String text = AdminRequest.ofBody(request.body(), Set.of("text")).text("text").orElse("");
+        Expected expected = text.length() > ASSISTED_LENGTH_MAX ? Expected.NOTHING : CqlParser.expectedAfter(text);
+        return Json.object()
+                .putTexts("words", expected.words())
+                .put("name", expected.name())
+                .putTexts("quoted_words", CqlWords.all().stream()
+                        .map(word -> word.toLowerCase(Locale.ROOT))
+                        .filter(word -> !CqlWords.identifier(word).equals(word))
+                        .toList());
+    }
+
     private static Json statement(String text, int start) {
         return Json.object()
                 .put("text", text)
+                .put("is_storable", text.length() <= ASSISTED_LENGTH_MAX && PasswordRedaction.redact(text).equals(text))
                 .put("start", start)
                 .put("end", start + text.length());
     }

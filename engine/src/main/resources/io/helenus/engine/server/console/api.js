@@ -100,17 +100,23 @@
  * @property {string[]} warnings
  * @property {number} micros
  *
- * @typedef {{text: string, start: number, end: number}} Statement
+ * @typedef {{text: string, start: number, end: number, is_storable: boolean}} Statement
+ *
+ * @typedef {object} Advice
+ * @property {{line: number, before: string, marked: string, after: string} | null} excerpt
+ * @property {{text: string, statements: string[], commands: string[]}[]} suggestions
  */
 
 const GET_TIMEOUT_MILLIS = 15_000;
 
 /** A request that failed. The status is 0 if the node did not respond. */
 export class ApiError extends Error {
-  /** @param {number} status @param {string} message */
-  constructor(status, message) {
+  /** @param {number} status @param {string} message @param {{code?: string, advice?: Advice}} details of a CQL error */
+  constructor(status, message, { code, advice } = {}) {
     super(message);
     this.status = status;
+    this.code = code;
+    this.advice = advice;
   }
 }
 
@@ -129,7 +135,7 @@ async function request(path, options) {
     throw new ApiError(0, `The node at ${location.host} did not respond.`);
   }
   if (!response.ok) {
-    throw new ApiError(response.status, body.code ? `${body.code}: ${body.error}` : body.error);
+    throw new ApiError(response.status, body.code ? `${body.code}: ${body.error}` : body.error, body);
   }
   return body;
 }
@@ -157,6 +163,9 @@ export const reports = async (...names) => (await get(`v1/nodes?reports=${names.
 
 /** @param {string} text @returns {Promise<Statement[]>} */
 export const split = async (text) => (await post('console/split', { text })).statements;
+
+/** @param {string} text @returns {Promise<{words: string[], name: boolean, quoted_words: string[]}>} */
+export const complete = (text) => post('console/complete', { text });
 
 /** @param {CqlRequest} statement @param {AbortSignal} [signal] @returns {Promise<CqlResult>} */
 export const cql = (statement, signal) => post('console/cql', statement, signal);

@@ -18,6 +18,12 @@ const TOKEN = new RegExp(
   'gi',
 );
 
+/** The text with comments as spaces and strings as zeros, at the same offsets. @param {string} text */
+export const withoutLiterals = (text) =>
+  text.replace(TOKEN, (token, comment, string) =>
+    comment || string ? (comment ? ' ' : '0').repeat(token.length) : token,
+  );
+
 /** @param {string} text */
 export function highlight(text) {
   /** @type {(string | Node)[]} */

@@ -138,4 +138,5 @@ navigate();
 void poll('ring', refreshRing, REFRESH_MILLIS);
 void poll('traffic', refreshTraffic, REFRESH_MILLIS);
 ({ role } = await api.session());
+cqlEditor.loadHistory(role);
 showStatus();

@@ -7,7 +7,7 @@ import { badge, empty, table } from '../widgets.js';
 /** @import { Column } from '../widgets.js' */
 /** @typedef {(string | null)[]} Row */
 
-const NUMERIC_TYPE = /^(tinyint|smallint|int|bigint|varint|counter|float|double|decimal)$/;
+export const NUMERIC_TYPE = /^(tinyint|smallint|int|bigint|varint|counter|float|double|decimal)$/;
 
 /** The columns of `EXPLAIN ANALYZE`. @type {Map<string, [string, (value: number) => string]>} */
 const MEASUREMENTS = new Map([

@@ -1,0 +1,104 @@
+package io.helenus.engine.server.console;
+
+import io.helenus.cql.advice.Advice;
+import io.helenus.cql.advice.Advisor;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.query.ClientState;
+import io.helenus.engine.query.Request;
+import io.helenus.engine.query.RequestHandler;
+import io.helenus.engine.query.result.ResultReader;
+import io.helenus.engine.util.budget.RequestAccount;
+import io.helenus.engine.util.budget.RequestBudget;
+import io.helenus.engine.util.json.Json;
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Produces the position and the hints of a failed statement. It reads the schema with SELECTs as the console's user, so
+/// a hint reveals nothing that the user could not query. Runs on a request thread.
+record ErrorAdvice(RequestHandler handler, ClientState client, RequestBudget budget) {
+    private static final long QUERY_SECONDS = 2;
+
+    static boolean appliesTo(String statement, CqlException error) {
+        return statement.length() <= WebConsole.ASSISTED_LENGTH_MAX
+                && error.code() != ErrorCode.OVERLOADED
+                && error.code() != ErrorCode.UNAUTHORIZED;
+    }
+
+    Json of(String statement, CqlException error) {
+        Advice advice = Advisor.advise(statement, error.code().value(), String.valueOf(error.getMessage()), client.keyspace(), this::select);
+        Advice.Excerpt excerpt = advice.excerpt();
+        return Json.object()
+                .put("excerpt", excerpt == null ? new Json.Nothing() : json(excerpt))
+                .put("suggestions", new Json.Items(advice.suggestions().stream().map(ErrorAdvice::json).toList()));
+    }
+
+    private static Json json(Advice.Excerpt excerpt) {
+        return Json.object()
+                .put("line", excerpt.line())
+                .put("before", excerpt.before())
+                .put("marked", excerpt.marked())
+                .put("after", excerpt.after());
+    }
+
+    private static Json json(Advice.Suggestion suggestion) {
+        return Json.object()
+                .put("text", suggestion.text())
+                .putTexts("statements", suggestion.statements())
+                .putTexts("commands", suggestion.commands());
+    }
+
+    private List<List<@Nullable ByteBuffer>> select(String cql) {
+        Request request = new Request();
+        request.reset(CqlExecution.PROTOCOL_VERSION, client);
+        request.values.reset(new byte[0]);
+        request.consistency = ConsistencyLevel.LOCAL_ONE;
+        request.budget = budget;
+        try (RequestAccount account = request.openAccount();
+                RequestAccount.Scope _ = account.enter()) {
+            ByteWriter body = new ByteWriter(1024);
+            PendingResult later = new PendingResult(new CompletableFuture<>());
+            return rows(
+                    handler.query(cql, request, body, true, later) == RequestHandler.Outcome.DONE
+                            ? body.toArray()
+                            : later.result().orTimeout(QUERY_SECONDS, TimeUnit.SECONDS).join());
+        } catch (CqlException | CompletionException _) {
+            return List.of();
+        }
+    }
+
+    private static List<List<@Nullable ByteBuffer>> rows(byte[] body) {
+        ResultReader reader = new ResultReader(body, Integer.BYTES); // after the result's kind
+        List<String> columns = new ArrayList<>();
+        var _ = reader.metadata((name, _) -> columns.add(name));
+        List<List<@Nullable ByteBuffer>> rows = new ArrayList<>();
+        for (int left = reader.int32(); left > 0; left--) {
+            List<@Nullable ByteBuffer> cells = new ArrayList<>();
+            for (int i = 0; i < columns.size(); i++) {
+                byte[] value = reader.bytes();
+                cells.add(value == null ? null : ByteBuffer.wrap(value));
+            }
+            rows.add(cells);
+        }
+        return rows;
+    }
+
+    private record PendingResult(CompletableFuture<byte[]> result) implements RequestHandler.Completion {
+        @Override
+        public void done(byte[] body, List<String> warnings) {
+            boolean _ = result.complete(body);
+        }
+
+        @Override
+        public void failed(CqlException error) {
+            boolean _ = result.completeExceptionally(error);
+        }
+    }
+}

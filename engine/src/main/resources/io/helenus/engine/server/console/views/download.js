@@ -1,0 +1,95 @@
+// Saves all pages of a result as a file. Cells arrive as text and never become JavaScript numbers, which would round them.
+import * as api from '../api.js';
+import { h } from '../dom.js';
+import { bytes } from '../format.js';
+import { NUMERIC_TYPE } from './results.js';
+
+/**
+ * @typedef {{name: string, type: string}} Column
+ *
+ * @typedef {object} Format
+ * @property {string} name
+ * @property {string} file
+ * @property {(columns: Column[]) => string} header
+ * @property {(value: string | null, column: Column) => string} field
+ * @property {(fields: string) => string} line
+ */
+
+const PAGE_ROWS = 5000;
+const BYTES_MAX = 256 << 20;
+const REVOKE_MILLIS = 60_000;
+const JSON_LITERAL = /^(true|false|-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?)$/;
+
+/** Text that a spreadsheet would evaluate, by the rule of `helenus bulk --escape-formulas`, which can undo the escaping. */
+const FORMULA = /^[' ]*[=+\-@\t\r\n\uFF1D\uFF0B\uFF0D\uFF20]/;
+
+/** @param {string} text */
+const csvText = (text) => `"${FORMULA.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
+
+/** @param {string} value @param {string} type */
+const isLiteral = (value, type) => (type === 'boolean' || NUMERIC_TYPE.test(type)) && JSON_LITERAL.test(value);
+
+/** @type {Format[]} */
+export const FORMATS = [
+  {
+    name: 'CSV',
+    file: 'result.csv',
+    header: (columns) => `${columns.map(({ name }) => csvText(name)).join(',')}\r\n`,
+    field(value, { type }) {
+      if (value === null) return '';
+      return value !== '' && (NUMERIC_TYPE.test(type) || /^(boolean|duration|date|timestamp)$/.test(type))
+        ? value
+        : csvText(value);
+    },
+    line: (fields) => `${fields}\r\n`,
+  },
+  {
+    name: 'JSON',
+    file: 'result.jsonl',
+    header: () => '',
+    field: (value, { name, type }) =>
+      `${JSON.stringify(name)}:${value !== null && isLiteral(value, type) ? value : JSON.stringify(value)}`,
+    line: (fields) => `{${fields}}\n`,
+  },
+];
+
+/** A reader would drop one of two fields that have the same name. @param {Column[]} columns */
+function withDistinctNames(columns) {
+  const used = new Set();
+  return columns.map(({ name, type }) => {
+    let distinct = name;
+    for (let n = 2; used.has(distinct); n++) distinct = `${name}_${n}`;
+    used.add(distinct);
+    return { name: distinct, type };
+  });
+}
+
+/**
+ * Saves nothing unless every page arrives.
+ * @param {Format} format @param {api.CqlRequest} request @param {api.CqlResult} first the request's result
+ * @param {(rows: number) => void} progress @param {AbortSignal} [signal]
+ * @returns the number of rows
+ */
+export async function download(format, request, first, progress, signal) {
+  const columns = withDistinctNames(first.columns ?? []);
+  const line = (/** @type {(string | null)[]} */ row) =>
+    format.line(columns.map((column, i) => format.field(row[i] ?? null, column)).join(','));
+  let file = new Blob([format.header(columns)]);
+  let count = 0;
+  for (let page = first; ;) {
+    const { rows = [], paging_state } = page;
+    file = new Blob([file, rows.map(line).join('')], { type: 'application/octet-stream' });
+    count += rows.length;
+    if (!paging_state) break;
+    if (file.size > BYTES_MAX) throw new Error(`The download exceeds ${bytes(BYTES_MAX)}. Use helenus bulk export.`);
+    progress(count);
+    page = await api.cql({ ...request, page_size: PAGE_ROWS, paging_state }, signal);
+    if (JSON.stringify(page.columns) !== JSON.stringify(first.columns)) {
+      throw new Error("The table's columns have changed. Run the statement again.");
+    }
+  }
+  const href = URL.createObjectURL(file);
+  h('a', { href, download: format.file }).click();
+  setTimeout(() => URL.revokeObjectURL(href), REVOKE_MILLIS);
+  return count;
+}
