@@ -9,6 +9,7 @@ import io.helenus.shell.tls.TlsOptions;
 import io.helenus.tools.lib.cassandra.SourceScanner;
 import io.helenus.tools.lib.cassandra.SourceTable;
 import io.helenus.tools.lib.cassandra.TableName;
+import io.helenus.tools.lib.cli.ShortPortOption;
 import io.helenus.tools.lib.client.CqlContact;
 import io.helenus.tools.lib.load.LoadSettings;
 import io.helenus.tools.lib.load.NodeConnector;
@@ -54,10 +55,12 @@ final class SstableLoaderCommand extends BulkAction {
     private List<String> nodes = new ArrayList<>();
 
     @Option(
-            names = {"-p", "--port"},
+            names = "--port",
             paramLabel = "N",
             description = "The CQL port of nodes that name none (default: 9042).")
     private int port = CqlContact.DEFAULT_PORT;
+
+    @Mixin private ShortPortOption shortPort = new ShortPortOption();
 
     @Option(
             names = {"-u", "--username"},
@@ -187,7 +190,7 @@ final class SstableLoaderCommand extends BulkAction {
     int work() throws IOException, BulkFailure, InterruptedException {
         CassandraOptions.checkPort("--port", port, this::usage);
         long bytesPerSecond = bytesPerSecond();
-        List<InetSocketAddress> contacts = addresses("--nodes", nodes, port);
+        List<InetSocketAddress> contacts = addresses("--nodes", nodes, shortPort.orElse(port));
         List<InetSocketAddress> skipped = addresses("--ignore", ignored, 0);
         if (!withoutEffect.isEmpty()) {
             err().println(

@@ -4,17 +4,19 @@ import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.PasswordArgument;
 import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import io.helenus.shell.text.TextFiles;
+import io.helenus.tools.lib.cli.ShortPortOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine;
 
 /// The options of `nodetool` and `helenus backup` that select a node and log in to it.
 public final class ConnectionOptions {
@@ -28,11 +30,13 @@ public final class ConnectionOptions {
     private String host = "127.0.0.1";
 
     @Option(
-            names = {"-p", "--port"},
+            names = "--port",
             paramLabel = "N",
             defaultValue = "7199",
             description = "The node's admin_port (default: ${DEFAULT-VALUE}).")
     private int port = 7199;
+
+    @Mixin private ShortPortOption shortPort = new ShortPortOption();
 
     @Option(
             names = {"-u", "--username"},
@@ -74,7 +78,7 @@ public final class ConnectionOptions {
     private @Nullable String credentials;
 
     public int port() {
-        return port;
+        return shortPort.orElse(port);
     }
 
     public String host() {
@@ -88,7 +92,7 @@ public final class ConnectionOptions {
 
     public AdminClient client(CommandLine line, ClientSecurity security) {
         requireValidPort(line);
-        return new AdminClient(host, port, 0, security);
+        return new AdminClient(host, port(), 0, security);
     }
 
     private void requireValidPort(CommandLine line) {

@@ -2,6 +2,7 @@ package io.helenus.tools.lib.client;
 
 import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.PasswordArgument;
+import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,9 @@ import picocli.CommandLine.Option;
 
 /// The command-line options for credentials and TLS.
 public final class LoginOptions {
+    private static final String NOT_THE_PORT =
+            "-p means --password in this command; for a port, use --host HOST:PORT";
+
     @Option(
             names = {"-u", "--username"},
             paramLabel = "NAME",
@@ -17,12 +21,17 @@ public final class LoginOptions {
     private @Nullable String username;
 
     @Option(
-            names = {"-p", "--password"},
+            names = "--password",
             paramLabel = "TEXT",
             parameterConsumer = PasswordArgument.class,
             description =
                     "Its password (default: $HELENUS_PASSWORD, the credentials file, or a prompt).")
     private @Nullable String password;
+
+    /// Hidden because `-p` is the port in other commands. Their `-pw` would otherwise be read as `-p w`, and the error
+    /// would quote the password that follows it.
+    @Option(names = {"-p", "-pw"}, hidden = true, parameterConsumer = PasswordArgument.class)
+    private @Nullable String shortPassword;
 
     @Option(
             names = "--ssl",
@@ -50,8 +59,15 @@ public final class LoginOptions {
 
     /// Reads the configuration files, and may prompt for the password.
     public ClientSecurity security(InetSocketAddress node, Consumer<String> warnings) {
+        if (shortPassword != null && password != null) {
+            throw new InvalidOptionException("the password is given twice: " + NOT_THE_PORT);
+        }
+        if (shortPassword != null && shortPassword.matches("[1-9][0-9]{3,4}")) {
+            warnings.accept("Warning: " + NOT_THE_PORT);
+        }
+        String given = password == null ? shortPassword : password;
         return ClientSecurity.forTool(
-                new ClientSecurity.Given(username, password, ssl, cqlshrc, credentials),
+                new ClientSecurity.Given(username, given, ssl, cqlshrc, credentials),
                 node.getHostString(),
                 warnings);
     }
