@@ -29,6 +29,18 @@ CQL_MARKER = "SELECT key AS example_{} FROM system.local;\n"
 # The shell prints the marker of a CQL block as a table.
 MARKER = re.compile(r"^ *example_(\d+) *\n(?:-+\n *local\n\n\(1 rows\)\n)?", re.M)
 
+# Types its input into the shell that a page has opened, and prints the shell's output up to a last query.
+TYPE_IN_SHELL = """
+type_in_shell() {
+  { cat; echo 'SELECT key AS end_of_input FROM system.local;'; } >&"${COPROC[1]}"
+  while IFS= read -r line <&"${COPROC[0]}"; do
+    [[ $line != *end_of_input* ]] || return 0
+    echo "$line"
+  done
+  return 1
+}
+"""
+
 
 def here(command: str, text: str) -> str:
     return f"{command} <<'END_OF_EXAMPLE'\n{text}END_OF_EXAMPLE\n"
@@ -38,6 +50,8 @@ def commands(example: Example) -> str:
     if example.file:
         name = shlex.quote(example.file)
         return here(f'mkdir -p "$(dirname {name})"; cat >{name}', example.text)
+    if example.opens_shell:
+        return f"{TYPE_IN_SHELL}coproc {{ TMPDIR=$HOME {example.text}}} 2>&1\ntype_in_shell </dev/null\n"
     if example.language == "yaml":
         return here("cat >example.yaml", example.text) + "helenus config check example.yaml\n"
     return example.text
@@ -47,12 +61,13 @@ def script(page: Page) -> str:
     """Consecutive CQL blocks share a shell. A later shell continues in the keyspace of the last USE."""
     text, use = "", ""
     level = "CONSISTENCY QUORUM;\n" if page.needs_cluster else ""  # a read at ONE can miss a write
+    # 2 is the status after a failed statement, which the page may show.
+    shell = "type_in_shell" if any(example.opens_shell for example in page.examples) else "{ cqlsh || [ $? = 2 ]; }"
     for is_cql, group in itertools.groupby(page.examples, lambda e: e.language == "cql" and not e.file):
         if is_cql:
             cql = use + "".join(CQL_MARKER.format(example.line) + example.text for example in group)
             use = (re.findall(r"^USE \w+;\n", cql, re.M) or [""])[-1]
-            # 2 is the status after a failed statement, which the page may show.
-            text += here("{ cqlsh || [ $? = 2 ]; }", level + cql)
+            text += here(shell, level + cql)
         else:
             text += "".join(f"echo; echo example_{example.line}\n{commands(example)}" for example in group)
     return text

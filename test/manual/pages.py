@@ -17,6 +17,7 @@ class Example:
     text: str
     file: str = ""  # the block is saved under this name instead of being run
     output: list[str] = field(default_factory=list)
+    opens_shell: bool = False  # the later CQL blocks are typed into this command
 
 
 @dataclass
@@ -47,7 +48,7 @@ def read(path: Path) -> Page:
             examples.append(Example(line, language, body, comment.removeprefix("file: ")))
             last = None
         elif language in EXECUTABLE:
-            last = Example(line, language, body)
+            last = Example(line, language, body, opens_shell=comment == "opens the shell")
             examples.append(last)
         elif language == "text" and last:
             last.output += body.splitlines()

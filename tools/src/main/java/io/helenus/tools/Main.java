@@ -7,6 +7,7 @@ import io.helenus.tools.command.bulk.InterruptibleInput;
 import io.helenus.tools.command.changes.ChangesCommand;
 import io.helenus.tools.command.changes.LineOutput;
 import io.helenus.tools.command.cluster.ClusterCommand;
+import io.helenus.tools.command.demo.DemoCommand;
 import io.helenus.tools.command.migrate.MigrateCommand;
 import io.helenus.tools.command.nodetool.NodeTool;
 import io.helenus.tools.command.rolling.RollingCommand;
@@ -34,6 +35,7 @@ public final class Main {
     /// The commands, by their names in lower case.
     private enum Name {
         QUICKSTART("Start a node and open the shell on it."),
+        DEMO("Try a temporary cluster with sample data."),
         SERVER("Run a node in the foreground."),
         SHELL("Open the CQL shell, as cqlsh does."),
         SSTABLE("Inspect SSTables."),
@@ -60,6 +62,7 @@ public final class Main {
                 throws UsageException, InterruptedException {
             return switch (this) {
                 case QUICKSTART -> new QuickstartCommand().run(arguments, context);
+                case DEMO -> new DemoCommand().run(arguments, context);
                 case SERVER -> new ServerCommand().run(arguments, context);
                 case SHELL -> new ShellLaunch().run(arguments, context);
                 case SSTABLE -> new SstableCommand().run(arguments, context);

@@ -139,7 +139,7 @@ class NodeProcessTest {
                         """)) {
             Program.Ended ended = first.end();
             assertThat(ended.exitCode()).as(ended.err()).isZero();
-            assertThat(READY.matcher(ended.err().strip()).matches()).as(ended.err()).isTrue();
+            assertThat(ended.err().lines()).satisfiesExactly(line -> assertThat(line).matches(READY), line -> assertThat(line).matches("Web console: http://127.0.0.1:[1-9][0-9]+/"));
         }
         try (Program second = quickstart("SELECT v FROM ks.t;\n")) {
             Program.Ended ended = second.end();
@@ -168,8 +168,8 @@ class NodeProcessTest {
                 assertThat(ended.err())
                         .isEqualTo(
                                 ("A node is already running on the data in %s: opening a shell on it at"
-                                                + " 127.0.0.1:%s.\n")
-                                        .formatted(data, port));
+                                                + " 127.0.0.1:%s.\nWeb console: http://%s/\n")
+                                        .formatted(data, port, Files.readString(Path.of(data, "admin-address")).strip().replace(' ', ':')));
                 assertThat(ended.out()).contains("Helenus");
             }
         }

@@ -35,7 +35,9 @@ final class Program implements AutoCloseable {
                         Main.class.getName(),
                         List.of(arguments));
         Path err = Files.createTempFile(workDirectory, "stderr", ".txt");
-        return new Program(new ProcessBuilder(command).redirectError(err.toFile()).start(), err);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectError(err.toFile());
+        builder.environment().put("TMPDIR", workDirectory.toString());
+        return new Program(builder.start(), err);
     }
 
     /// The next line of standard output; null at its end.
@@ -47,6 +49,16 @@ final class Program implements AutoCloseable {
     void input(String text) throws IOException {
         process.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
         process.getOutputStream().close();
+    }
+
+    /// Writes a line and leaves standard input open.
+    void type(String line) throws IOException {
+        process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+        process.getOutputStream().flush();
+    }
+
+    List<ProcessHandle> children() {
+        return process.children().toList();
     }
 
     /// Sends SIGTERM.

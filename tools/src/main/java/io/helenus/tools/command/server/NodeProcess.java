@@ -120,9 +120,17 @@ final class NodeProcess implements AutoCloseable {
 
     /// Where the node that holds a directory listens, if it said so.
     static Optional<InetSocketAddress> addressOfRunning(Path dataDirectory) {
+        return readAddress(dataDirectory.resolve(ADDRESS_FILE));
+    }
+
+    /// The admin port of the node that holds a directory, if it has one.
+    static Optional<InetSocketAddress> adminAddressOfRunning(Path dataDirectory) {
+        return readAddress(dataDirectory.resolve(ADMIN_ADDRESS_FILE));
+    }
+
+    private static Optional<InetSocketAddress> readAddress(Path file) {
         try {
-            String text =
-                    Files.readString(dataDirectory.resolve(ADDRESS_FILE), StandardCharsets.UTF_8);
+            String text = Files.readString(file, StandardCharsets.UTF_8);
             List<String> parts = List.of(text.strip().split(" "));
             return Optional.of(
                     new InetSocketAddress(

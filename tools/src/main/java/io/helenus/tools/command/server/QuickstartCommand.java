@@ -4,8 +4,9 @@ import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.node.DataDirectoryInUseException;
 import io.helenus.tools.command.shell.ShellLaunch;
-import io.helenus.tools.lib.cli.ArgumentParser;
+import io.helenus.tools.lib.admin.ConsoleAddress;
 import io.helenus.tools.lib.cli.ArgumentParser.Parsed;
+import io.helenus.tools.lib.cli.ArgumentParser;
 import io.helenus.tools.lib.cli.Command;
 import io.helenus.tools.lib.cli.Context;
 import io.helenus.tools.lib.cli.StartFailure;
@@ -47,6 +48,7 @@ public final class QuickstartCommand implements Command {
         }
         try (NodeProcess node = NodeProcess.start(settings, context)) {
             context.err().println(node.readyLine(Instant.now()));
+            printConsole(settings.dataDirectory(), context);
             return ShellLaunch.on(node.address().orElseThrow());
         } catch (DataDirectoryInUseException e) {
             return shellOnRunning(settings.dataDirectory(), context);
@@ -77,6 +79,13 @@ public final class QuickstartCommand implements Command {
                                         directory,
                                         address.get().getAddress().getHostAddress(),
                                         address.get().getPort()));
+        printConsole(directory, context);
         return ShellLaunch.on(address.get());
+    }
+
+    private static void printConsole(Path directory, Context context) {
+        NodeProcess.adminAddressOfRunning(directory)
+                .map(ConsoleAddress::url)
+                .ifPresent(url -> context.err().println("Web console: " + url));
     }
 }

@@ -1,0 +1,162 @@
+package io.helenus.tools.command.demo;
+
+import io.helenus.engine.Helenus;
+import io.helenus.engine.util.json.Json;
+import io.helenus.tools.lib.admin.AdminClient;
+import io.helenus.tools.lib.admin.AdminFailure;
+import io.helenus.tools.lib.admin.ConsoleAddress;
+import io.helenus.tools.lib.cli.StartFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// One embedded node of the demo, which can be stopped and restarted. One thread at a time.
+final class DemoNode {
+    private static final int PROBE_MILLIS = 200;
+    private static final int STATUS_MILLIS = 10_000;
+
+    private static final Map<String, String> SETTINGS =
+            Map.of(
+                    "cluster_name", "Demo",
+                    "start_admin", "true",
+                    "start_metrics", "false",
+                    "memory_total", "128MiB",
+                    "commitlog_segment_size", "4MiB",
+                    "native_transport_event_loops", "1",
+                    "write_request_timeout", "10s", // all replicas share one busy machine
+                    "dynamic_data_masking_enabled", "true");
+
+    private final String name;
+    private final String dataCenter;
+    private final Path directory;
+    private final InetAddress address;
+
+    /// Holds the internode port until the first start, so that no other node is assigned it.
+    private final ServerSocket reservation;
+
+    private int cqlPort;
+    private int adminPort;
+    private @Nullable Helenus running;
+
+    DemoNode(String dataCenter, int number, Path parent, InetAddress address) throws IOException {
+        this.dataCenter = dataCenter;
+        this.address = address;
+        name = dataCenter + number;
+        directory = parent.resolve(name);
+        reservation = new ServerSocket(0, 1, address);
+    }
+
+    /// Uses these ports if they are free. Otherwise the system chooses.
+    void preferPorts(int cql, int admin) {
+        cqlPort = cql;
+        adminPort = admin;
+    }
+
+    String name() {
+        return name;
+    }
+
+    String dataCenter() {
+        return dataCenter;
+    }
+
+    int internodePort() {
+        return reservation.getLocalPort();
+    }
+
+    boolean isRunning() {
+        return running != null;
+    }
+
+    Helenus engine() {
+        return Objects.requireNonNull(running, name);
+    }
+
+    InetSocketAddress cqlAddress() {
+        return new InetSocketAddress(address, cqlPort);
+    }
+
+    String cqlAddressText() {
+        return address.getHostAddress() + ":" + cqlPort;
+    }
+
+    String consoleUrl() {
+        return ConsoleAddress.url(new InetSocketAddress(address, adminPort));
+    }
+
+    void start(DemoNode seed) {
+        try {
+            reservation.close();
+            try {
+                open(seed, unlessInUse(cqlPort), unlessInUse(adminPort));
+            } catch (IOException | RuntimeException e) {
+                if (!StartFailure.isPortInUse(e)) {
+                    throw e;
+                }
+                open(seed, 0, 0); // another program took a port after the probe
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(name + ": " + StartFailure.text(e), e);
+        }
+    }
+
+    /// Binding is no test: macOS allows it beside a listener on all addresses, whose clients the demo would then take.
+    private int unlessInUse(int port) {
+        if (port == 0) {
+            return 0;
+        }
+        try (Socket probe = new Socket()) {
+            probe.connect(new InetSocketAddress(address, port), PROBE_MILLIS);
+            return 0;
+        } catch (IOException _) {
+            return port;
+        }
+    }
+
+    private void open(DemoNode seed, int cql, int admin) throws IOException {
+        String host = address.getHostAddress();
+        Helenus.Builder builder = Helenus.embedded();
+        SETTINGS.forEach(builder::set);
+        Helenus node =
+                builder.dataDirectory(directory)
+                        .nativeAddress(new InetSocketAddress(address, cql))
+                        .set("data_center", dataCenter)
+                        .set("listen_address", host)
+                        .set("rpc_address", host)
+                        .set("storage_port", Integer.toString(internodePort()))
+                        .set("admin_port", Integer.toString(admin))
+                        .set("seeds", host + ":" + seed.internodePort())
+                        .start();
+        running = node;
+        preferPorts(node.nativeAddress().orElseThrow().getPort(), node.adminAddress().orElseThrow().getPort());
+    }
+
+    void stop() {
+        Helenus node = engine();
+        running = null;
+        node.close();
+    }
+
+    /// The internode ports of the nodes that this node sees as up and normal.
+    Set<Integer> liveNodes() throws AdminFailure {
+        Set<Integer> ports = new HashSet<>();
+        AdminClient client = new AdminClient(address.getHostAddress(), adminPort, STATUS_MILLIS);
+        for (Json.Members each : client.get("/v1/status").objects("datacenters")) {
+            for (Json.Members node : each.objects("nodes")) {
+                if (node.text("status").equals("UP") && node.text("state").equals("NORMAL")) {
+                    ports.add((int) node.whole("port"));
+                }
+            }
+        }
+        return ports;
+    }
+}
