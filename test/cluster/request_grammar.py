@@ -497,6 +497,36 @@ class Grammar:
             lambda: f"{create}v text CHECK REGEXP() = '{self.nest(text, '(#)*', '(#|y){9}')}')",
             lambda: create + self.repeat("columns", lambda i: f"c{i} int NOT NULL CHECK c{i} > 0") + ")")
 
+    # OR, IS NULL, lower(), upper() and sorting
+
+    def alternatives(self) -> str:
+        leaf = self.random.choice(["c = #", "i = #", "i > #", "v IS NULL", "lower(t) = '#'", "(c) > (#)",
+                                   "upper(t) LIKE '%#%'", "s CONTAINS -#", "l IS NULL", "token(k) = #"])
+        count = self.size("branches", 2, self.random.choice([250, 10_000]))
+        leaves = [leaf.replace("#", str(i)) for i in range(count)]
+        where = self.choose(
+            lambda: " OR ".join(leaves),
+            lambda: " AND ".join(f"({each} OR c < 5)" for each in leaves),
+            lambda: f"({' OR '.join(leaves)}) AND {self.relations('c != #', 'i = #')}",
+            lambda: f"({' OR '.join(leaves)}) AND {self.among('c', 'rows', 0)[0]}")
+        where = self.nest(where, "(#) OR c = 1", "(# OR i = 2) AND c > 0")
+        return (f"{self.random.choice(['', '', 'EXPLAIN '])}SELECT c FROM g.{self.table} "
+                f"WHERE k = {self.stored_key()} AND ({where}) ALLOW FILTERING")
+
+    def key_alternatives(self) -> str:
+        rows, count = self.among("c", "rows", 0)
+        branches = self.size("branches", 2, 250)
+        self.request.touched += 200 * count * branches
+        leaf = self.random.choice([f"k = -# AND {rows}", "i = -#", f"i = -# OR k = -# AND {rows}"])
+        return "SELECT c FROM g.indexed WHERE " + " OR ".join(
+            leaf.replace("#", str(i + 1)) for i in range(self.fitting(branches, leaf)))
+
+    def ordered(self) -> str:
+        column = self.random.choice(["c DESC", "v", "t DESC, n, d", "f, u"])
+        selected = self.choose(self.selectors, lambda: self.nest("t", "lower(upper(#))"))
+        return (f"SELECT {selected} FROM g.{self.table} WHERE k IN (0, {self.stored_key()}) ORDER BY "
+                f"{self.repeat('orderings', lambda _: column)} LIMIT {self.size('rows', 1, 2_000_000_000)}")
+
     def statement(self) -> str:
         return self.choose(
             self.update, self.update, self.update, self.delete, self.counters, self.insert_json,
@@ -506,7 +536,8 @@ class Grammar:
             self.siblings, self.nearest, self.functions, self.definition, self.derived,
             self.all_columns, self.names, self.keyed_write, self.keyed_write,
             self.keyed_read, self.keyed_read, self.exclusions, self.exclusions, self.negated_filters,
-            self.negated_filters, self.patterns, self.constrained, self.annotated)
+            self.negated_filters, self.patterns, self.constrained, self.annotated,
+            self.alternatives, self.alternatives, self.key_alternatives, self.ordered)
 
     def console(self) -> str:
         self.request.path = self.random.choice(["/console/split", "/console/cql", "/v1/flush"])

@@ -263,6 +263,8 @@ SELECT k FROM f WHERE t LIKE 'x%' ALLOW FILTERING;
 @ : 1
 SELECT k FROM f WHERE t IS NOT NULL ALLOW FILTERING;
 | ! 2200 Unsupported restriction: t IS NOT NULL
+@ k int
+@ : 1
 SELECT k FROM f WHERE i BETWEEN 1 AND 9 ALLOW FILTERING;
 | ! 2000 line 1:24 no viable alternative at input 'BETWEEN' (SELECT k FROM f WHERE [i] BETWEEN...)
 @ k int

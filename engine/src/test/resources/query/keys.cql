@@ -969,8 +969,18 @@ SELECT a, b, c FROM t WHERE k = 1 ORDER BY a DESC, b ASC LIMIT 4;
 | : 3, 2, 1
 SELECT a, b, c FROM t WHERE k = 1 ORDER BY a ASC, b ASC LIMIT 4;
 | ! 2200 Unsupported order by relation
+@ a int, b int, c int
+@ : 1, 1, 1
+@ : 1, 1, 2
+@ : 1, 2, 1
+@ : 1, 2, 2
 SELECT a, b, c FROM t WHERE k = 1 ORDER BY a DESC, b DESC LIMIT 4;
 | ! 2200 Unsupported order by relation
+@ a int, b int, c int
+@ : 3, 3, 1
+@ : 3, 3, 2
+@ : 3, 2, 1
+@ : 3, 2, 2
 SELECT a, b, c FROM t WHERE k = 1 ORDER BY a ASC, b DESC, c ASC LIMIT 4;
 | a int, b int, c int
 | : 1, 3, 1
@@ -979,18 +989,48 @@ SELECT a, b, c FROM t WHERE k = 1 ORDER BY a ASC, b DESC, c ASC LIMIT 4;
 | : 1, 2, 2
 SELECT a, b, c FROM t WHERE k = 1 ORDER BY b ASC LIMIT 4;
 | ! 2200 Order by currently only supports the ordering of columns following their declared order in the PRIMARY KEY
+@ a int, b int, c int
+@ : 1, 1, 1
+@ : 1, 1, 2
+@ : 2, 1, 1
+@ : 2, 1, 2
 SELECT a, b, c FROM t WHERE k = 1 ORDER BY b DESC LIMIT 4;
 | ! 2200 Order by currently only supports the ordering of columns following their declared order in the PRIMARY KEY
+@ a int, b int, c int
+@ : 1, 3, 1
+@ : 1, 3, 2
+@ : 2, 3, 1
+@ : 2, 3, 2
 SELECT a, b, c FROM t WHERE k = 1 ORDER BY c ASC LIMIT 4;
 | ! 2200 Order by currently only supports the ordering of columns following their declared order in the PRIMARY KEY
+@ a int, b int, c int
+@ : 1, 3, 1
+@ : 1, 2, 1
+@ : 1, 1, 1
+@ : 2, 3, 1
 SELECT a, b, c FROM t WHERE k = 1 ORDER BY v LIMIT 4;
 | ! 2200 Order by is currently only supported on the clustered columns of the PRIMARY KEY, got v
+@ a int, b int, c int
+@ : 1, 1, 1
+@ : 1, 1, 2
+@ : 1, 2, 1
+@ : 1, 2, 2
 SELECT a, b, c FROM t WHERE k = 1 ORDER BY k LIMIT 4;
 | ! 2200 Order by is currently only supported on the clustered columns of the PRIMARY KEY, got k
+@ a int, b int, c int
+@ : 1, 3, 1
+@ : 1, 3, 2
+@ : 1, 2, 1
+@ : 1, 2, 2
 SELECT a, b, c FROM t WHERE k = 1 ORDER BY nope LIMIT 4;
 | ! 2200 Undefined column name nope in table conform_keys.t
 SELECT a, b, c FROM t WHERE k = 1 ORDER BY s LIMIT 4;
 | ! 2200 Order by is currently only supported on the clustered columns of the PRIMARY KEY, got s
+@ a int, b int, c int
+@ : 1, 3, 1
+@ : 1, 3, 2
+@ : 1, 2, 1
+@ : 1, 2, 2
 SELECT a, b, c FROM t WHERE k = 1 AND a = 2 ORDER BY b ASC;
 | a int, b int, c int
 | : 2, 1, 2

@@ -181,8 +181,14 @@ SELECT c FROM t WHERE m[?] = 'a' ALLOW FILTERING;
 | ! 2200 Unsupported unset map key for column m
 SELECT c FROM t WHERE v IS NOT NULL ALLOW FILTERING;
 | ! 2200 Unsupported restriction: v IS NOT NULL
+@ c text
+@ : ''
+@ : 'y'
 SELECT c FROM t WHERE v IS NULL ALLOW FILTERING;
 | ! 2000 line 1:27 mismatched input 'NULL' expecting K_NOT (...FROM t WHERE v IS [NULL]...)
+@ c text
+@ : 'x'
+@ : 'z'
 SELECT c FROM t WHERE k = null;
 | ! 2200 Invalid null value in condition for column k
 SELECT c FROM t LIMIT ?;

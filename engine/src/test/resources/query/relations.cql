@@ -273,6 +273,7 @@ SELECT v FROM k WHERE p > 1 AND q = 1;
 | ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT v FROM k WHERE p IS NOT NULL AND q = 1;
 | ! 2200 Unsupported restriction: p IS NOT NULL
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT s FROM s WHERE p = 1 AND a = [1];
 | ! 2200 Cannot restrict clustering columns when selecting only static columns
 SELECT s, p FROM s WHERE p = 1 AND a = [1];
@@ -355,6 +356,8 @@ SELECT v FROM s WHERE p = 1 AND v != 1 ALLOW FILTERING;
 @ v int
 SELECT v FROM s WHERE p = 1 AND v IS NOT NULL ALLOW FILTERING;
 | ! 2200 Unsupported restriction: v IS NOT NULL
+@ v int
+@ : 1
 SELECT v FROM s WHERE p = 1 AND v LIKE 'a' ALLOW FILTERING;
 | ! 2200 Invalid STRING constant (a) for "v" of type int
 SELECT v FROM s WHERE p = 1 AND v BETWEEN 1 AND 2 ALLOW FILTERING;

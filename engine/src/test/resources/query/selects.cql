@@ -335,6 +335,11 @@ SELECT v FROM t WHERE NOT w = 'x' ALLOW FILTERING;
 | ! 2000 line 1:22 no viable alternative at input 'NOT' (SELECT v FROM t WHERE [NOT]...)
 SELECT v FROM t WHERE w = 'x' OR w = 'y' ALLOW FILTERING;
 | ! 2000 line 1:30 no viable alternative at input 'OR' (...t WHERE w = 'x' [OR]...)
+@ v int
+@ : 3
+@ : 1
+@ : 2
+@ : 6
 SELECT v FROM t WHERE w = v ALLOW FILTERING;
 | ! 2000 line 1:28 no viable alternative at input 'ALLOW' (...FROM t WHERE w = [v] ALLOW...)
 SELECT v FROM t WHERE v BETWEEN 1 AND 2 ALLOW FILTERING;

@@ -182,6 +182,7 @@ SELECT k FROM o WHERE a = 1 AND b LIKE '1%' ALLOW FILTERING;
 @ : 1
 SELECT k FROM o WHERE a = 1 AND b IS NOT NULL;
 | ! 2200 Unsupported restriction: b IS NOT NULL
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT k FROM o WHERE a = 1 AND b != '22';
 | ! 2200 Unsupported "!=" relation: b != '22'
 @ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING

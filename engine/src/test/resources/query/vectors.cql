@@ -90,6 +90,7 @@ SELECT p, c FROM t ORDER BY x ANN OF [1, 0, 0] LIMIT 3;
 | ! 2200 Unexpected receiver type 'text'; only list and vector are expected
 SELECT p, c FROM t ORDER BY v LIMIT 3;
 | ! 2200 ORDER BY is only supported when the partition key is restricted by an EQ or an IN.
+@ ! 2200 Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING
 SELECT p, c FROM t ORDER BY v ANN OF [1, 0, 0] DESC LIMIT 3;
 | ! 2200 Descending ANN ordering is not supported
 SELECT p, c FROM t ORDER BY v ANN OF [1, 0, 0], c LIMIT 3;

@@ -205,6 +205,7 @@ CREATE MATERIALIZED VIEW x AS SELECT * FROM t WHERE k IS NOT NULL AND (c) IS NOT
 | ! 2000 line 1:74 no viable alternative at input 'IS' (...NOT NULL AND (c) [IS]...)
 CREATE MATERIALIZED VIEW x AS SELECT * FROM t WHERE k IS NOT NULL AND c IS NULL PRIMARY KEY (k, c);
 | ! 2000 line 1:75 mismatched input 'NULL' expecting K_NOT (...NOT NULL AND c IS [NULL]...)
+@ ! 2200 IS NULL is not supported in the WHERE clause of CREATE MATERIALIZED VIEW statements, only in SELECT
 CREATE MATERIALIZED VIEW x AS SELECT * FROM wide WHERE k1 = 1 AND k2 = 2 AND (c2, c1) > ('a', 1) PRIMARY KEY ((k1, k2), c1, c2);
 | ! 2200 Clustering columns must appear in the PRIMARY KEY order in multi-column relations: (c2, c1) > ('a', 1)
 CREATE MATERIALIZED VIEW x AS SELECT * FROM wide WHERE k1 = 1 AND k2 = 2 AND (c1, c2) > (1) PRIMARY KEY ((k1, k2), c1, c2);

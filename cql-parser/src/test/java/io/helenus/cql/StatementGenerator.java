@@ -139,9 +139,12 @@ final class StatementGenerator extends TermGenerator {
     }
 
     private Relation relation() {
+        if (chance(8)) {
+            return new Relation.Or(some(2, 3, () -> some(1, 2, this::relation)));
+        }
         return switch (random.nextInt(9)) {
             case 0 -> new Relation.In(name(), chance(30), inValues(this::value));
-            case 1 -> new Relation.IsNotNull(name());
+            case 1 -> chance(50) ? new Relation.IsNotNull(name()) : new Relation.IsNull(name());
             case 2 -> {
                 Identifier column = name();
                 Term key = value();
@@ -151,6 +154,10 @@ final class StatementGenerator extends TermGenerator {
             case 4 -> new Relation.CompareTuple(names(1, 3), one(SYMBOLS), tuple());
             case 5 -> new Relation.InTuple(names(1, 3), chance(30), inValues(this::tuple));
             case 6 -> new Relation.IndexExpression(name(), value());
+            case 7 ->
+                    new Relation.OnFunction(
+                            Identifier.of(chance(50) ? "lower" : "upper"),
+                            new Relation.Compare(name(), one(SYMBOLS), value()));
             default -> new Relation.Compare(name(), one(ComparisonOperator.class), value());
         };
     }

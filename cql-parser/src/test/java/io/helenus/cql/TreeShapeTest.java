@@ -371,6 +371,14 @@ class TreeShapeTest {
     }
 
     @Test
+    void columnIsANameWhereverItCanBeOne() {
+        assertThat(CqlParser.parse("ALTER TABLE t ADD column text STATIC"))
+                .isEqualTo(CqlParser.parse("ALTER TABLE t ADD (column text STATIC)"));
+        assertThat(CqlParser.parse("ALTER TABLE t ADD COLUMN text text"))
+                .isEqualTo(CqlParser.parse("ALTER TABLE t ADD text text"));
+    }
+
+    @Test
     void passwordsDoNotShow() {
         assertThat(CqlParser.parse("CREATE ROLE r WITH PASSWORD = 'secret'").toString())
                 .doesNotContain("secret");

@@ -163,9 +163,6 @@ class QueryConformanceTest {
             page = answer(step, node, pageSize, page.pagingState());
             lines.addAll(page.lines().subList(1, page.lines().size()));
         }
-        if (lines.getFirst().contains("Cannot page queries with both ORDER BY")) {
-            return;
-        }
         compare(step, " in pages of " + pageSize, lines, differences);
     }
 

@@ -20,7 +20,11 @@ final class RandomSelect {
     private @Nullable Integer limit;
     private @Nullable Integer perPartitionLimit;
 
-    private record Ordering(Column column, boolean descending) {}
+    private record Ordering(Column column, boolean descending) {
+        boolean isReversed() {
+            return descending != column.descending();
+        }
+    }
 
     RandomSelect(Random random, RandomTable table, String name) {
         this.table = table;
@@ -109,7 +113,18 @@ final class RandomSelect {
     }
 
     boolean isBeyondPeer() {
-        return where.isBeyondPeer();
+        return where.isBeyondPeer() || selectsTopRows();
+    }
+
+    /// Whether it has a LIMIT on another order than the clustering order, which Cassandra rejects.
+    private boolean selectsTopRows() {
+        if (orderings.isEmpty() || limit == null || distinct || counts || perPartitionLimit != null) {
+            return false;
+        }
+        int omitted = table.clustering.indexOf(orderings.getFirst().column);
+        return !where.hasPartitionKeys()
+                || !where.areConstant(table.clustering.subList(0, omitted))
+                || orderings.stream().map(Ordering::isReversed).distinct().count() > 1;
     }
 
     /// Whether [#rows] knows what it means, should it be valid.
@@ -121,17 +136,19 @@ final class RandomSelect {
     List<String> rows(PlainRows content) {
         List<PlainRows.Values> found = new ArrayList<>();
         Stream<PlainRows.Partition> partitions = content.partitions().stream();
-        boolean keys = where.hasPartitionKeys();
-        if (keys) {
+        boolean top = selectsTopRows();
+        if (where.hasPartitionKeys() && !top) {
             partitions = partitions.sorted(by(table.partition));
         }
         partitions.forEach(partition -> found.addAll(rows(partition)));
-        if (!orderings.isEmpty() && keys) {
+        if (!orderings.isEmpty()) {
             found.sort((a, b) -> {
                 for (Ordering ordering : orderings) {
                     int order = PlainRows.compare(ordering.column, a, b);
                     if (order != 0) {
-                        return ordering.descending ? -order : order;
+                        boolean hasNull =
+                                a.get(ordering.column) == null || b.get(ordering.column) == null;
+                        return ordering.descending || top && hasNull ? -order : order;
                     }
                 }
                 return 0;
@@ -169,9 +186,7 @@ final class RandomSelect {
             return ofPartition && where.accepts(partition) ? List.of(partition) : List.of();
         }
         boolean reversed =
-                !orderings.isEmpty()
-                        && orderings.getFirst().descending
-                                != orderings.getFirst().column.descending();
+                !orderings.isEmpty() && orderings.getFirst().isReversed() && !selectsTopRows();
         List<PlainRows.Row> rows = reversed ? partition.rows.reversed() : partition.rows;
         return rows.stream()
                 .filter(where::accepts)

@@ -43,6 +43,7 @@ final class RandomWhere {
 
     private final Set<Column> restricted = new HashSet<>();
     private final Set<Column> given = new HashSet<>();
+    private final Set<Column> constants = new HashSet<>();
 
     /// @param write whether the clause is for a statement that writes: less for a filter then
     /// @param rows whether whole clusterings are meant
@@ -117,6 +118,17 @@ final class RandomWhere {
     /// Whether partitions are given by their keys.
     boolean hasPartitionKeys() {
         return given.containsAll(table.partition);
+    }
+
+    /// Whether each of the columns is restricted to a single value.
+    boolean areConstant(List<Column> columns) {
+        return constants.containsAll(columns);
+    }
+
+    private void noteConstants(boolean isEquality, List<Column> columns) {
+        if (isEquality) {
+            constants.addAll(columns);
+        }
     }
 
     /// The keys that a write can mean: all combinations of the values that are named.
@@ -358,6 +370,7 @@ final class RandomWhere {
         String term = term(column.type(), value);
         beyondPeer |= unusual && !before && column.role() == Column.Role.CLUSTERING;
         inequalities |= !operator.equals("=");
+        noteConstants(operator.equals("="), List.of(column));
         tupleCompared |= !operator.equals("=") && column.type() instanceof PlainType.Tuple;
         add(
                 "%s %s %s".formatted(column.name(), operator, term),
@@ -390,6 +403,7 @@ final class RandomWhere {
         }
         inequalities |= negated;
         clusteringIn |= !negated && column.role() == Column.Role.CLUSTERING;
+        noteConstants(!negated && wanted.size() == 1 && !text.equals("?"), List.of(column));
         emptyIn |= wanted.isEmpty();
         add(
                 column.name() + (negated ? " NOT IN " : " IN ") + text,
@@ -434,6 +448,7 @@ final class RandomWhere {
         beyondPeer |= hasDescendingCollection(columns);
         List<Object> tuple = columns.stream().map(this::value).toList();
         inequalities |= !operator.equals("=");
+        noteConstants(operator.equals("="), columns);
         columnsCompared |= !operator.equals("=");
         add(
                 "%s %s %s".formatted(names(columns), operator, tupleTerm(columns, tuple)),
@@ -458,6 +473,7 @@ final class RandomWhere {
                             new PlainType.Elements(tupleType(columns), false, true).bytes(tuples)));
             text = "?";
         } else {
+            noteConstants(!negated && tuples.size() == 1, columns);
             boolean markers = percent(15);
             List<String> terms = new ArrayList<>();
             for (List<Object> tuple : tuples) {

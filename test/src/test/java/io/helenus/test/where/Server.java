@@ -30,8 +30,6 @@ public final class Server implements AutoCloseable {
     /// For the statements on a cluster that set no page size, in turn; 0 turns paging off.
     private static final int[] PAGE_SIZES = {1, 2, 7, 0};
 
-    private static final String NOT_PAGEABLE = "Cannot page queries with both ORDER BY";
-
     private final Layout layout;
     private final Socket socket;
     private final DataInputStream in;
@@ -139,13 +137,7 @@ public final class Server implements AutoCloseable {
         if (layout.equals(Layout.SINGLE_NODE)) {
             return send(questions);
         }
-        List<Answer> answers = send(questions.stream().map(this::paged).toList());
-        for (int i = 0; i < answers.size(); i++) {
-            if (answers.get(i).error().startsWith(NOT_PAGEABLE)) {
-                answers.set(i, send(List.of(questions.get(i))).getFirst());
-            }
-        }
-        return answers;
+        return send(questions.stream().map(this::paged).toList());
     }
 
     private Question paged(Question question) {

@@ -49,7 +49,7 @@ public final class DataPermissions {
         }
         functions.forEach(function -> all.add(Requirement.of(EXECUTE, function)));
         if (hasMasks(table)) {
-            Set<String> restricted = restrictedColumns(select, table);
+            Set<String> restricted = restrictedColumns(select, plan);
             all.add(
                     MaskPermissions.outcomeDependsOn(
                             table,
@@ -129,7 +129,8 @@ public final class DataPermissions {
                 || table.id().equals(SystemSchema.batches().id());
     }
 
-    private static Set<String> restrictedColumns(Select select, TableSchema table) {
+    private static Set<String> restrictedColumns(Select select, SelectPlan plan) {
+        TableSchema table = plan.table();
         Set<String> names = new HashSet<>();
         for (Relation relation : select.where()) {
             if (relation instanceof Relation.IndexExpression) {
@@ -139,8 +140,8 @@ public final class DataPermissions {
             Relations.columns(relation).forEach(column -> names.add(column.text()));
         }
         for (Select.Ordering ordering : select.orderBy()) {
-            if (ordering instanceof Select.ByNearest nearest) {
-                names.add(nearest.column().text());
+            if (ordering instanceof Select.ByNearest || plan.ordering() != null) {
+                names.add(ordering.column().text());
             }
         }
         return names;

@@ -27,6 +27,7 @@ public final class Explanation {
         ACCESS,
         PARTITIONS,
         CLUSTERING,
+        BRANCH,
         INDEX,
         FILTER,
         AGGREGATE,

@@ -7,7 +7,7 @@ import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.explain.Explanation.Step;
 import io.helenus.engine.query.plan.RowFilter;
-import io.helenus.engine.query.select.SelectPlan;
+import io.helenus.engine.query.plan.WhereClause;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
@@ -29,17 +29,17 @@ final class ReadAdvisor {
     /// Above this, one coordinator does work that a token-aware driver would spread.
     private static final int PARTITIONS_MAX = 20;
 
-    private final SelectPlan plan;
+    private final WhereClause where;
     private final TableSchema table;
     private final Schema schema;
     private final KeyspaceSchema keyspace;
     private final Explanation out;
 
-    ReadAdvisor(SelectPlan plan, Schema schema, Explanation out) {
-        this.plan = plan;
+    ReadAdvisor(TableSchema table, WhereClause where, Schema schema, Explanation out) {
+        this.where = where;
         this.schema = schema;
         this.out = out;
-        table = plan.table();
+        this.table = table;
         keyspace = Objects.requireNonNull(schema.keyspace(table.keyspace()));
     }
 
@@ -55,7 +55,7 @@ final class ReadAdvisor {
 
     private void adviseOnScan(boolean usesIndex) {
         boolean isRestricted =
-                !plan.where().filters().isEmpty() || !plan.where().clustering().isEmpty();
+                !where.filters().isEmpty() || !where.clustering().isEmpty();
         if (!isRestricted) {
             return;
         }
@@ -77,8 +77,8 @@ final class ReadAdvisor {
     }
 
     private boolean isEquated(ColumnSchema column) {
-        return plan.where().constants().contains(column)
-                || plan.where().filters().stream()
+        return where.constants().contains(column)
+                || where.filters().stream()
                         .anyMatch(filter -> filter.column().equals(column) && filter.isEquality());
     }
 

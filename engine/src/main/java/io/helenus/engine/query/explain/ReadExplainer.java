@@ -8,7 +8,7 @@ import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.explain.Explanation.Step;
-import io.helenus.engine.query.plan.IndexChoice;
+import io.helenus.engine.query.plan.ExtendedWhere;
 import io.helenus.engine.query.plan.IndexCondition;
 import io.helenus.engine.query.plan.PartitionRestrictions.TokenRange;
 import io.helenus.engine.query.plan.RowFilter;
@@ -28,7 +28,10 @@ import io.helenus.engine.storage.index.format.ColumnIndex;
 import io.helenus.engine.types.Names;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Describes the plan of one `SELECT`. It reads no rows.
 public final class ReadExplainer {
@@ -70,6 +73,7 @@ public final class ReadExplainer {
                         ? describeScan(keyspace, where.partitions().tokens(evaluation), indexed)
                         : describePartitions(command, indexed);
         List<RowFilter> filters = describeConditions(indexed);
+        ExtendedWhere extended = where.extended();
         describeResult();
         if (PartitionRead.isNeededFor(command, level)) {
             coverage.describeTransaction(out);
@@ -77,17 +81,49 @@ public final class ReadExplainer {
             describeConsistency(keyspace, level, isLocal);
             coverage.checkAvailability(set -> keyspace.requireAlive(set, level), out);
         }
-        new ReadAdvisor(plan, schema, out).advise(command, !indexed.isEmpty(), filters);
+        if (extended == null) {
+            new ReadAdvisor(table, where, schema, out).advise(command, !indexed.isEmpty(), filters);
+        } else {
+            describeBranches(extended.branches(), command, schema);
+        }
         return coverage;
+    }
+
+    /// Shows what can serve each branch of an OR, and advises on the branches that force a scan.
+    private void describeBranches(
+            List<ExtendedWhere.Branch> branches, ReadCommand command, Schema schema) {
+        Set<String> advised = new HashSet<>();
+        for (int i = 0; i < branches.size(); i++) {
+            WhereClause access = branches.get(i).access();
+            String how;
+            if (access.partitions().isKeys()) {
+                List<ColumnSchema> key = new ArrayList<>(table.partitionKey());
+                key.addAll(table.clustering().subList(0, access.clustering().restrictedColumns()));
+                how = "has key " + names(key);
+            } else if (access.usesIndexes()) {
+                how =
+                        access.indexConditions().stream()
+                                .map(condition -> Names.maybeQuote(condition.index().name()))
+                                .distinct()
+                                .collect(Collectors.joining(", ", "has index ", ""));
+            } else {
+                how = "has no partition key or index";
+                List<RowFilter> filters = new ArrayList<>(access.filters());
+                filters.removeIf(filter -> !advised.add(filter.toString()));
+                new ReadAdvisor(table, access, schema, out).advise(command, false, filters);
+            }
+            if (branches.size() > 1) {
+                out.add(Step.BRANCH, "%s of %s %s".formatted(i + 1, branches.size(), how));
+            }
+        }
     }
 
     /// Within a partition, only a local read in clustering order uses an index.
     private List<IndexCondition> indexConditions(ReadCommand command, boolean isLocal) {
-        IndexChoice indexes = where.indexes();
         boolean isUsed =
                 command.kind() == ReadCommand.Kind.SCAN
                         || command.isNarrowed() && isLocal && !plan.reversed();
-        return indexes != null && isUsed ? indexes.conditions() : List.of();
+        return isUsed ? where.indexConditions() : List.of();
     }
 
     private ReplicaCoverage describeScan(
@@ -141,6 +177,16 @@ public final class ReadExplainer {
     }
 
     private String slices(ReadCommand command) {
+        ExtendedWhere extended = where.extended();
+        if (extended != null
+                && extended.branches().size() > 1
+                && extended.branches().stream().anyMatch(one -> !one.access().clustering().isEmpty())) {
+            long slices = 0;
+            for (int i = 0; i < command.partitions(); i++) {
+                slices += command.positions(i).size();
+            }
+            return count(slices, "slice") + " for all branches";
+        }
         if (where.clustering().isEmpty()) {
             return "all rows";
         }
@@ -176,6 +222,13 @@ public final class ReadExplainer {
     private void describeResult() {
         String kind = plan.distinct() ? "SELECT DISTINCT from " : "SELECT from ";
         out.add(Step.STATEMENT, kind + (table.isView() ? "materialized view " : "") + table);
+        ExtendedWhere extended = where.extended();
+        if (extended != null) {
+            out.add(Step.FILTER, extended.text());
+        }
+        if (plan.needsFiltering() && !plan.allowFiltering()) {
+            out.add(Step.ERROR, "The statement is rejected without ALLOW FILTERING");
+        }
         Grouping grouping = plan.grouping();
         if (grouping != null) {
             out.add(Step.AGGREGATE, groups(grouping) + ", on the coordinator");
@@ -183,6 +236,11 @@ public final class ReadExplainer {
         AnnOrdering nearest = plan.nearest();
         if (nearest != null) {
             describeNearest(nearest);
+        } else if (plan.ordering() != null) {
+            out.add(
+                    Step.ORDER,
+                    "top rows by %s on the coordinator; each page reads all matching rows"
+                            .formatted(plan.ordering()));
         } else if (plan.sortedColumns() > 0) {
             String columns = names(table.clustering().subList(0, plan.sortedColumns()));
             out.add(Step.ORDER, "sorted by " + columns + " on the coordinator");

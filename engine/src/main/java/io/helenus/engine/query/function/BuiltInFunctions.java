@@ -35,6 +35,7 @@ final class BuiltInFunctions {
         VectorFunctions.addTo(table);
         JsonFunctions.addTo(table);
         SizeFunctions.addTo(table);
+        CaseFunctions.addTo(table);
         return table;
     }
 }

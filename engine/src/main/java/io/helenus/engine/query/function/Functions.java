@@ -68,7 +68,8 @@ public final class Functions {
     /// Whether a user-defined function hides a built-in one that Cassandra 5.0 lacks, so that existing calls keep their meaning.
     private boolean isShadowed(Term call) {
         return call instanceof Term.FunctionCall(QualifiedName name, _)
-                && SizeFunctions.NAMES.contains(name.name().text())
+                && (SizeFunctions.NAMES.contains(name.name().text())
+                        || CaseFunctions.NAMES.contains(name.name().text()))
                 && !users(call).isEmpty();
     }
 

@@ -25,6 +25,17 @@ final class Combinations {
         }
     }
 
+    /// Adds the lookups of one branch of a WHERE clause to those of the earlier branches.
+    static int plus(int total, int partitions, int ranges) {
+        long all = total + (long) partitions * ranges;
+        if (all > MAX) {
+            throw CqlException.invalid(
+                    "The WHERE clause selects %s or more rows and slices by key, must be at most %s: split the statement"
+                            .formatted(all, MAX));
+        }
+        return (int) all;
+    }
+
     /// How many there are of so many and so many.
     ///
     /// @param what they are

@@ -104,11 +104,7 @@ public final class IndexChoice {
 
     /// Those that an index may know something of.
     private static List<RowFilter> filters(Restriction restriction) {
-        boolean isOfOne =
-                restriction.columns().size() == 1
-                        && !(restriction instanceof Restriction.Interval interval
-                                && interval.tuple());
-        return isOfOne && !(restriction instanceof Restriction.In)
+        return !restriction.isOnTuple() && !(restriction instanceof Restriction.In)
                 ? restriction.filters()
                 : List.of();
     }
@@ -159,7 +155,7 @@ public final class IndexChoice {
     }
 
     /// A condition on rows, as the index that answers it sees their values.
-    RowFilter seen(RowFilter filter) {
+    static RowFilter seen(List<ColumnIndex> indexes, RowFilter filter) {
         for (ColumnIndex index : indexes) {
             if ((index.hasOwnTerms() || index.leavesOut()) && isAnswered(index, filter)) {
                 return filter.with(index);

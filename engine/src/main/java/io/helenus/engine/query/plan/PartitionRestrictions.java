@@ -31,19 +31,37 @@ public final class PartitionRestrictions {
     private final TokenBounds.@Nullable Bound lower;
     private final TokenBounds.@Nullable Bound upper;
 
+    /// The keys of each branch of an OR, instead of `restrictions`.
+    private final List<PartitionRestrictions> alternatives;
+
     /// @param restrictions for each partition key column the [Restriction.Equal] or [Restriction.In]; empty unless
     ///     the whole key is given
     PartitionRestrictions(TableSchema table, List<Restriction> restrictions, TokenBounds tokens) {
-        this.columns = table.partitionKey();
+        this(table.partitionKey(), restrictions, tokens.lower(), tokens.upper(), List.of());
+    }
+
+    private PartitionRestrictions(
+            List<ColumnSchema> columns,
+            List<Restriction> restrictions,
+            TokenBounds.@Nullable Bound lower,
+            TokenBounds.@Nullable Bound upper,
+            List<PartitionRestrictions> alternatives) {
+        this.columns = columns;
+        this.alternatives = alternatives;
         this.restrictions = List.copyOf(restrictions);
-        this.lower = tokens.lower();
-        this.upper = tokens.upper();
+        this.lower = lower;
+        this.upper = upper;
         this.equals =
                 isAtMostOneKey() && lower == null && upper == null
                         ? restrictions.stream()
                                 .map(PartitionRestrictions::valueOf)
                                 .toArray(ValueTerm[]::new)
                         : new ValueTerm[0];
+    }
+
+    /// The keys that any of the branches gives, within the token bounds of this one.
+    PartitionRestrictions ofAny(List<PartitionRestrictions> branches) {
+        return new PartitionRestrictions(columns, List.of(), lower, upper, branches);
     }
 
     private static ValueTerm valueOf(Restriction equal) {
@@ -57,12 +75,13 @@ public final class PartitionRestrictions {
 
     /// Whether no more than one partition can be meant: that of one key, if its token is right, too.
     public boolean isAtMostOneKey() {
-        return isKeys() && restrictions.stream().allMatch(Restriction.Equal.class::isInstance);
+        return !restrictions.isEmpty()
+                && restrictions.stream().allMatch(Restriction.Equal.class::isInstance);
     }
 
     /// Whether partitions are given by their keys.
     public boolean isKeys() {
-        return !restrictions.isEmpty();
+        return !restrictions.isEmpty() || !alternatives.isEmpty();
     }
 
     /// Whether a column of the key is given by IN.
@@ -87,6 +106,28 @@ public final class PartitionRestrictions {
 
     /// All keys that are meant, in the order of their columns' types, without duplicates.
     public List<byte[]> keys(Evaluation evaluation) {
+        List<byte[][]> keys = alternatives.isEmpty() ? combinations(evaluation) : new ArrayList<>();
+        for (int i = 0; i < alternatives.size(); i++) {
+            List<byte[][]> more = alternatives.get(i).combinations(evaluation);
+            int _ = Combinations.plus(keys.size(), more.size(), 1);
+            keys.addAll(more);
+        }
+        keys.sort((a, b) -> {
+            int order = Arrays.compareUnsigned(a[0], b[0]);
+            return order != 0 ? order : Arrays.compareUnsigned(a[1], b[1]);
+        });
+        List<byte[]> unique = new ArrayList<>(keys.size());
+        TokenRange tokens = tokens(evaluation);
+        for (byte[][] key : keys) {
+            if ((unique.isEmpty() || !Arrays.equals(unique.getLast(), key[1]))
+                    && tokens.contains(Murmur3Token.of(key[1], 0, key[1].length))) {
+                unique.add(key[1]);
+            }
+        }
+        return unique;
+    }
+
+    private List<byte[][]> combinations(Evaluation evaluation) {
         Slice scratch = new Slice();
         // Order-preserving encoding and key bytes side by side, so that results come as
         // Cassandra's.
@@ -103,19 +144,7 @@ public final class PartitionRestrictions {
             }
             keys = product(keys, values, column);
         }
-        keys.sort((a, b) -> {
-            int order = Arrays.compareUnsigned(a[0], b[0]);
-            return order != 0 ? order : Arrays.compareUnsigned(a[1], b[1]);
-        });
-        List<byte[]> unique = new ArrayList<>(keys.size());
-        TokenRange tokens = tokens(evaluation);
-        for (byte[][] key : keys) {
-            if ((unique.isEmpty() || !Arrays.equals(unique.getLast(), key[1]))
-                    && tokens.contains(Murmur3Token.of(key[1], 0, key[1].length))) {
-                unique.add(key[1]);
-            }
-        }
-        return unique;
+        return keys;
     }
 
     private List<byte[][]> product(List<byte[][]> keys, List<byte[]> values, ColumnSchema column) {

@@ -26,12 +26,23 @@ import java.util.List;
 /// Binds single relations of a WHERE clause to the columns and types of their table, with Apache Cassandra's rules and
 /// error texts.
 public final class RelationBinder {
+    enum Scope {
+        /// Outside every OR, where the markers of partition key columns are the routing key.
+        CLAUSE,
+        BRANCH,
+        /// The left side is `lower(column)` or `upper(column)`, whose type is `text`.
+        TEXT_FUNCTION
+    }
+
     private final TableSchema table;
     private final TermBinder binder;
     private final List<ColumnIndex> indexes;
+    private final Scope scope;
 
     /// @param indexes that may be asked
-    RelationBinder(TableSchema table, TermBinder binder, List<ColumnIndex> indexes) {
+    RelationBinder(
+            TableSchema table, TermBinder binder, List<ColumnIndex> indexes, Scope scope) {
+        this.scope = scope;
         this.table = table;
         this.binder = binder;
         this.indexes = indexes;
@@ -53,8 +64,7 @@ public final class RelationBinder {
                             "Unsupported restriction: %s IS NOT NULL"
                                     .formatted(isNotNull.column()));
             case Relation.Or _, Relation.IsNull _, Relation.OnFunction _ ->
-                    throw CqlException.invalid(
-                            "Unsupported restriction: " + CqlFormatter.formatRelation(relation));
+                    throw new IllegalArgumentException("Not a restriction: " + relation);
             case Relation.IndexExpression _ ->
                     throw new IllegalArgumentException("An expression of an index has no column");
         };
@@ -65,7 +75,9 @@ public final class RelationBinder {
     }
 
     private ColumnSpec spec(ColumnSchema column) {
-        return WhereAnalyzer.spec(table, column);
+        return scope == Scope.TEXT_FUNCTION
+                ? new ColumnSpec(table.keyspace(), table.name(), column.name(), NativeType.TEXT)
+                : WhereAnalyzer.spec(table, column);
     }
 
     private ValueTerm bind(Term term, ColumnSpec receiver) {
@@ -161,7 +173,9 @@ public final class RelationBinder {
 
     /// Drivers send a statement to a node that has the partition; of several in an IN the last one decides.
     private void noteKey(ColumnSchema column, ValueTerm value) {
-        if (column.kind() == ColumnKind.PARTITION_KEY && value instanceof ValueTerm.Marker marker) {
+        if (scope == Scope.CLAUSE
+                && column.kind() == ColumnKind.PARTITION_KEY
+                && value instanceof ValueTerm.Marker marker) {
             binder.markers().partitionKey(column.position(), marker.index());
         }
     }

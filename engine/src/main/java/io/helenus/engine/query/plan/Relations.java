@@ -35,6 +35,20 @@ public final class Relations {
         };
     }
 
+    /// Whether a WHERE clause has a form that Cassandra lacks; see [ExtendedWhere].
+    public static boolean areExtended(List<Relation> relations) {
+        for (int i = 0; i < relations.size(); i++) {
+            Relation relation = relations.get(i);
+            if (relation instanceof Relation.Or
+                    || relation instanceof Relation.IsNull
+                    || relation instanceof Relation.IsNotNull
+                    || relation instanceof Relation.OnFunction) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// Rejects the relations that only a SELECT can have.
     ///
     /// @param kind of statement, as in `UPDATE`

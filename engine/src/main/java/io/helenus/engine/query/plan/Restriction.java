@@ -27,6 +27,10 @@ sealed interface Restriction {
         return this instanceof Containing || this instanceof Like;
     }
 
+    default boolean isOnTuple() {
+        return columns().size() > 1 || this instanceof Interval interval && interval.tuple();
+    }
+
     default ColumnSchema first() {
         return columns().getFirst();
     }

@@ -1,6 +1,7 @@
 package io.helenus.engine.query.plan;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import java.util.ArrayList;
@@ -31,6 +32,16 @@ final class Restrictions {
         }
         for (ColumnSchema column : merged.columns()) {
             byColumn.put(column, merged);
+        }
+    }
+
+    void addIfCompatible(Restriction more) {
+        try {
+            add(more);
+        } catch (CqlException e) {
+            if (e.code() != ErrorCode.INVALID) {
+                throw e;
+            }
         }
     }
 

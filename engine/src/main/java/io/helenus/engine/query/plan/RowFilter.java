@@ -132,9 +132,13 @@ public final class RowFilter {
     /// The condition in CQL, with a `?` for each value.
     @Override
     public String toString() {
+        return toString(Names.maybeQuote(column.name()));
+    }
+
+    String toString(String operand) {
         String not = isNegated ? " NOT" : "";
         String equals = isNegated ? " != ?" : " = ?";
-        return Names.maybeQuote(column.name())
+        return operand
                 + switch (operator) {
                     case EQ -> equals;
                     case LT -> " < ?";
@@ -208,6 +212,7 @@ public final class RowFilter {
     /// A condition with its values.
     public static final class Check {
         private static final int TERM_WORK = 32;
+        private static final int SHOWN_BYTES_MAX = 64;
 
         private final ColumnSchema column;
         private final Operator operator;
@@ -223,6 +228,7 @@ public final class RowFilter {
         private final CqlType comparedType;
         private final Comparands comparands;
         private final @Nullable Comparands mapKey;
+        private boolean hasMatched;
 
         private Check(
                 Evaluation evaluation,
@@ -255,6 +261,34 @@ public final class RowFilter {
 
         public ColumnSchema column() {
             return column;
+        }
+
+        public boolean hasPattern() {
+            return pattern != null;
+        }
+
+        /// A warning if a LIKE pattern has a character that only SQL treats as a wildcard. An underscore is common in
+        /// data, so it counts only if no row has matched.
+        public @Nullable String wildcardWarning() {
+            if (pattern == null) {
+                return null;
+            }
+            byte[] text = pattern.text();
+            for (byte each : text) {
+                if (each == '%' || each == '_' && !hasMatched) {
+                    int length = Math.min(text.length, SHOWN_BYTES_MAX);
+                    String shown =
+                            new String(text, 0, length, StandardCharsets.UTF_8)
+                                    .replaceAll("\\p{C}", "?");
+                    String literal = shown.replace("'", "''") + (length < text.length ? "..." : "");
+                    return "%s LIKE %s matches '%s' literally: the only wildcard is a %% at the start or end of the pattern"
+                            .formatted(
+                                    Names.maybeQuote(column.name()),
+                                    pattern.kind().form().replace("<term>", literal),
+                                    (char) each);
+                }
+            }
+            return null;
         }
 
         /// What is compared with.
@@ -295,7 +329,11 @@ public final class RowFilter {
             byte[] array = actual.array();
             return switch (operator) {
                 case EQ -> isWanted(array, actual.offset(), actual.length()) != isNegated;
-                case LIKE -> isLike(actual);
+                case LIKE -> {
+                    boolean isLike = isLike(actual);
+                    hasMatched |= isLike;
+                    yield isLike;
+                }
                 case LT, LE, GT, GE -> isInRange(actual);
                 case IN ->
                         comparands.contains(array, actual.offset(), actual.length()) != isNegated;

@@ -66,7 +66,7 @@ public final class ViewWhere implements ViewSupport {
                         new Functions(
                                 List.of(), new UserFunctions(schema, keyspace.name(), functions)),
                         new Markers(List.of(), base.partitionKey().size()));
-        RelationBinder binder = new RelationBinder(base, terms, List.of());
+        RelationBinder binder = new RelationBinder(base, terms, List.of(), RelationBinder.Scope.CLAUSE);
         Restrictions all = new Restrictions();
         List<ViewCondition> conditions = new ArrayList<>();
         for (Relation relation : where) {

@@ -11,6 +11,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.index.format.ColumnIndex;
 import io.helenus.engine.types.Names;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
@@ -25,6 +26,7 @@ public final class WhereAnalyzer {
 
     private final Restrictions restrictions = new Restrictions();
     private final TokenBounds tokens;
+    private boolean hasTupleFilter;
 
     public WhereAnalyzer(TableSchema table, TermBinder binder) {
         this(table, binder, List.of());
@@ -32,10 +34,15 @@ public final class WhereAnalyzer {
 
     /// @param indexes that may be asked
     public WhereAnalyzer(TableSchema table, TermBinder binder, List<ColumnIndex> indexes) {
+        this(table, binder, indexes, new TokenBounds(table, binder));
+    }
+
+    WhereAnalyzer(
+            TableSchema table, TermBinder binder, List<ColumnIndex> indexes, TokenBounds tokens) {
         this.table = table;
         this.indexes = List.copyOf(indexes);
-        relationBinder = new RelationBinder(table, binder, this.indexes);
-        tokens = new TokenBounds(table, binder);
+        relationBinder = new RelationBinder(table, binder, this.indexes, RelationBinder.Scope.CLAUSE);
+        this.tokens = tokens;
     }
 
     /// @param allowFiltering whether conditions may be checked row by row; without, such are an error
@@ -49,7 +56,7 @@ public final class WhereAnalyzer {
                 continue;
             }
             Restriction restriction = relationBinder.bind(relation);
-            requireNoVectors(restriction);
+            requireNoVectors(indexes, restriction);
             Restriction last = restrictions.lastOf(table.clustering());
             restrictions.add(restriction);
             if (!allowFiltering && last != null && !IndexChoice.isAnswered(indexes, restriction)) {
@@ -57,6 +64,26 @@ public final class WhereAnalyzer {
             }
         }
         IndexExpressions.refuse(table, relations);
+        return divide(allowFiltering, false);
+    }
+
+    /// The keys and indexes that serve a branch of an [ExtendedWhere].
+    record Access(WhereClause clause, boolean needsFiltering) {}
+
+    /// Accepts any conjunction. Of two restrictions that Cassandra does not combine, as in `c > 1 AND c = 3`, it uses
+    /// the equality, or else the first.
+    Access access(List<Restriction> conjunction) {
+        List<Restriction> ordered = new ArrayList<>(conjunction);
+        ordered.sort(
+                Comparator.comparing(
+                        each -> each instanceof Restriction.Interval || each.isOfRowsOnly()));
+        ordered.forEach(restrictions::addIfCompatible);
+        WhereClause clause = divide(true, true);
+        return new Access(clause, clause.needsFiltering() || hasTupleFilter);
+    }
+
+    /// @param isBranch whether a [RowPredicate] checks the rows, so that the filters may be incomplete
+    private WhereClause divide(boolean allowFiltering, boolean isBranch) {
         boolean clusteringRestricted = restrictions.has(ColumnKind.CLUSTERING);
         boolean regularRestricted = restrictions.has(ColumnKind.REGULAR);
         Set<ColumnSchema> constants = restrictions.constants();
@@ -72,14 +99,18 @@ public final class WhereAnalyzer {
         if (choice == null && !allowFiltering) {
             refuseFilters(clustering);
         }
-        if (choice != null && partitions.hasIn()) {
+        if (choice != null && partitions.hasIn() && !isBranch) {
             throw CqlException.invalid(
                     "Select on indexed columns and with IN clause for the PRIMARY KEY are not supported");
         }
         List<RowFilter> filters = new ArrayList<>();
         for (Restriction restriction : restrictions.takeAll()) {
+            if (isBranch && restriction.isOnTuple()) {
+                hasTupleFilter = true;
+                continue;
+            }
             for (RowFilter filter : restriction.filters()) {
-                filters.add(choice == null ? filter : choice.seen(filter));
+                filters.add(choice == null ? filter : IndexChoice.seen(indexes, filter));
             }
         }
         return new WhereClause(
@@ -89,10 +120,11 @@ public final class WhereAnalyzer {
                 constants,
                 clusteringRestricted,
                 regularRestricted,
-                choice);
+                choice,
+                null);
     }
 
-    private void requireNoVectors(Restriction restriction) {
+    static void requireNoVectors(List<ColumnIndex> indexes, Restriction restriction) {
         for (ColumnIndex index : indexes) {
             if (index.similarity() != null && restriction.columns().contains(index.column())) {
                 throw CqlException.invalid("Vector indexes only support ANN queries");

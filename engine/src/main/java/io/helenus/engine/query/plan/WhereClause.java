@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// @param clusteringRestricted whether any part restricts a clustering column
 /// @param regularRestricted whether any part restricts a regular, non-static column
 /// @param indexes the indexes that narrow the read; null if none does
+/// @param extended null unless the clause has forms that Cassandra lacks. It then replaces `filters` and `indexes`, and
+///     the other parts hold what is common to all its branches
 public record WhereClause(
         PartitionRestrictions partitions,
         ClusteringRestrictions clustering,
@@ -26,7 +28,8 @@ public record WhereClause(
         Set<ColumnSchema> constants,
         boolean clusteringRestricted,
         boolean regularRestricted,
-        @Nullable IndexChoice indexes) {
+        @Nullable IndexChoice indexes,
+        @Nullable ExtendedWhere extended) {
     public WhereClause {
         filters = List.copyOf(filters);
         constants = Set.copyOf(constants);
@@ -41,7 +44,8 @@ public record WhereClause(
                 constants,
                 clusteringRestricted,
                 regularRestricted,
-                indexes);
+                indexes,
+                extended);
     }
 
     /// Token, length and key of each partition that it names by key.
@@ -67,9 +71,24 @@ public record WhereClause(
         return clustering.isRows() ? clustering.ranges(workspace.evaluation) : List.of();
     }
 
+    public boolean usesIndexes() {
+        return indexes != null || extended != null && extended.usesIndexes();
+    }
+
+    /// The conditions that indexes serve, of all branches.
+    public List<IndexCondition> indexConditions() {
+        if (extended != null) {
+            return extended.branches().stream().flatMap(one -> one.searched().stream()).toList();
+        }
+        return indexes == null ? List.of() : indexes.conditions();
+    }
+
     /// Whether rows may be read in vain: by filters, or by positions of partitions that are not known. Indexes
     /// may spare that.
     public boolean needsFiltering() {
+        if (extended != null) {
+            return extended.needsFiltering();
+        }
         if (indexes != null) {
             return indexes.needsFiltering();
         }

@@ -2,6 +2,7 @@ package io.helenus.engine.query.select;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.query.guardrails.Threshold;
+import io.helenus.engine.query.plan.ExtendedWhere;
 import io.helenus.engine.query.plan.IndexChoice;
 import io.helenus.engine.query.plan.IndexCondition;
 import io.helenus.engine.query.plan.PartitionRestrictions.TokenRange;
@@ -10,14 +11,17 @@ import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.SearchUnion;
 import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +79,10 @@ final class CommandWriter {
     ReadCommand write(SelectPlan plan, ReplicatedTable table, @Nullable PagingState resumed) {
         firstKey = 0;
         positions = null;
-        if (plan.where().partitions().isKeys()) {
+        ExtendedWhere extended = plan.where().extended();
+        if (extended != null && extended.branches().size() > 1 && plan.where().partitions().isKeys()) {
+            writeBranches(plan, extended, table, resumed);
+        } else if (plan.where().partitions().isKeys()) {
             writePartitions(plan, table, resumed);
         } else {
             writeScan(plan, table, resumed);
@@ -100,11 +107,7 @@ final class CommandWriter {
             writePartitionPrefix(
                     plan, command.partition(table, plan.wantedColumns(), ranges, plan.reversed()));
         } else {
-            List<byte[]> keys = plan.where().partitions().keys(workspace.evaluation);
-            if (workspace.guardrails != null) {
-                workspace.guardrails.threshold(
-                        Threshold.PARTITION_KEYS_IN_SELECT, plan.table().name(), keys.size());
-            }
+            List<byte[]> keys = keys(plan);
             if (keys.size() > 1
                     && ranges.size() > 1
                     && (long) keys.size() * ranges.size() > LOOKUPS_MAX) {
@@ -114,14 +117,49 @@ final class CommandWriter {
                                 new PositionRange(
                                         ranges.getFirst().start(), ranges.getLast().end()));
             }
-            firstKey = resumed == null ? 0 : Math.min(resumed.keyIndex, keys.size());
-            keys = keys.subList(firstKey, keys.size());
-            isEmpty = keys.isEmpty();
+            keys = remaining(keys, resumed);
             command.partitions(table, plan.wantedColumns(), keys, ranges, plan.reversed());
         }
         if (resumed != null) {
             command.resumeAt(resumed.position(plan.reversed()));
         }
+    }
+
+    /// An OR whose branches all have partition keys: each partition is read once, at the positions of its branches.
+    private void writeBranches(
+            SelectPlan plan,
+            ExtendedWhere where,
+            ReplicatedTable table,
+            @Nullable PagingState resumed) {
+        List<byte[]> keys = remaining(keys(plan), resumed);
+        Map<ByteBuffer, List<PositionRange>> ranges = where.rangesByKey(workspace.evaluation);
+        command.partitions(table, plan.wantedColumns(), keys, List.of(), plan.reversed());
+        command.positionsOfEach(
+                keys.stream()
+                        .map(key -> ranges.getOrDefault(ByteBuffer.wrap(key), List.of()))
+                        .toList());
+        if (resumed != null) {
+            command.resumeAt(resumed.position(plan.reversed()));
+        }
+    }
+
+    private List<byte[]> keys(SelectPlan plan) {
+        List<byte[]> keys = plan.where().partitions().keys(workspace.evaluation);
+        guardKeys(plan, keys.size());
+        return keys;
+    }
+
+    private void guardKeys(SelectPlan plan, int count) {
+        if (workspace.guardrails != null) {
+            workspace.guardrails.threshold(
+                    Threshold.PARTITION_KEYS_IN_SELECT, plan.table().name(), count);
+        }
+    }
+
+    private List<byte[]> remaining(List<byte[]> keys, @Nullable PagingState resumed) {
+        firstKey = resumed == null ? 0 : Math.min(resumed.keyIndex, keys.size());
+        isEmpty = firstKey == keys.size();
+        return keys.subList(firstKey, keys.size());
     }
 
     private void writeScan(SelectPlan plan, ReplicatedTable table, @Nullable PagingState resumed) {
@@ -146,6 +184,14 @@ final class CommandWriter {
     /// Has indexes say where to look, unless that is known.
     private void narrow(SelectPlan plan) {
         WhereClause where = plan.where();
+        ExtendedWhere extended = where.extended();
+        SearchUnion union =
+                extended != null && extended.usesIndexes() ? extended.searches(workspace) : null;
+        if (union != null) {
+            guardKeys(plan, union.partitionsByKey());
+            command.narrowToAny(union);
+            trace(plan);
+        }
         IndexChoice indexes = where.indexes();
         if (indexes == null || where.partitions().isKeys() && where.clustering().isRows()) {
             return;
@@ -155,7 +201,7 @@ final class CommandWriter {
             searches.addAll(condition.search(workspace.evaluation));
         }
         command.narrow(searches);
-        trace(plan, indexes);
+        trace(plan);
     }
 
     /// Has an index on vectors name the rows that are nearest, if that is asked.
@@ -170,13 +216,13 @@ final class CommandWriter {
     }
 
     /// In Cassandra's words, which people look for to see whether an index is used.
-    private static void trace(SelectPlan plan, IndexChoice indexes) {
+    private static void trace(SelectPlan plan) {
         Trace trace = Trace.current();
         if (trace == null) {
             return;
         }
         Set<String> names = new LinkedHashSet<>();
-        for (IndexCondition condition : indexes.conditions()) {
+        for (IndexCondition condition : plan.where().indexConditions()) {
             names.add(condition.index().name());
         }
         trace.add(

@@ -4,7 +4,7 @@ import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Select;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.plan.IndexChoice;
+import io.helenus.engine.query.plan.WhereClause;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.index.format.ColumnIndex;
 import java.util.ArrayList;
@@ -59,13 +59,11 @@ final class HintedIndexes {
         return indexes;
     }
 
-    void requireIncludedUsed(@Nullable IndexChoice choice, @Nullable AnnOrdering nearest) {
+    void requireIncludedUsed(WhereClause where, @Nullable AnnOrdering nearest) {
         for (String name : included) {
             int id = Objects.requireNonNull(table.indexes().get(name)).id();
             boolean filters =
-                    choice != null
-                            && choice.conditions().stream()
-                                    .anyMatch(each -> each.index().id() == id);
+                    where.indexConditions().stream().anyMatch(each -> each.index().id() == id);
             if (!filters && (nearest == null || nearest.index() != id)) {
                 throw CqlException.invalid(
                         "It's not possible to use all the specified included indexes with this query.");

@@ -7,38 +7,16 @@ import io.helenus.engine.query.selector.RowValues;
 import io.helenus.engine.query.selector.Selector;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
-import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ReadLimitException;
 import io.helenus.sstable.model.RowKeys;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Collects the rows or groups of a page, and enforces the limits. Reusable; not thread-safe.
 final class PageWriter {
-    /// What a [SortedRow] takes beside its position.
-    private static final int SORTED_ROW_BYTES = 64;
-
-    private static final byte[] NOTHING = {};
-    private static final int FAR_ROWS_MIN = 100;
-
-    /// A row and what it is sorted by, for ORDER BY over several partitions.
-    private static final class SortedRow {
-        final byte[] position;
-        final int start;
-        final int end;
-
-        SortedRow(byte[] position, int start, int end) {
-            this.position = position;
-            this.start = start;
-            this.end = end;
-        }
-    }
-
     private final long bytesMax;
     private final SpareBuffers spares;
     private @Nullable SelectPlan plan;
@@ -67,20 +45,16 @@ final class PageWriter {
     /// The last page was large, so the next one takes a pooled buffer at once rather than grow a new one.
     private boolean wasLarge;
 
-    private long sortedBytes;
-    private byte[] rank = NOTHING;
-
     private final ByteWriter lastKey = new ByteWriter(64);
     private int lastKeyIndex;
     private int lastLeftInPartition;
 
     private final RowGroup group;
 
-    /// Of the group's first row, if groups are sorted.
-    private byte[] groupPosition = {};
-
     private int groupKeyIndex;
-    private final List<SortedRow> sorted = new ArrayList<>();
+    private final SortedRows sorted = new SortedRows(rows);
+    private boolean isSorted;
+    private long sortedBytes;
 
     /// @param limit of a page's bytes, beyond which the read fails
     PageWriter(Evaluation evaluation, long limit, SpareBuffers spares) {
@@ -97,7 +71,8 @@ final class PageWriter {
         rowsAtGrowth = 0;
         chargedBytes = 0;
         sortedBytes = 0;
-        int pageSize = selectPlan.nearest() == null ? request.pageSize : 0; // it has one page
+        isSorted = selectPlan.sorted();
+        int pageSize = isSorted && selectPlan.hasOnePage() ? 0 : request.pageSize;
         rows.clear();
         if (wasLarge) {
             spares.enlarge(rows);
@@ -108,7 +83,11 @@ final class PageWriter {
         leftInPartition = Integer.MAX_VALUE;
         hasMore = false;
         full = false;
-        sorted.clear();
+        if (isSorted) {
+            sorted.start(Math.min(pageRowsMax, limit), isPaged() ? pageBytesMax : Long.MAX_VALUE);
+        } else {
+            sorted.clear(); // of a read that has failed
+        }
         Grouping grouping = selectPlan.grouping();
         if (grouping != null) {
             group.start(selectPlan, grouping);
@@ -172,6 +151,15 @@ final class PageWriter {
         if (rowsLeft == 0 || leftInPartition == 0) {
             return false;
         }
+        if (isSorted) {
+            setSortKey(row, key, keyOffset, keyLength, keyIndex);
+            if (admitSorted()) {
+                int start = rows.length();
+                Selector.writeAll(plan().selectors(), row, slice, rows);
+                addSorted(start);
+            }
+            return true;
+        }
         if (isFull()) {
             hasMore = true;
             return false;
@@ -183,16 +171,7 @@ final class PageWriter {
             hasMore = true;
             return false;
         }
-        if (plan().nearest() != null) {
-            count(start, rank);
-            dropFar();
-            return true;
-        }
-        if (plan().sorted()) {
-            count(start, orderedPart(plan(), key, keyOffset, keyLength));
-            return true;
-        }
-        count(start, NOTHING);
+        count();
         noteLastKey(key, keyOffset, keyLength);
         notePosition(keyIndex);
         return true;
@@ -266,30 +245,43 @@ final class PageWriter {
 
     /// Says where the row belongs that is taken next.
     void rank(byte[] position) {
-        rank = position;
+        sorted.setKey(position);
     }
 
-    /// Keeps no more than twice as many rows as are wanted.
-    private void dropFar() {
-        if (sorted.size() < 2 * rowsLeft + FAR_ROWS_MIN) {
-            return;
+    SortedRows sorted() {
+        return sorted;
+    }
+
+    private void setSortKey(RowValues row, byte[] key, int offset, int length, int keyIndex) {
+        ColumnOrdering ordering = plan().ordering();
+        if (ordering != null) {
+            sorted.setKey(ordering, row, key, offset, length);
+        } else if (plan().sortedColumns() > 0) {
+            sorted.setKey(plan(), key, offset, length, keyIndex);
         }
-        sorted.sort((a, b) -> Arrays.compareUnsigned(a.position, b.position));
-        ByteWriter kept = new ByteWriter(rows.length());
-        List<SortedRow> near = new ArrayList<>(rowsLeft);
-        for (SortedRow row : sorted.subList(0, rowsLeft)) {
-            int start = kept.length();
-            kept.writeBytes(rows.array(), row.start, row.end - row.start);
-            near.add(new SortedRow(row.position, start, kept.length()));
+    }
+
+    /// Counts a row or group of a sorted result, and returns whether it may belong to this page.
+    private boolean admitSorted() {
+        leftInPartition--;
+        if (!sorted.isAfterPage()) {
+            return !sorted.isBeforePage();
         }
-        rows.clear().writeBytes(kept.array(), 0, kept.length());
-        sorted.clear();
-        sorted.addAll(near);
-        sortedBytes = 0;
-        for (SortedRow row : near) {
-            sortedBytes += row.position.length + SORTED_ROW_BYTES;
+        if (plan().sortedColumns() > 0 && !plan().table().isVirtual()) {
+            leftInPartition = 0; // its other rows sort later still
         }
-        rowCount = near.size();
+        return false;
+    }
+
+    private void addSorted(int start) {
+        sorted.add(start);
+        if (rows.length() > bytesMax) {
+            sorted.trim();
+        }
+        rowCount = sorted.size();
+        rowsAtGrowth = rowCount - 1; // the count does not grow with each accepted row
+        sortedBytes = sorted.keyBytes();
+        boolean _ = fits(false);
     }
 
     private boolean isPaged() {
@@ -301,17 +293,10 @@ final class PageWriter {
     }
 
     /// Counts the row that was written last.
-    ///
-    /// @param position by which it is sorted, if rows are
-    private void count(int start, byte[] position) {
+    private void count() {
         rowCount++;
         leftInPartition--;
-        if (plan().sorted()) {
-            sorted.add(new SortedRow(position, start, rows.length()));
-            sortedBytes += position.length + SORTED_ROW_BYTES;
-        } else {
-            rowsLeft--;
-        }
+        rowsLeft--;
     }
 
     private boolean takeIntoGroup(
@@ -323,14 +308,14 @@ final class PageWriter {
             if (rowsLeft == 0 || leftInPartition == 0) {
                 return false;
             }
-            if (isFull()) {
+            if (!isSorted && isFull()) {
                 hasMore = true;
                 group.writeEnd(lastKey, key, keyOffset, keyLength, plan().reversed());
                 return false;
             }
             group.open(row, key, keyOffset, keyLength);
-            if (plan().sorted()) {
-                groupPosition = orderedPart(plan(), key, keyOffset, keyLength);
+            if (isSorted) {
+                setSortKey(row, key, keyOffset, keyLength, keyIndex);
             }
         }
         group.add(row);
@@ -341,8 +326,14 @@ final class PageWriter {
     private void closeGroup() {
         int start = rows.length();
         group.close(slice, rows);
-        boolean _ = fits(false);
-        count(start, groupPosition);
+        if (!isSorted) {
+            boolean _ = fits(false);
+            count();
+        } else if (admitSorted()) {
+            addSorted(start);
+        } else {
+            rows.setLength(start);
+        }
         lastKeyIndex = groupKeyIndex;
         lastLeftInPartition = leftInPartition;
     }
@@ -378,21 +369,6 @@ final class PageWriter {
         chargedBytes += bytes;
     }
 
-    /// The part of a row's position that ORDER BY names; nothing for a partition without rows, which
-    /// comes before all.
-    private static byte[] orderedPart(SelectPlan plan, byte[] key, int keyOffset, int keyLength) {
-        int start = keyOffset + RowKeys.partitionLength(key, keyOffset);
-        if (key[keyOffset + keyLength - 1] != RowKeys.ROW_END) {
-            return new byte[0];
-        }
-        int at = start;
-        for (int i = 0; i < plan.sortedColumns(); i++) {
-            ColumnSchema column = plan.table().clustering().get(i);
-            at = column.type().skipKey(key, at, column.descending());
-        }
-        return Arrays.copyOfRange(key, start, at);
-    }
-
     /// Writes the RESULT body.
     void finish(
             ByteWriter body,
@@ -404,7 +380,9 @@ final class PageWriter {
         if (grouping != null && (group.isOpen() || grouping.isAll())) {
             closeGroup();
         }
-        if (grouping != null && !grouping.isAll() && !hasMore && rowCount == pageRowsMax) {
+        if (isSorted) {
+            endSorted();
+        } else if (grouping != null && !grouping.isAll() && !hasMore && rowCount == pageRowsMax) {
             full = true;
             group.writeEnd(lastKey, plan().reversed());
         }
@@ -412,6 +390,7 @@ final class PageWriter {
         if ((hasMore || full) && rowsLeft > 0) {
             state =
                     PagingState.encode(
+                            isSorted,
                             fingerprint,
                             rowsLeft,
                             lastLeftInPartition,
@@ -419,18 +398,29 @@ final class PageWriter {
                             lastKey.array(),
                             lastKey.length());
         }
-        if (plan().sorted()) {
-            rowCount = Math.min(rowsLeft, rowCount);
-        }
         body.writeInt(ResultKind.ROWS);
         plan().metadata().write(body, protocolVersion, skipMetadata, state, changedMetadataId);
         body.writeInt(rowCount);
-        if (plan().sorted()) {
-            writeSorted(body);
+        if (isSorted) {
+            sorted.write(body);
+            sorted.clear();
         } else {
             body.writeBytes(rows.array(), 0, rows.length());
         }
         release();
+    }
+
+    private void endSorted() {
+        sorted.trim();
+        rowCount = sorted.size();
+        rowsLeft -= rowCount;
+        byte[] cutoff = sorted.cutoff();
+        if (cutoff != null && rowsLeft > 0) {
+            hasMore = true;
+            noteLastKey(cutoff, 0, cutoff.length);
+            lastKeyIndex = 0;
+            lastLeftInPartition = 0;
+        }
     }
 
     int rowCount() {
@@ -443,7 +433,7 @@ final class PageWriter {
     }
 
     long bytes() {
-        return rows.array().length;
+        return rows.array().length + lastKey.array().length + sorted.retainedBytes();
     }
 
     void discardGroup() {
@@ -454,17 +444,5 @@ final class PageWriter {
     void release() {
         wasLarge = rows.length() > Recipient.FREE_BYTES;
         spares.keep(rows);
-    }
-
-    private void writeSorted(ByteWriter body) {
-        boolean reversed = plan().reversed();
-        sorted.sort((a, b) -> {
-            int order = Arrays.compareUnsigned(a.position, b.position);
-            return reversed ? -order : order;
-        });
-        for (int i = 0; i < rowCount; i++) {
-            SortedRow row = sorted.get(i);
-            body.writeBytes(rows.array(), row.start, row.end - row.start);
-        }
     }
 }

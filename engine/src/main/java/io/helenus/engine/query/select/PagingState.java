@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// The position at which the next page of a result starts (format: see the package). Immutable.
 final class PagingState {
     private static final int VERSION = 1;
+    private static final int SORTED_VERSION = 2;
     private static final int KEY_OFFSET = 1 + Long.BYTES + 4 * Integer.BYTES;
     private static final int BYTES_MIN = KEY_OFFSET + Integer.BYTES;
 
@@ -26,6 +27,7 @@ final class PagingState {
     }
 
     static byte[] encode(
+            boolean isSorted,
             long fingerprint,
             int rowsLeft,
             int leftInPartition,
@@ -33,7 +35,7 @@ final class PagingState {
             byte[] key,
             int keyLength) {
         ByteWriter out = new ByteWriter(BYTES_MIN + keyLength);
-        out.writeByte(VERSION).writeLong(fingerprint);
+        out.writeByte(isSorted ? SORTED_VERSION : VERSION).writeLong(fingerprint);
         out.writeInt(rowsLeft).writeInt(leftInPartition).writeInt(keyIndex);
         out.writeInt(keyLength).writeBytes(key, 0, keyLength);
         out.writeInt(Checksums.crc32c(out.array(), 0, out.length()));
@@ -41,7 +43,8 @@ final class PagingState {
     }
 
     /// @throws CqlException if it is altered or of another statement
-    static @Nullable PagingState decode(byte @Nullable [] state, long fingerprint) {
+    static @Nullable PagingState decode(
+            byte @Nullable [] state, long fingerprint, boolean isSorted) {
         if (state == null) {
             return null;
         }
@@ -50,10 +53,11 @@ final class PagingState {
                 || Checksums.crc32c(state, 0, bodyLength) != ByteWriter.getInt(state, bodyLength)) {
             throw CqlException.protocol("Invalid value for the paging state: it is damaged");
         }
-        if (state[0] != VERSION) {
+        int version = isSorted ? SORTED_VERSION : VERSION;
+        if (state[0] != version) {
             throw CqlException.protocol(
                     "Invalid value for the paging state: version %s, expected %s"
-                            .formatted(state[0], VERSION));
+                            .formatted(state[0], version));
         }
         if (isForeign(ByteWriter.getLong(state, 1), fingerprint)) {
             throw CqlException.protocol(

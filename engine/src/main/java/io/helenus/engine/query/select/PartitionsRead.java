@@ -115,6 +115,7 @@ final class PartitionsRead {
             return TOO_MANY;
         }
         int found = 0;
+        byte[] resumeAt = plan.sortedColumns() > 0 ? page.sorted().resumePosition(plan, index) : null;
         try (RowCursor cursor = access.range(index, range)) {
             rows.open(cursor, plan.reversed());
             while (true) {
@@ -129,6 +130,11 @@ final class PartitionsRead {
                     continue;
                 }
                 found++;
+                // The first live row is still read, to know that the partition is not static-only.
+                if (resumeAt != null && rows.isBefore(resumeAt)) {
+                    rows.skipTo(resumeAt);
+                    continue;
+                }
                 if (plan.distinct()) {
                     rows.offerPartition();
                     return found;

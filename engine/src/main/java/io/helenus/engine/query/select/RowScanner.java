@@ -1,7 +1,6 @@
 package io.helenus.engine.query.select;
 
 import io.helenus.engine.query.Request;
-import io.helenus.engine.query.plan.RowFilter;
 import io.helenus.engine.query.selector.RowValues;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
@@ -12,6 +11,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowReader;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -168,6 +168,15 @@ final class RowScanner {
                 ranges, reader.keyArray(), at + partition.length(), at + reader.keyLength());
     }
 
+    /// Whether the reader's row comes before a position of the current partition, in the direction of reading.
+    boolean isBefore(byte[] position) {
+        int start = reader.keyOffset() + partition.length();
+        int end = reader.keyOffset() + reader.keyLength();
+        int order =
+                Arrays.compareUnsigned(reader.keyArray(), start, end, position, 0, position.length);
+        return plan().reversed() ? order > 0 : order < 0;
+    }
+
     /// Skips the rows before a position of the current partition, or from it on in reverse.
     void skipTo(byte[] position) {
         key.clear().writeBytes(partition.array(), 0, partition.length()).writeBytes(position);
@@ -194,7 +203,7 @@ final class RowScanner {
         if (plan().aggregates() || plan().sorted()) {
             int limit = plan().aggregates() ? Integer.MAX_VALUE : page.leftInPartition();
             for (Sibling sibling : current.siblings(limit)) {
-                if (page.take(sibling, array, 0, length, keyIndex) && plan().aggregates()) {
+                if (page.take(sibling, array, 0, length, keyIndex) && plan().readsAllRows()) {
                     countAggregated();
                 }
             }
@@ -216,21 +225,14 @@ final class RowScanner {
         if (isWanted(row())
                 && isRanked()
                 && page.take(row(), array, offset, length, keyIndex)
-                && plan().aggregates()) {
+                && plan().readsAllRows()) {
             countAggregated();
         }
         evaluation.arena().setLength(arenaMark);
     }
 
     private boolean isWanted(RowValues candidate) {
-        List<RowFilter.Check> checks = values.checks();
-        for (int i = 0; i < checks.size(); i++) {
-            candidate.get(plan().filterColumns().get(i), slice);
-            if (!checks.get(i).accepts(slice)) {
-                return false;
-            }
-        }
-        return true;
+        return values.accepts(plan(), candidate);
     }
 
     /// Says how near the row is, if that is asked.
@@ -250,7 +252,7 @@ final class RowScanner {
         return true;
     }
 
-    /// An aggregate is held to the limits of a client that reads the same rows page by page.
+    /// An aggregate or a sort is held to the limits of a client that reads the same rows page by page.
     private void countAggregated() {
         Request asked = request();
         int pageRows = asked.pageSize > 0 ? asked.pageSize : AGGREGATED_PAGE_ROWS;

@@ -1,9 +1,14 @@
 package io.helenus.engine.query.select;
 
 import io.helenus.cql.ast.Identifier;
+import io.helenus.cql.ast.QualifiedName;
+import io.helenus.cql.ast.Relation;
 import io.helenus.cql.ast.Select;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.plan.ExtendedWhere;
+import io.helenus.engine.query.plan.ExtendedWhereAnalyzer;
+import io.helenus.engine.query.plan.Relations;
 import io.helenus.engine.query.plan.RowFilter;
 import io.helenus.engine.query.plan.WhereAnalyzer;
 import io.helenus.engine.query.plan.WhereClause;
@@ -39,6 +44,7 @@ public final class SelectAnalyzer {
     private final FetchedColumns fetched;
     private final Masks masks;
     private final RowFunctions rowFunctions;
+    private boolean isOnlyExplained;
 
     /// @param hidden what the table's rows have beside its columns
     /// @param rowFunctions further functions that the rows have
@@ -55,6 +61,12 @@ public final class SelectAnalyzer {
         this.fetched = new FetchedColumns(table, hidden);
     }
 
+    /// For a plan that is never executed: it may need filtering without ALLOW FILTERING.
+    public SelectAnalyzer onlyExplained(boolean is) {
+        isOnlyExplained = is;
+        return this;
+    }
+
     /// @param text of the statement, for the fingerprint of its paging states
     public SelectPlan analyze(Select select, String text) {
         Select.ByNearest byNearest = AnnAnalyzer.of(select);
@@ -63,20 +75,12 @@ public final class SelectAnalyzer {
         SelectorBinder selectorBinder =
                 new SelectorBinder(table, binder, fetched, masks, rowFunctions);
         selection(select, selectorBinder, selectors, specs);
-        if (select.json()) {
-            Selector row = new Selector.Call(NativeType.TEXT, new JsonObject(specs), selectors);
-            selectors.clear();
-            selectors.add(row);
-            specs.clear();
-            specs.add(new ColumnSpec(table.keyspace(), table.name(), "[json]", NativeType.TEXT));
-        }
         boolean aggregates = !selectorBinder.aggregates().isEmpty();
         select.orderBy().forEach(ordering -> column(ordering.column()));
         HintedIndexes hints = new HintedIndexes(table, select.hints());
         List<ColumnIndex> indexes = hints.candidates();
-        WhereClause where =
-                new WhereAnalyzer(table, binder, indexes)
-                        .analyze(select.where(), select.allowFiltering() || byNearest != null);
+        boolean mayFilter = select.allowFiltering() || isOnlyExplained;
+        WhereClause where = where(select.where(), indexes, mayFilter || byNearest != null);
         if (where.clusteringRestricted() && selectsOnlyStatics()) {
             throw CqlException.invalid(
                     "Cannot restrict clustering columns when selecting only static columns");
@@ -109,25 +113,29 @@ public final class SelectAnalyzer {
                                         fetched,
                                         where,
                                         grouping != null);
-        hints.requireIncludedUsed(where.indexes(), nearest);
+        hints.requireIncludedUsed(where, nearest);
         List<Select.Ordering> orderings = orderings(select);
-        boolean reversed = nearest == null && reversed(orderings, where);
-        if (where.needsFiltering() && !select.allowFiltering()) {
+        ColumnOrdering ordering =
+                nearest == null ? ordering(select, orderings, where, grouping != null) : null;
+        boolean followsClustering = nearest == null && ordering == null && !orderings.isEmpty();
+        if (SelectPlan.needsFiltering(where, ordering != null) && !mayFilter) {
             throw CqlException.invalid(WhereAnalyzer.NEEDS_FILTERING);
         }
         List<Integer> filterColumns = new ArrayList<>();
         for (RowFilter filter : where.filters()) {
             filterColumns.add(fetched.add(filter.column()));
         }
+        List<Selector> operands = operands(where.extended());
         int sortedColumns = 0;
-        if (nearest == null && !orderings.isEmpty() && !where.partitions().isAtMostOneKey()) {
+        if (followsClustering && !where.partitions().isAtMostOneKey()) {
             sortedColumns = column(orderings.getLast().column()).position() + 1;
         }
         if (selectorBinder.selectsContext()) {
-            checkContext(select, grouping != null, sortedColumns > 0);
+            checkContext(select, grouping != null, sortedColumns > 0 || ordering != null);
         }
+        boolean isPlain = nearest == null && ordering == null && where.extended() == null;
         boolean returnsRowsAsStored =
-                nearest == null && grouping == null && !select.distinct() && !table.keepsSiblings();
+                isPlain && grouping == null && !select.distinct() && !table.keepsSiblings();
         boolean copiesRows = returnsRowsAsStored && where.filters().isEmpty() && sortedColumns == 0;
         return new SelectPlan(
                 table,
@@ -139,17 +147,54 @@ public final class SelectAnalyzer {
                 selectorBinder.ofRequest(),
                 new ResultMetadata(specs),
                 filterColumns,
+                operands,
                 limit(select.limit(), "[limit]"),
                 limit(select.perPartitionLimit(), "[per_partition_limit]"),
                 select.distinct(),
                 select.allowFiltering(),
-                reversed,
+                followsClustering && isReversed(orderings.getFirst()),
                 sortedColumns,
+                ordering,
                 nearest,
                 grouping,
                 aggregateFunctions,
                 returnsRowsAsStored && readsOneEntry(where),
                 fingerprint(select, text));
+    }
+
+    private WhereClause where(
+            List<Relation> relations, List<ColumnIndex> indexes, boolean mayFilter) {
+        return Relations.areExtended(relations)
+                ? new ExtendedWhereAnalyzer(table, binder, indexes).analyze(relations, mayFilter)
+                : new WhereAnalyzer(table, binder, indexes).analyze(relations, mayFilter);
+    }
+
+    /// Like all filters they see unmasked values, for which the statement needs SELECT_MASKED.
+    private List<Selector> operands(@Nullable ExtendedWhere where) {
+        if (where == null) {
+            return List.of();
+        }
+        SelectorBinder unmasked =
+                new SelectorBinder(table, binder, fetched, Masks.NONE, RowFunctions.NONE);
+        List<Selector> selectors = new ArrayList<>();
+        for (ExtendedWhere.Operand operand : where.operands()) {
+            Identifier function = operand.function();
+            if (function == null) {
+                selectors.add(unmasked.column(operand.column()));
+                continue;
+            }
+            List<Term> arguments = List.of(new Term.Column(Identifier.of(operand.column().name())));
+            Selector call =
+                    unmasked.bind(new Term.FunctionCall(new QualifiedName(null, function), arguments));
+            if (!unmasked.aggregates().isEmpty()
+                    || call.type() != NativeType.TEXT && call.type() != NativeType.ASCII) {
+                throw CqlException.invalid(
+                        "%s.%s can be used in a WHERE clause only if it is a scalar function that returns text"
+                                .formatted(table.keyspace(), function));
+            }
+            selectors.add(call);
+        }
+        return List.copyOf(selectors);
     }
 
     /// A context must not cover siblings that the result does not show.
@@ -160,7 +205,7 @@ public final class SelectAnalyzer {
         }
         if (isSorted && select.limit() != null) {
             throw CqlException.invalid(
-                    "context() cannot be selected with LIMIT and an ORDER BY over several partitions");
+                    "context() cannot be selected with LIMIT and an ORDER BY over several partitions or outside the clustering order");
         }
     }
 
@@ -211,6 +256,13 @@ public final class SelectAnalyzer {
                 }
             }
         }
+        if (select.json()) {
+            Selector row = new Selector.Call(NativeType.TEXT, new JsonObject(specs), selectors);
+            selectors.clear();
+            selectors.add(row);
+            specs.clear();
+            specs.add(new ColumnSpec(table.keyspace(), table.name(), "[json]", NativeType.TEXT));
+        }
     }
 
     private static boolean isOfPartition(ColumnSchema column) {
@@ -235,7 +287,12 @@ public final class SelectAnalyzer {
                     "PER PARTITION LIMIT is not allowed with SELECT DISTINCT queries");
         }
         boolean isByNearest = AnnAnalyzer.of(select) != null;
-        if (where.clusteringRestricted() || where.regularRestricted() || isByNearest) {
+        ExtendedWhere extended = where.extended();
+        boolean restrictsRows =
+                extended == null
+                        ? where.clusteringRestricted() || where.regularRestricted()
+                        : !extended.operands().stream().allMatch(one -> isOfPartition(one.column()));
+        if (restrictsRows || isByNearest) {
             throw CqlException.invalid(
                     "SELECT DISTINCT with WHERE clause only supports restriction by partition key and/or static columns.");
         }
@@ -273,50 +330,55 @@ public final class SelectAnalyzer {
         return List.copyOf(byColumn.values());
     }
 
-    private boolean reversed(List<Select.Ordering> orderings, WhereClause where) {
-        if (orderings.isEmpty()) {
-            return false;
+    /// @return null if rows can be read in the requested order
+    private @Nullable ColumnOrdering ordering(
+            Select select, List<Select.Ordering> orderings, WhereClause where, boolean isGrouped) {
+        String mismatch = orderings.isEmpty() ? null : clusteringMismatch(orderings, where);
+        if (mismatch == null) {
+            return null;
         }
-        if (where.indexes() != null) {
-            throw CqlException.invalid(
-                    "ORDER BY with 2ndary indexes is not supported, except for ANN queries.");
+        if (select.limit() == null
+                || isGrouped
+                || select.distinct()
+                || select.perPartitionLimit() != null) {
+            throw CqlException.invalid(mismatch);
+        }
+        return ColumnOrdering.of(orderings, fetched);
+    }
+
+    /// Cassandra's error text if the ordering is not the clustering order or its reverse; otherwise null.
+    private @Nullable String clusteringMismatch(
+            List<Select.Ordering> orderings, WhereClause where) {
+        if (where.usesIndexes()) {
+            return "ORDER BY with 2ndary indexes is not supported, except for ANN queries.";
         }
         if (!where.partitions().isKeys()) {
-            throw CqlException.invalid(
-                    "ORDER BY is only supported when the partition key is restricted by an EQ or an IN.");
+            return "ORDER BY is only supported when the partition key is restricted by an EQ or an IN.";
         }
-        @Nullable Boolean reversed = null;
         int position = 0;
         for (Select.Ordering ordering : orderings) {
             ColumnSchema column = column(ordering.column());
             if (column.kind() != ColumnKind.CLUSTERING) {
-                throw CqlException.invalid(
-                        "Order by is currently only supported on the clustered columns of the PRIMARY KEY, got "
-                                + column.name());
+                return "Order by is currently only supported on the clustered columns of the PRIMARY KEY, got "
+                        + column.name();
             }
-            while (position < column.position()) {
-                // Columns that are equal in all rows may be left out.
-                if (!where.constants().contains(table.clustering().get(position))) {
-                    throw unsupportedOrder();
-                }
+            // Columns that are equal in all rows may be left out.
+            while (position < column.position()
+                    && where.constants().contains(table.clustering().get(position))) {
                 position++;
             }
-            if (column.position() < position) {
-                throw unsupportedOrder();
+            if (column.position() != position++) {
+                return "Order by currently only supports the ordering of columns following their declared order in the PRIMARY KEY";
             }
-            position++;
-            boolean against = ordering.descending() != column.descending();
-            if (reversed != null && reversed != against) {
-                throw CqlException.invalid("Unsupported order by relation");
+            if (isReversed(ordering) != isReversed(orderings.getFirst())) {
+                return "Unsupported order by relation";
             }
-            reversed = against;
         }
-        return Boolean.TRUE.equals(reversed);
+        return null;
     }
 
-    private static CqlException unsupportedOrder() {
-        return CqlException.invalid(
-                "Order by currently only supports the ordering of columns following their declared order in the PRIMARY KEY");
+    private boolean isReversed(Select.Ordering ordering) {
+        return ordering.descending() != column(ordering.column()).descending();
     }
 
     private ColumnSchema column(Identifier name) {

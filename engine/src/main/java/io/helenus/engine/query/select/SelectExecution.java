@@ -130,7 +130,7 @@ public final class SelectExecution {
         }
         bindValues(selectPlan, request);
         ReadCommand command = commands.write(selectPlan, table, values.resumed());
-        if (values.checks().isEmpty() && !selectPlan.aggregates()) {
+        if (selectPlan.returnsMostRows()) {
             // A replica that ended its response between two siblings would split a row over two
             // snapshots.
             long extra = selectPlan.table().keepsSiblings() ? SiblingLimit.MAX : 0;
@@ -168,6 +168,11 @@ public final class SelectExecution {
         PagingState resumed = values.resumed();
         if (resumed != null) {
             page.start(selectPlan, asked, resumed.rowsLeft);
+        }
+        PagingState sorted = values.resumedSort();
+        if (sorted != null) {
+            page.start(selectPlan, asked, sorted.rowsLeft);
+            page.sorted().resumeAfter(sorted.lastKey);
         }
     }
 
@@ -313,6 +318,9 @@ public final class SelectExecution {
             skip = false;
         }
         page.finish(body, asked.protocolVersion, skip, changed, values.fingerprint());
+        if (!selectPlan.simpleRow()) {
+            values.warnOfWildcards(asked);
+        }
         if (selectPlan.aggregates()) {
             warnOfManyPartitions(selectPlan.where(), asked);
         }

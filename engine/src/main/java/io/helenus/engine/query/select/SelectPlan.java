@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 /// @param copyPlan null unless every live row is returned, in the order of reading, as a list of its columns
 /// @param ofRequest the selectors that evaluate the request's values before the read
 /// @param filterColumns for each filter of the WHERE clause, the index of its column among the fetched columns
+/// @param operands one for each operand of an extended WHERE clause
 /// @param allowFiltering whether the statement has ALLOW FILTERING, needed or not
 /// @param reversed whether rows are read in reverse clustering order
 /// @param sortedColumns the number of clustering columns by which the rows of several partitions are sorted; 0 for no
 ///     sorting
+/// @param ordering the ORDER BY if it does not follow the clustering order, or null
 /// @param nearest the ANN ordering, or null
 /// @param grouping how rows are grouped, or null if they are not
 /// @param simpleRow whether it reads one row by its full key and needs nothing else
@@ -32,12 +34,14 @@ public record SelectPlan(
         List<Selector> ofRequest,
         ResultMetadata metadata,
         List<Integer> filterColumns,
+        List<Selector> operands,
         @Nullable ValueTerm limit,
         @Nullable ValueTerm perPartitionLimit,
         boolean distinct,
         boolean allowFiltering,
         boolean reversed,
         int sortedColumns,
+        @Nullable ColumnOrdering ordering,
         @Nullable AnnOrdering nearest,
         @Nullable Grouping grouping,
         List<Aggregate> aggregateFunctions,
@@ -62,12 +66,14 @@ public record SelectPlan(
                 ofRequest,
                 metadata,
                 filterColumns,
+                operands,
                 limit,
                 perPartitionLimit,
                 distinct,
                 allowFiltering,
                 reversed,
                 sortedColumns,
+                ordering,
                 nearest,
                 grouping,
                 aggregateFunctions,
@@ -82,7 +88,37 @@ public record SelectPlan(
 
     /// Whether the rows of the result are sorted when all are known.
     boolean sorted() {
-        return sortedColumns > 0 || nearest != null;
+        return sortedColumns > 0 || nearest != null || ordering != null;
+    }
+
+    /// Whether a sorted result ignores the page size. A paging state would reveal a masked value, and siblings have to
+    /// stay on one page.
+    boolean hasOnePage() {
+        return nearest != null
+                || table.keepsSiblings()
+                || ordering != null && ordering.hasMaskedColumn();
+    }
+
+    /// Whether a page may consume any number of matching rows.
+    boolean readsAllRows() {
+        return grouping != null || ordering != null;
+    }
+
+    /// Whether a page is likely to read about as many rows as it returns.
+    boolean returnsMostRows() {
+        return !readsAllRows()
+                && where.filters().isEmpty()
+                && (where.extended() == null || !where.needsFiltering() && !where.usesIndexes());
+    }
+
+    /// Whether it is accepted only with ALLOW FILTERING.
+    public boolean needsFiltering() {
+        return needsFiltering(where, ordering != null);
+    }
+
+    static boolean needsFiltering(WhereClause where, boolean sortsAllRows) {
+        return where.needsFiltering()
+                || sortsAllRows && !where.partitions().isKeys() && !where.usesIndexes();
     }
 
     /// Ids of the stored columns that are looked at, ascending. Not to be changed.
@@ -103,7 +139,7 @@ public record SelectPlan(
     public boolean mayRunOnLoop() {
         return where.partitions().isKeys()
                 && !where.needsFiltering()
-                && where.indexes() == null
+                && !where.usesIndexes()
                 && !aggregates()
                 && !sorted();
     }

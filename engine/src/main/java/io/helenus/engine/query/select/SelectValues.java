@@ -3,7 +3,10 @@ package io.helenus.engine.query.select;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.query.Request;
+import io.helenus.engine.query.plan.ExtendedWhere;
 import io.helenus.engine.query.plan.RowFilter;
+import io.helenus.engine.query.plan.RowPredicate;
+import io.helenus.engine.query.selector.RowValues;
 import io.helenus.engine.query.selector.Selector;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Evaluation;
@@ -11,6 +14,8 @@ import io.helenus.engine.query.value.Slice;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +29,28 @@ final class SelectValues {
     private float[] wantedVector = {};
     private long fingerprint;
     private @Nullable PagingState resumed;
+    private @Nullable PagingState resumedSort;
+    private final List<RowFilter.Check> patterns = new ArrayList<>();
+    private RowPredicate.@Nullable Matcher matcher;
+    private final Operands operands = new Operands();
+
+    /// Evaluates the operands of the plan's predicate on one row.
+    private final class Operands implements RowPredicate.Row {
+        private List<Selector> selectors = List.of();
+        private @Nullable RowValues row;
+        private int current; // the operand in `slice`
+        private int arenaMark;
+
+        @Override
+        public Slice operand(int index) {
+            if (index != current) {
+                evaluation.arena().setLength(arenaMark);
+                selectors.get(index).evaluate(Objects.requireNonNull(row), slice);
+                current = index;
+            }
+            return slice;
+        }
+    }
 
     SelectValues(Evaluation evaluation) {
         this.evaluation = evaluation;
@@ -46,21 +73,60 @@ final class SelectValues {
     void bind(SelectPlan plan, Request request) {
         clear();
         fingerprint = fingerprint(plan, request);
-        if (plan.sortedColumns() > 0 && request.pageSize > 0) {
-            throw CqlException.invalid(
-                    "Cannot page queries with both ORDER BY and a IN restriction on the partition key; you must either remove the ORDER BY or the IN and sort client side, or disable paging for this query");
-        }
         perPartitionLimit = limit(plan.perPartitionLimit());
         checks.clear();
+        patterns.clear();
         for (RowFilter filter : plan.where().filters()) {
             checks.add(filter.bind(evaluation));
+            notePattern(checks.getLast());
         }
+        ExtendedWhere extended = plan.where().extended();
+        matcher = extended == null ? null : extended.predicate().bind(evaluation, this::notePattern);
+        operands.selectors = plan.operands();
         AnnOrdering nearest = plan.nearest();
         if (nearest != null) {
             wantedVector = nearest.bind(evaluation, slice);
             checkNearest(limit(plan.limit()), request);
         }
-        resumed = PagingState.decode(request.pagingState, fingerprint);
+        PagingState state = PagingState.decode(request.pagingState, fingerprint, plan.sorted());
+        resumed = plan.sorted() ? null : state;
+        resumedSort = plan.sorted() ? state : null;
+    }
+
+    private void notePattern(RowFilter.Check check) {
+        if (check.hasPattern()) {
+            patterns.add(check);
+        }
+    }
+
+    /// After a page: warns once per result of a LIKE pattern that looks like one of SQL.
+    void warnOfWildcards(Request request) {
+        for (int i = 0; i < patterns.size() && request.pagingState == null; i++) {
+            String warning = patterns.get(i).wildcardWarning();
+            if (warning != null) {
+                request.warn(warning);
+                return;
+            }
+        }
+    }
+
+    /// Whether a row passes the filters of the WHERE clause.
+    boolean accepts(SelectPlan plan, RowValues row) {
+        for (int i = 0; i < checks.size(); i++) {
+            row.get(plan.filterColumns().get(i), slice);
+            if (!checks.get(i).accepts(slice)) {
+                return false;
+            }
+        }
+        if (matcher == null) {
+            return true;
+        }
+        operands.row = row;
+        operands.current = -1;
+        operands.arenaMark = evaluation.arena().length();
+        boolean matches = matcher.matches(operands);
+        evaluation.arena().setLength(operands.arenaMark);
+        return matches;
     }
 
     /// @param term of LIMIT or PER PARTITION LIMIT
@@ -115,11 +181,6 @@ final class SelectValues {
         return plan.fingerprint() ^ crc.getValue();
     }
 
-    /// One for each filter of the plan.
-    List<RowFilter.Check> checks() {
-        return checks;
-    }
-
     int perPartitionLimit() {
         return perPartitionLimit;
     }
@@ -132,7 +193,12 @@ final class SelectValues {
         return fingerprint;
     }
 
-    /// Where the last page ended; null in the first.
+    /// Where the last page of a sorted result ended. Its read starts from the beginning for every page.
+    @Nullable PagingState resumedSort() {
+        return resumedSort;
+    }
+
+    /// Where the read resumes; null in the first page, and in a sorted result.
     @Nullable PagingState resumed() {
         return resumed;
     }

@@ -2,10 +2,8 @@ package io.helenus.engine.query.select;
 
 import io.helenus.engine.query.PartitionKeys;
 import io.helenus.engine.query.plan.PartitionRestrictions;
-import io.helenus.engine.query.plan.RowFilter;
 import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.selector.ComputedRow;
-import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -29,7 +27,6 @@ final class VirtualScan {
     private final @Nullable List<byte[]> keys;
     private final PartitionRestrictions.TokenRange tokens;
     private final List<PositionRange> ranges;
-    private final Slice slice = new Slice();
     private byte[] partition = {};
     private int seen;
 
@@ -89,12 +86,8 @@ final class VirtualScan {
         }
         int mark = workspace.evaluation.arena().length();
         Row row = new Row(rowValues);
-        List<RowFilter.Check> checks = values.checks();
-        for (int i = 0; i < checks.size(); i++) {
-            row.get(plan.filterColumns().get(i), slice);
-            if (!checks.get(i).accepts(slice)) {
-                return;
-            }
+        if (!values.accepts(plan, row)) {
+            return;
         }
         ByteWriter rowKey = new ByteWriter();
         RowKeys.writePartition(rowKey, Murmur3Token.of(key, 0, key.length), key, 0, key.length);

@@ -10,6 +10,7 @@
 /// | `TokensRead`     | reads a token range                                              |
 /// | `RowScanner`    | decodes and filters rows, and passes the matches to the page     |
 /// | `PageWriter`     | writes rows or groups, and enforces the limits                   |
+/// | `SortedRows`     | keeps the top rows of a page that the coordinator sorts          |
 /// | `RowCopier`      | the fast path: copies runs of rows by the plan's `CopyPlan`      |
 /// | `SuppliedPage`   | takes rows from another source, such as a change feed            |
 /// | `SiblingCursor`  | groups the versions of a row, in a table with siblings           |
@@ -23,7 +24,7 @@
 ///
 /// | field             | type     | meaning                                                      |
 /// |-------------------|----------|--------------------------------------------------------------|
-/// | version           | u8       | 1                                                            |
+/// | version           | u8       | 1; 2 if the coordinator sorts: the last key is a sort key    |
 /// | fingerprint       | i64      | of the statement; of the table and its bound values. One of  |
 /// |                   |          | the two has to be the same                                   |
 /// | rows left         | i32      | of LIMIT                                                     |

@@ -225,6 +225,7 @@ public final class StatementBinder {
         TermBinder binder = binder(table);
         SelectPlan plan =
                 new SelectAnalyzer(table, hidden(table), binder, masks(table), RowFunctions.NONE)
+                        .onlyExplained(parsed.statement() instanceof Explain it && !it.analyze())
                         .analyze(select, text);
         timeout = UsingTimeout.bind(select.timeout(), binder, table.keyspace(), table.name());
         VirtualTable virtual = tables.virtual(table.id());

@@ -204,7 +204,7 @@ public final class TransactionAnalyzer {
         SelectPlan plan = plan(select, table, binder, Masks.NONE);
         refuseIf(plan.aggregates(), "An aggregate function");
         refuseIf(!plan.where().partitions().isKeys(), "A read without the whole partition key");
-        refuseIf(plan.where().indexes() != null, "A read through an index");
+        refuseIf(plan.where().usesIndexes(), "A read through an index");
         return plan;
     }
 

@@ -5,6 +5,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.sstable.model.RowKeys;
 import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -15,6 +16,7 @@ import java.util.List;
 final class PartitionRanges extends AbstractList<KeyRange> {
     private static final byte[] STATICS_START = {RowKeys.POSITION_STATIC};
     private static final byte[] STATICS_END = {RowKeys.POSITION_STATIC + 1};
+    private static final int[] NO_ENDS = {};
 
     private static final int PARTITIONS_PER_ROUND = 64;
 
@@ -25,6 +27,11 @@ final class PartitionRanges extends AbstractList<KeyRange> {
     private final ReplicaSet[] replicas; // by partition
     private final List<PositionRange> ofFirst; // fewer, or none, after a paging state
     private final List<PositionRange> ofOthers;
+
+    /// By partition, its positions and the index after its last range. Both are empty if `ofOthers` applies.
+    private final List<List<PositionRange>> ofEach;
+
+    private final int[] ends;
     private final int statics; // ranges before the clustering ranges of a partition
     private final boolean reversed;
     private final int size;
@@ -37,6 +44,13 @@ final class PartitionRanges extends AbstractList<KeyRange> {
         statics = command.table().hasStatic() ? 1 : 0;
         reversed = command.reversed();
         long total = statics + ofFirst.size() + (long) (count - 1) * (statics + ofOthers.size());
+        ofEach = command.hasPositionsOfEach() ? new ArrayList<>(count) : List.of();
+        ends = command.hasPositionsOfEach() ? new int[count] : NO_ENDS;
+        for (int i = 0; i < ends.length; i++) {
+            ofEach.add(command.positions(i));
+            total = (i == 0 ? 0 : total) + statics + ofEach.get(i).size();
+            ends[i] = (int) total;
+        }
         if (total > Integer.MAX_VALUE) {
             throw CqlException.invalid(
                     "The IN restrictions select %s ranges of rows, but at most %s are possible"
@@ -68,8 +82,14 @@ final class PartitionRanges extends AbstractList<KeyRange> {
         for (byte[] prefix : prefixes) {
             longestPrefix = Math.max(longestPrefix, prefix.length);
         }
-        int rangeBytes = 2 * longestPrefix + Math.max(longest(ofFirst), longest(ofOthers));
-        long byPartitions = (long) PARTITIONS_PER_ROUND * (statics + ofOthers.size());
+        int longestRange = Math.max(longest(ofFirst), longest(ofOthers));
+        int mostRanges = ofOthers.size();
+        for (int i = 0; i < ends.length; i++) {
+            longestRange = Math.max(longestRange, longest(ofEach.get(i)));
+            mostRanges = Math.max(mostRanges, ofEach.get(i).size());
+        }
+        int rangeBytes = 2 * longestPrefix + longestRange;
+        long byPartitions = (long) PARTITIONS_PER_ROUND * (statics + mostRanges);
         return (int) Math.max(1, Math.min(byPartitions, KEY_BYTES_PER_ROUND / rangeBytes));
     }
 
@@ -84,6 +104,9 @@ final class PartitionRanges extends AbstractList<KeyRange> {
 
     /// The index of a partition's first range, which is that of its static row if the table has one.
     int indexOfStatics(int partition) {
+        if (partition > 0 && ends.length > 0) {
+            return ends[partition - 1];
+        }
         return partition == 0
                 ? 0
                 : statics + ofFirst.size() + (partition - 1) * (statics + ofOthers.size());
@@ -99,10 +122,18 @@ final class PartitionRanges extends AbstractList<KeyRange> {
     }
 
     private List<PositionRange> positions(int partition) {
-        return partition == 0 ? ofFirst : ofOthers;
+        return partition == 0 ? ofFirst : ends.length > 0 ? ofEach.get(partition) : ofOthers;
     }
 
     private int partitionOf(int index) {
+        if (ends.length > 0) {
+            int found = Arrays.binarySearch(ends, index);
+            int partition = found < 0 ? -found - 1 : found;
+            while (ends[partition] <= index) { // a partition may have no range
+                partition++;
+            }
+            return partition;
+        }
         int afterFirst = index - statics - ofFirst.size();
         return afterFirst < 0 ? 0 : 1 + afterFirst / (statics + ofOthers.size());
     }

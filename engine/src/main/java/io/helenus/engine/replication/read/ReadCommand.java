@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// The complete description of a read, built before the read starts. It selects one of:
 ///
 /// - a single row, by its key;
-/// - the same ranges of positions in each of several partitions;
+/// - ranges of positions in each of several partitions;
 /// - a range of keys across the table.
 ///
 /// The owning thread refills it for each read, and does not change it until that read has ended.
@@ -45,6 +45,8 @@ public final class ReadCommand {
     private int prefixOf; // the partition whose prefix is in `key`
     private List<PositionRange> positions = List.of();
     private @Nullable List<PositionRange> positionsOfFirst;
+    private @Nullable List<List<PositionRange>> positionsOfEach; // null if all have `positions`
+    private @Nullable SearchUnion union; // null if the searches are intersected
     private int rowsMax;
     private List<IndexSearch> searches = List.of();
     private @Nullable IndexSearch nearest;
@@ -66,6 +68,8 @@ public final class ReadCommand {
         prefixOf = 0;
         positions = List.of();
         positionsOfFirst = null;
+        positionsOfEach = null;
+        union = null;
         rowsMax = ROWS_MAX;
         searches = List.of();
         nearest = null;
@@ -101,6 +105,16 @@ public final class ReadCommand {
     /// Rows are of no interest that one of these does not mean: they may be left out.
     public void narrow(List<IndexSearch> some) {
         searches = some;
+    }
+
+    /// Lets the read omit the rows that are in no branch of the union, which has at least one search.
+    public void narrowToAny(SearchUnion branches) {
+        union = branches;
+        searches = branches.searches();
+    }
+
+    @Nullable SearchUnion union() {
+        return union;
     }
 
     /// Of the rows in a range those will do that have vectors near to another one. After [#narrow]; again if these were
@@ -168,6 +182,16 @@ public final class ReadCommand {
         prefixOf = -1;
         positions = at;
         reversed = backwards;
+    }
+
+    /// Gives each partition positions of its own. After [#partitions], before [#resumeAt].
+    public void positionsOfEach(List<List<PositionRange>> byPartition) {
+        positionsOfEach = byPartition;
+        positions = byPartition.isEmpty() ? List.of() : byPartition.getFirst();
+    }
+
+    boolean hasPositionsOfEach() {
+        return positionsOfEach != null;
     }
 
     /// The first partition was read up to a position before.
@@ -258,6 +282,9 @@ public final class ReadCommand {
 
     /// The positions that are read of a partition, in order.
     public List<PositionRange> positions(int partition) {
+        if (partition > 0 && positionsOfEach != null) {
+            return positionsOfEach.get(partition);
+        }
         List<PositionRange> ofFirst = positionsOfFirst;
         return partition == 0 && ofFirst != null ? ofFirst : positions;
     }
@@ -273,6 +300,8 @@ public final class ReadCommand {
         copy.prefixOf = prefixOf;
         copy.positions = positions;
         copy.positionsOfFirst = positionsOfFirst;
+        copy.positionsOfEach = positionsOfEach;
+        copy.union = union;
         copy.rowsMax = rowsMax;
         copy.searches = searches;
         copy.nearest = nearest;
@@ -316,6 +345,8 @@ public final class ReadCommand {
         partitionKeys = null;
         positions = List.of();
         positionsOfFirst = null;
+        positionsOfEach = null;
+        union = null;
         searches = List.of();
         nearest = null;
     }

@@ -18,6 +18,7 @@ import io.helenus.engine.storage.index.format.PositionList;
 import io.helenus.engine.storage.read.RowResult;
 import io.helenus.engine.storage.search.IndexReads;
 import io.helenus.engine.storage.search.NarrowedCursor;
+import io.helenus.engine.storage.search.PositionUnion;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
@@ -25,6 +26,8 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.PartitionBatch;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Executes read commands, locally or on the replicas. Belongs to one thread, which reuses it from read to read.
@@ -333,9 +336,35 @@ public final class ReadExecutor implements AutoCloseable {
 
         /// Those that meet the conditions on indexed columns; null if that are most.
         private @Nullable PositionIterator places(ReadMode readMode) {
+            SearchUnion union = command().union();
+            if (union == null) {
+                return intersection(command().searches(), readMode);
+            }
+            List<PositionIterator> sources = new ArrayList<>();
+            PositionUnion all = null;
+            try {
+                for (List<IndexSearch> branch : union.branches()) {
+                    PositionIterator source = intersection(branch, readMode);
+                    if (source == null) {
+                        return null;
+                    }
+                    sources.add(source);
+                }
+                sources.add(new PositionList(List.copyOf(union.positions())));
+                all = new PositionUnion(sources);
+                return all;
+            } finally {
+                if (all == null) {
+                    sources.forEach(PositionIterator::close); // they pin files
+                }
+            }
+        }
+
+        private @Nullable PositionIterator intersection(
+                List<IndexSearch> searches, ReadMode readMode) {
             PositionIterator places = null;
             try {
-                for (IndexSearch search : command().searches()) {
+                for (IndexSearch search : searches) {
                     boolean isWide = IndexReads.isWide(view(), search);
                     PositionIterator more = IndexReads.places(view(), search, readMode);
                     if (more == null) {

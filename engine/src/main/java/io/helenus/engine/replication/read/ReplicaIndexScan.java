@@ -51,6 +51,9 @@ final class ReplicaIndexScan extends ForwardingCursor {
     /// A condition that names so many times as much as another is left to the rows.
     private static final int DENSER_MAX = 8;
 
+    /// How many searches of an OR one request has for a segment. Only the first so many are requested ahead.
+    private static final int UNION_SEARCHES_MAX = 16;
+
     private static final RowCursor[] NO_SOURCES = {};
 
     private final Rounds rounds;
@@ -59,7 +62,8 @@ final class ReplicaIndexScan extends ForwardingCursor {
     private final boolean withStatics;
     private final List<KeyRange> segments;
     private final List<ReplicaSet> sets;
-    private final byte[] start; // of the scan
+    private final @Nullable SearchUnion union; // null if the searches are intersected
+    private byte[] start; // of the keys whose rows have not been requested
     private int placesMax = PLACES_FIRST;
     private int segment;
     private byte @Nullable [] from; // in the segment; null for its begin
@@ -91,6 +95,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
     ReplicaIndexScan(
             Rounds rounds,
             List<IndexSearch> searches,
+            @Nullable SearchUnion union,
             boolean withStatics,
             List<KeyRange> segments,
             List<ReplicaSet> sets,
@@ -103,6 +108,10 @@ final class ReplicaIndexScan extends ForwardingCursor {
         this.searches = new ArrayList<>(searches);
         this.searches.sort(Comparator.comparing(search -> !search.isOneTerm()));
         this.withStatics = withStatics;
+        this.union = union;
+        if (union != null && searches.size() > UNION_SEARCHES_MAX) {
+            this.searches.subList(UNION_SEARCHES_MAX, searches.size()).clear();
+        }
         this.segments = segments;
         this.sets = sets;
         start = segments.getFirst().start;
@@ -191,7 +200,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
                         : new MergeCursor().open(sources, sources.length, false);
     }
 
-    private static byte @Nullable [] earlier(byte @Nullable [] one, byte @Nullable [] other) {
+    static byte @Nullable [] earlier(byte @Nullable [] one, byte @Nullable [] other) {
         if (one == null || other == null) {
             return one == null ? other : one;
         }
@@ -229,10 +238,11 @@ final class ReplicaIndexScan extends ForwardingCursor {
         KeyRange left = begin == null ? all : new KeyRange(begin, all.end, false);
         Named named = begin == null ? namedAhead(left) : null;
         if (named == null) {
-            List<ReadResponse> answers =
-                    rounds.places(sets.get(segment), searched(left), placesMax).get().answers();
-            named = new Named(answers, 0, List.copyOf(searches));
+            named = search(searches, left);
             raisePlacesMax();
+        }
+        if (union != null) {
+            return findInAnyBranch(union, named, left);
         }
         List<byte @Nullable []> rests = new ArrayList<>(searches.size());
         for (IndexSearch search : searches) {
@@ -254,9 +264,42 @@ final class ReplicaIndexScan extends ForwardingCursor {
                 searches.remove(i);
             }
         }
+        return advance(all(common), rest);
+    }
+
+    private Named search(List<IndexSearch> some, KeyRange range) {
+        List<KeyRange> searched = searched(some, range);
+        List<ReadResponse> answers =
+                rounds.places(sets.get(segment), searched, placesMax).get().answers();
+        return new Named(answers, 0, List.copyOf(some));
+    }
+
+    /// Unites the positions of all branches, up to the key that every branch has reached.
+    private List<KeyRange> findInAnyBranch(SearchUnion any, Named first, KeyRange left) {
+        UnitedPositions united = new UnitedPositions(any, left, PLACES_MAX);
+        Named named = first;
+        while (true) {
+            for (IndexSearch search : named.searches()) {
+                int at = named.section(search);
+                byte[] rest = rest(named.answers(), at, left.start);
+                // A replica may leave out any search of a request but the first.
+                if (at == 0 || !Arrays.equals(rest, left.start)) {
+                    united.add(search, places(named.answers(), at, rest), rest);
+                }
+            }
+            List<IndexSearch> missing = united.missing(UNION_SEARCHES_MAX);
+            if (missing.isEmpty()) {
+                List<byte[]> positions = united.finish();
+                return advance(positions, united.end());
+            }
+            named = search(missing, left);
+        }
+    }
+
+    /// @param rest where the search of the segment continues; null if it is complete
+    private List<KeyRange> advance(List<byte[]> places, byte @Nullable [] rest) {
         from = rest;
         segment += rest == null ? 1 : 0;
-        List<byte[]> places = all(common);
         places.forEach(_ -> ahead.row());
         return ranges(places);
     }
@@ -296,7 +339,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
         int count = nearest > 0 ? NEAREST_SEGMENTS_AHEAD : Math.min(likely, SEGMENTS_AHEAD_MAX);
         List<GroupedReads.Read> reads = new ArrayList<>();
         for (int i = segment; i < Math.min(segments.size(), segment + count); i++) {
-            reads.add(new GroupedReads.Read(sets.get(i), searched(segments.get(i))));
+            reads.add(new GroupedReads.Read(sets.get(i), searched(searches, segments.get(i))));
         }
         searchesAhead = List.copyOf(searches);
         placesAhead.addAll(
@@ -306,10 +349,11 @@ final class ReplicaIndexScan extends ForwardingCursor {
     }
 
     private void raisePlacesMax() {
-        placesMax = nearest > 0 ? placesMax : Math.min(PLACES_MAX, 4 * placesMax);
+        int most = union == null ? PLACES_MAX : PLACES_MAX / union.branches().size();
+        placesMax = nearest > 0 ? placesMax : Math.clamp(most, PLACES_FIRST, 4 * placesMax);
     }
 
-    private List<KeyRange> searched(KeyRange range) {
+    private static List<KeyRange> searched(List<IndexSearch> searches, KeyRange range) {
         List<KeyRange> searched = new ArrayList<>(searches.size());
         for (IndexSearch search : searches) {
             searched.add(new KeyRange(range.start, range.end, false, search));
@@ -327,7 +371,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
     }
 
     /// Which searches have come far enough with as many places as the others.
-    private static List<Integer> sparse(List<byte @Nullable []> rests, KeyRange within) {
+    static List<Integer> sparse(List<byte @Nullable []> rests, KeyRange within) {
         double farthest = 0;
         double[] reached = new double[rests.size()];
         for (int i = 0; i < reached.length; i++) {
@@ -355,7 +399,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
         return position;
     }
 
-    private static List<byte[]> all(@Nullable PositionIterator places) {
+    static List<byte[]> all(@Nullable PositionIterator places) {
         List<byte[]> all = new ArrayList<>();
         while (places != null && places.next()) {
             int at = places.offset();
@@ -420,6 +464,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
         KeyRange range = new KeyRange(isCut ? start : place, end, false);
         if (!range.isEmpty()) {
             to.add(range);
+            start = end; // one branch of an OR may name a partition, and another its rows
         }
     }
 

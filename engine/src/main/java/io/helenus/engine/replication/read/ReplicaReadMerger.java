@@ -292,7 +292,7 @@ public final class ReplicaReadMerger implements RowAccess {
         }
         ReplicaIndexScan places =
                 new ReplicaIndexScan(
-                        reads, searches, command.table().hasStatic(), ranges, sets, scanned, ahead);
+                        reads, searches, command.union(), command.table().hasStatic(), ranges, sets, scanned, ahead);
         narrowed = places;
         return places;
     }

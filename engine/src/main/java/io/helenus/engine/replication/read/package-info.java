@@ -13,6 +13,7 @@
 /// | `PartitionRanges` | the key ranges of a read by partition key |
 /// | `RangeReadAhead` | how many token ranges a scan requests at a time |
 /// | `ReplicaIndexScan`, `GroupedReads` | an index query across replicas, with one request per replica set |
+/// | `SearchUnion`, `UnitedPositions` | the branches of an OR; replicas see only ordinary searches |
 /// | `ReadProfile` | what each replica did, for `EXPLAIN ANALYZE` |
 /// | `ReplicaDiff` | computes the mutations that each replica is missing |
 /// | `BlockingReadRepair`, `RepairRound` | send those mutations and wait for the acknowledgements |

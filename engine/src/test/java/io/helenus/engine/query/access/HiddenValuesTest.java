@@ -43,6 +43,25 @@ final class HiddenValuesTest {
     }
 
     @Test
+    void filteringAndSortingByAMaskedColumnNeedThePermission() throws IOException {
+        administer(node, "INSERT INTO ks.t (k, s) VALUES (2, 'zebra')");
+        List<String> clauses =
+                List.of(
+                        "WHERE k = 7 OR (k = 8 OR s = 'secret')",
+                        "WHERE upper(s) = 'SECRET'",
+                        "WHERE k = 1 OR s IS NULL",
+                        "ORDER BY s LIMIT 1");
+        String select = "SELECT k, lower(s) AS s FROM ks.t %s ALLOW FILTERING";
+        for (String clause : clauses) {
+            assertThat(response(select.formatted(clause))).isEqualTo("k int, s text\n: 1, '****'");
+        }
+        administer(node, "REVOKE SELECT_MASKED ON ks.t FROM app");
+        for (String clause : clauses) {
+            assertThat(response(select.formatted(clause))).contains("SELECT_MASKED");
+        }
+    }
+
+    @Test
     void theErrorOfAConditionQuotesItsValueOnlyWithUnmask() throws IOException {
         String failing =
                 """

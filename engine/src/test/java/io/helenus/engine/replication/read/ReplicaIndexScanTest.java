@@ -200,6 +200,7 @@ class ReplicaIndexScanTest {
         return new ReplicaIndexScan(
                 new Rounds(),
                 searches,
+                null,
                 false,
                 segments,
                 sets,

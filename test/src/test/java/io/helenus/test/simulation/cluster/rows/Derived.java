@@ -77,10 +77,12 @@ record Derived(Scenario scenario, Workload base, boolean hasIndex, boolean hasVi
         missing.removeIf(row -> row.get("g") == null);
         List<Object> extra = new ArrayList<>();
         for (int group : IntStream.range(0, GROUPS).toArray()) {
+            boolean isUnion = table.equals(base.table) && group % 2 == 1;
+            String where = isUnion ? " WHERE g = ? OR g < -1 OR p = -1" : " WHERE g = ?";
             for (var row :
                     scenario.cql
                             .insist(() ->
-                                    new Query(level, select + table + " WHERE g = ?", group)
+                                    new Query(level, select + table + where, group)
                                             .via(node)
                                             .pageSize(20))
                             .rows()) {

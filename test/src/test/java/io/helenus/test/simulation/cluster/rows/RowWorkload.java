@@ -292,6 +292,10 @@ public final class RowWorkload extends Workload {
             }
             return;
         }
+        if (limit % 4 == 0) {
+            readExtended(level, p, c, limit, chance.nextInt(5));
+            return;
+        }
         switch (chance.nextInt(5)) {
             case 0 -> read(new Query(level, select, p), p, range(0, ROWS), ROWS);
             case 1 -> read(new Query(level, select + " AND c = ?", p, c), p, List.of(c), ROWS);
@@ -310,6 +314,22 @@ public final class RowWorkload extends Workload {
             default ->
                     read(new Query(level, select, p).pageSize(1 + c / 2), p, range(0, ROWS), ROWS);
         }
+    }
+
+    /// Reads with OR, IS NULL, and the orders that the coordinator sorts. Partition -1 is never written.
+    private void readExtended(ConsistencyLevel level, int p, int c, int limit, int form) {
+        String where =
+                switch (form) {
+                    case 0 -> "p = %1$s AND (c < %2$s OR c > %2$s) LIMIT ?";
+                    case 1 -> "p = %1$s AND c < %2$s OR p = -1 OR p = %1$s AND c > %2$s LIMIT ?";
+                    case 2 -> "p = %s AND (c != %s OR p IS NULL) LIMIT ? ALLOW FILTERING";
+                    case 3 -> "p IN (-1, %s) AND c != %s ORDER BY c DESC LIMIT ?";
+                    default -> "p = %s AND c != %s ORDER BY p, c DESC LIMIT ?";
+                };
+        String select = "SELECT * FROM " + table + " WHERE " + where.formatted(p, c);
+        List<Integer> others = range(0, ROWS).stream().filter(each -> each != c).toList();
+        Query query = new Query(level, select, limit).pageSize(1 + c / 2);
+        read(query, p, form < 3 ? others : others.reversed(), limit);
     }
 
     private static List<Integer> range(int from, int to) {
