@@ -12,6 +12,7 @@
 /// | [CqlHighlighter]     | text → ranges with their classes, for colours                        |
 /// | [PasswordRedaction]  | text → text without passwords, for logs, traces and histories        |
 /// | [Expected]           | what may come next, for completion                                   |
+/// | [OptionNames]        | the options after WITH, for completion and advice                    |
 ///
 /// The grammar is `CqlTokens.g4` and `CqlGrammar.g4`, in the package `io.helenus.cql.grammar`, which is internal to
 /// this module. It accepts the language of Cassandra 6. Differences from 5.0, found by running 60 000 mutated statements

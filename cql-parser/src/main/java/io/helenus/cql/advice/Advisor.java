@@ -1,19 +1,154 @@
 package io.helenus.cql.advice;
 
 import io.helenus.cql.PasswordRedaction;
+import io.helenus.cql.advice.Advice.Suggestion;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Produces the [Advice] for a statement that a server has rejected.
 public final class Advisor {
-    private Advisor() {}
+    /// The protocol's codes for a syntax error, an invalid request, a configuration error and an existing object.
+    private static final Set<Integer> MISTAKES = Set.of(0x2000, 0x2200, 0x2300, 0x2400);
 
+    // A larger statement was not typed, and gets only the position of a syntax error.
+    private static final int CORRECTED_CHARS_MAX = 8192;
+    private static final int CORRECTED_TOKENS_MAX = 1000;
+
+    private static final int MARKED_CHARS_MAX = 1 << 20;
+    private static final int CORRECTIONS_MAX = 64;
+
+    /// Except in the definition of a column.
+    private static final Pattern PASSWORD = Pattern.compile("(?i)passw\\w{0,20}+(?!`? (text|varchar|char|blob))|identified");
+
+    private static final Rule SYNTAX =
+            Rule.firstOf(SyntaxRules::quotes, SqlStatementRules.ALL, AnalyticRules::syntax, SqlInsertRules.ALL, SqlTableRules.ALL, SqlClauseRules.ALL, SyntaxRules.ALL, AnalyticRules::expression);
+    private static final Rule MEANING =
+            Rule.firstOf(NameRules.OBJECTS, SqlTableRules.ALL, OptionRules.ALL, ValueRules::check, FunctionRules::check, NameRules::column, WriteRules.ALL, AnalyticRules::grouping, ReadRules.ALL);
+
+    private final String keyspace;
+    private final Catalog catalog;
+    private final Set<String> notes = new LinkedHashSet<>();
+    private boolean isGuess;
+
+    private Advisor(String keyspace, Catalog catalog) {
+        this.keyspace = keyspace;
+        this.catalog = catalog;
+    }
+
+    /// Gives no advice for a statement that may contain a password, or for an error such as a timeout, which is not the
+    /// statement's fault.
+    ///
     /// @param code the native protocol's error code
     /// @param keyspace the connection's current keyspace
-    public static Advice advise(
-            String statement, int code, String message, @Nullable String keyspace, SchemaQuery schema) {
-        return PasswordRedaction.redact(statement).equals(statement)
+    public static Advice advise(String statement, int code, String message, @Nullable String keyspace, SchemaQuery schema) {
+        if (!MISTAKES.contains(code) || statement.length() > MARKED_CHARS_MAX || mayHavePassword(statement)) {
+            return Advice.NONE;
+        }
+        Advisor advisor = new Advisor(keyspace == null ? "" : keyspace, new Catalog(schema));
+        Finding first = isSmall(statement) ? advisor.check(statement, message) : null;
+        List<Suggestion> suggestions = first == null ? List.of() : advisor.follow(first);
+        return first == null || advisor.catalog.isIncomplete()
                 ? new Advice(Excerpts.of(statement, message), List.of())
-                : Advice.NONE;
+                : new Advice(Excerpts.of(statement, first.start(), Math.max(first.start(), first.end())), suggestions);
+    }
+
+    /// Stricter than the redaction of logs: it also covers SQL's statements, and applications' own password columns.
+    private static boolean mayHavePassword(String statement) {
+        Matcher word = PASSWORD.matcher(statement);
+        boolean hasLiteral = word.find() && statement.chars().skip(word.end()).anyMatch(c -> "'\"$‘“".indexOf(c) >= 0);
+        return hasLiteral || !PasswordRedaction.redact(statement).equals(statement);
+    }
+
+    private static boolean isSmall(String statement) {
+        return statement.length() <= CORRECTED_CHARS_MAX && Tokens.of(statement).size() <= CORRECTED_TOKENS_MAX;
+    }
+
+    /// Checks each correction in turn, until one has no mistake or a rule ends the advice.
+    private List<Suggestion> follow(Finding first) {
+        Finding finding = first;
+        Set<String> seen = new HashSet<>();
+        while (true) {
+            notes.add(finding.note());
+            isGuess |= finding.isGuess();
+            String corrected = finding.corrected();
+            if (corrected == null) {
+                return finish(finding.suggestions());
+            }
+            if (!seen.add(corrected) || seen.size() > CORRECTIONS_MAX || !isSmall(corrected)) {
+                return finish(List.of());
+            }
+            finding = check(corrected, null);
+            if (finding == null) {
+                return finish(List.of(Suggestion.of("", corrected)));
+            }
+        }
+    }
+
+    private @Nullable Finding check(String statement, @Nullable String message) {
+        Tokens t = Tokens.of(statement);
+        int offset = SyntaxRules.errorOffset(statement);
+        if (offset >= 0) {
+            return SYNTAX.check(new Attempt(t, message, t.at(offset), keyspace, catalog), t);
+        }
+        if (message != null && message.startsWith("line ") || !catalog.isHelenus()) {
+            Finding finding = SyntaxRules.extension(new Attempt(t, message, -1, keyspace, catalog), t);
+            if (finding != null) {
+                return finding;
+            }
+        }
+        for (Tokens part : statements(t)) {
+            Finding finding = MEANING.check(new Attempt(part, message, -1, keyspace, catalog), part);
+            if (finding != null) {
+                return finding;
+            }
+        }
+        return null;
+    }
+
+    /// The statements within a batch or EXPLAIN, or else the statement itself.
+    private static List<Tokens> statements(Tokens t) {
+        if (!t.is(0, "BEGIN|EXPLAIN") || t.is(1, "TRANSACTION")) {
+            return List.of(t);
+        }
+        String verbs = "SELECT|INSERT|UPDATE|DELETE";
+        List<Tokens> parts = new ArrayList<>();
+        for (int i = t.until(0, verbs); i < t.size(); i = t.until(i + 1, verbs)) {
+            parts.add(t.part(i, t.until(i + 1, verbs + "|;|APPLY")));
+        }
+        return parts;
+    }
+
+    /// Drops the suggestions that do not parse, and puts the notes before the first of the others.
+    private List<Suggestion> finish(List<Suggestion> drafts) {
+        List<Suggestion> finished = new ArrayList<>();
+        for (Suggestion draft : drafts) {
+            List<Tokens> statements = draft.statements().stream().map(Tokens::of).toList();
+            if (statements.stream().allMatch(each -> SyntaxRules.errorOffset(each.text()) < 0)) {
+                notes.add(draft.text());
+                if (isGuess && statements.stream().anyMatch(Advisor::isDestructive)) {
+                    notes.add("This is a guess, and it can delete or overwrite data: check it before you run it.");
+                }
+                finished.add(new Suggestion(takeNotes(), statements.stream().map(each -> each.text() + ";").toList(), draft.commands()));
+            }
+        }
+        String rest = takeNotes();
+        return rest.isEmpty() ? finished : List.of(Suggestion.of(rest));
+    }
+
+    private String takeNotes() {
+        notes.remove("");
+        String text = String.join(" ", notes).replace("? Did you mean ", " and ");
+        notes.clear();
+        return text;
+    }
+
+    private static boolean isDestructive(Tokens t) {
+        return t.anywhere("DROP|TRUNCATE|DELETE|UPDATE|INSERT|ALTER|REVOKE") >= 0;
     }
 }

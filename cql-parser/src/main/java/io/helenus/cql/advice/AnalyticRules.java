@@ -1,0 +1,155 @@
+package io.helenus.cql.advice;
+
+import io.helenus.cql.CqlHighlighter.Kind;
+import io.helenus.cql.CqlWords;
+import io.helenus.cql.advice.Advice.Suggestion;
+import io.helenus.cql.advice.Table.Column;
+import io.helenus.cql.advice.Tokens.Range;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Answers joins, subqueries and general grouping with an export to Parquet and the same query in DuckDB.
+final class AnalyticRules {
+    static final String IN_SYSTEM_SHELL = "In your system's shell (add --host for a remote cluster):";
+
+    /// Phrases, with what they are called.
+    private static final List<Map.Entry<String, String>> CONSTRUCTS =
+            List.of(
+                    Map.entry("JOIN", "joins"),
+                    Map.entry("( SELECT", "subqueries"),
+                    Map.entry("HAVING", "HAVING"),
+                    Map.entry("UNION|INTERSECT|EXCEPT SELECT|ALL", "UNION, INTERSECT or EXCEPT"),
+                    Map.entry("OVER (", "window functions"),
+                    Map.entry("WHEN", "CASE"),
+                    Map.entry("( DISTINCT", "aggregates of distinct values"),
+                    Map.entry("NOT LIKE|BETWEEN|(", "general NOT"));
+
+    private AnalyticRules() {}
+
+    static @Nullable Finding syntax(Attempt attempt, Tokens t) {
+        int inner = t.anywhere("( SELECT");
+        if (t.is(0, "UPDATE|DELETE|INSERT") && inner >= 0) {
+            return attempt.rewrite(inner, t.next(inner), t.text(inner + 1, t.next(inner) - 1), "CQL has no subqueries. Run the inner query first, and put its results into the statement.");
+        }
+        if (!t.is(0, "SELECT|WITH")) {
+            return null;
+        }
+        for (Map.Entry<String, String> construct : CONSTRUCTS) {
+            int at = t.anywhere(construct.getKey());
+            // Most of these words can also name a column.
+            if (at >= 0 && !t.is(at + 1, ",|FROM|" + Restriction.COMPARISONS)) {
+                at += t.is(at, "(") ? 1 : 0;
+                return export(attempt, at, at + 1, "CQL has no " + construct.getValue() + ".");
+            }
+        }
+        List<Integer> tables = tables(t);
+        if (tables.size() > 1) {
+            return export(attempt, tables.get(1), t.afterName(tables.get(1)), "CQL has no joins.");
+        }
+        int order = t.find("ORDER BY");
+        return order >= 0 && (t.is(order + 3, "(") || t.kind(order + 2) == Kind.NUMBER)
+                ? export(attempt, order, order + 3, "ORDER BY takes only the names of columns.")
+                : null;
+    }
+
+    /// For the expressions of SQL that no other rule can translate.
+    static @Nullable Finding expression(Attempt attempt, Tokens t) {
+        int at = attempt.errorAt();
+        boolean isComputed = at > t.until(0, "WHERE") && t.isName(at - 1) && t.is(at, "+|-|*|/|%|(");
+        boolean isSql = isComputed || t.text(at, at + 2).equals("||") || t.is(at - 1, "* ,") || t.is(at - 1, "WHERE|AND|OR NOT");
+        return isSql && t.is(0, "SELECT") ? export(attempt, at, at + 1, "CQL does not support this expression.") : null;
+    }
+
+    static @Nullable Finding grouping(Attempt attempt, Tokens t) {
+        Table table = t.is(0, "SELECT") ? attempt.table() : null;
+        if (table == null) {
+            return null;
+        }
+        int group = t.find("GROUP BY");
+        if (group >= 0 && (attempt.says("group by", "order by") || attempt.maySay() && isRegular(table, t, group + 2))) {
+            return export(attempt, group, group + 3, "Rows are grouped only by the leading columns of the primary key, and groups come in its order. " + table.describeKey());
+        }
+        return t.is(1, "DISTINCT") && (attempt.says("distinct") || attempt.maySay() && isRegular(table, t, 2))
+                ? export(attempt, 1, 2, "DISTINCT lists only partitions. " + table.describeKey())
+                : null;
+    }
+
+    private static boolean isRegular(Table table, Tokens t, int at) {
+        Column column = table.column(t.name(at));
+        return column != null && column.kind().equals("regular");
+    }
+
+    /// The tokens that name tables, except those that the query defines with WITH.
+    private static List<Integer> tables(Tokens t) {
+        Set<String> defined = new HashSet<>();
+        List<Integer> tables = new ArrayList<>();
+        for (int i = 0; i < t.size(); i++) {
+            if (t.is(i + 1, "AS ( SELECT")) {
+                defined.add(t.name(i));
+            } else if (t.is(i, "FROM|JOIN") && !t.is(i - 2, "(")) { // not EXTRACT(year FROM day)
+                int end = t.until(i + 1, "JOIN|WHERE|GROUP|HAVING|ORDER|LIMIT|SELECT");
+                t.split(i + 1, end).stream().map(Range::from).filter(at -> t.isName(at) && !defined.contains(t.name(at))).forEach(tables::add);
+            }
+        }
+        return tables;
+    }
+
+    static Finding export(Attempt attempt, int from, int to, String reason) {
+        for (int at : tables(attempt.tokens())) {
+            Finding unknown = NameRules.table(attempt, at);
+            if (unknown != null) {
+                String corrected = unknown.corrected();
+                return corrected == null ? attempt.explain(from, to, reason, unknown.suggestions()) : attempt.rewrite(from, to, corrected, unknown.note());
+            }
+        }
+        return attempt.explain(from, to, reason + " In an application, store the result in a table of its own.", export(attempt));
+    }
+
+    /// The commands that run the query in DuckDB; empty if a table is unknown.
+    static List<Suggestion> export(Attempt attempt) {
+        Tokens t = attempt.tokens();
+        Set<String> commands = new LinkedHashSet<>();
+        Set<String> views = new LinkedHashSet<>();
+        for (int at : tables(t)) {
+            Table table = attempt.table(at);
+            if (table == null) {
+                return List.of();
+            }
+            String file = table.keyspace() + "." + table.name() + ".parquet";
+            commands.add("helenus bulk export --table %s --output %s".formatted(argument(table.cql()), argument(file)));
+            if (t.is(at + 1, ".")) {
+                views.add("CREATE SCHEMA %s;".formatted(CqlWords.identifier(table.keyspace())));
+            }
+            views.add("CREATE VIEW %s AS %sFROM %s;".formatted(t.is(at + 1, ".") ? table.cql() : CqlWords.identifier(table.name()), casts(table), CqlWords.string(file)));
+        }
+        if (commands.isEmpty()) {
+            return List.of();
+        }
+        commands.add("duckdb -c " + argument(String.join("\n    ", views) + "\n    " + t.text(0, t.until(0, "ALLOW FILTERING"))));
+        return List.of(new Suggestion("For analysis, export to Parquet and query with DuckDB. " + IN_SYSTEM_SHELL, List.of(), List.copyOf(commands)));
+    }
+
+    /// An export has numbers of arbitrary precision as strings, which would not add up or compare as numbers.
+    private static String casts(Table table) {
+        String casts =
+                table.columns().stream()
+                        .filter(column -> column.type().matches("decimal|varint"))
+                        .map(column -> "%1$s::%2$s AS %1$s".formatted(CqlWords.quoted(column.name()), column.type().equals("decimal") ? "DECIMAL(38, 9)" : "HUGEINT"))
+                        .collect(Collectors.joining(", "));
+        return casts.isEmpty() ? "" : "SELECT * REPLACE (" + casts + ") ";
+    }
+
+    /// Quotes one argument for a POSIX shell. Only single quotes keep an interactive shell from expanding `!`.
+    static String argument(String text) {
+        if (text.matches("[\\w.]+")) {
+            return text;
+        }
+        return text.contains("!") ? "'" + text.replace("'", "'\\''") + "'" : '"' + text.replaceAll("[\"$`\\\\]", "\\\\$0") + '"';
+    }
+}

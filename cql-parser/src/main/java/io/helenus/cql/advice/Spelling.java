@@ -1,0 +1,61 @@
+package io.helenus.cql.advice;
+
+import io.helenus.cql.CqlWords;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the name that a misspelt one most likely stands for.
+final class Spelling {
+    private static final int LENGTH_MAX = 100;
+    private static final int EDITS_MAX = 3;
+    private static final int LISTED_MAX = 12;
+
+    private Spelling() {}
+
+    /// The first candidate with the fewest edits, at most one per three letters. Case and underscores do not count.
+    static @Nullable String nearest(String written, Collection<String> candidates) {
+        String wanted = folded(written);
+        int fewest = wanted.length() > LENGTH_MAX ? 0 : Math.min(EDITS_MAX, wanted.length() / 3) + 1;
+        String best = null;
+        for (String candidate : candidates) {
+            String other = folded(candidate);
+            int edits = Math.abs(other.length() - wanted.length()) < fewest ? edits(wanted, other) : fewest;
+            if (edits < fewest) {
+                fewest = edits;
+                best = candidate;
+            }
+        }
+        return best;
+    }
+
+    /// The first few names, for a sentence.
+    static String list(Collection<String> names) {
+        return names.stream().limit(LISTED_MAX).map(CqlWords::identifier).collect(Collectors.joining(", "))
+                + (names.size() > LISTED_MAX ? " and " + (names.size() - LISTED_MAX) + " more" : "");
+    }
+
+    private static String folded(String name) {
+        return name.toLowerCase(Locale.ROOT).replace("_", "");
+    }
+
+    /// The edit distance, in which swapping two neighbours is one edit.
+    private static int edits(String a, String b) {
+        int[][] d = new int[a.length() + 1][b.length() + 1];
+        for (int i = 0; i <= a.length(); i++) {
+            for (int j = 0; j <= b.length(); j++) {
+                if (i == 0 || j == 0) {
+                    d[i][j] = i + j;
+                    continue;
+                }
+                int substitution = d[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+                d[i][j] = Math.min(substitution, Math.min(d[i - 1][j], d[i][j - 1]) + 1);
+                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
+                    d[i][j] = Math.min(d[i][j], d[i - 2][j - 2] + 1);
+                }
+            }
+        }
+        return d[a.length()][b.length()];
+    }
+}
