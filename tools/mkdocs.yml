@@ -16,6 +16,7 @@ nav:
   - Start:
       - start/install.md
       - start/tutorial.md
+      - start/from-sql.md
       - start/data-modelling.md
       - start/drivers.md
       - start/local-cluster.md
