@@ -16,16 +16,11 @@ import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Produces the position and the hints of a failed statement. It reads the schema with SELECTs as the console's user, so
 /// a hint reveals nothing that the user could not query. Runs on a request thread.
 record ErrorAdvice(RequestHandler handler, ClientState client, RequestBudget budget) {
-    private static final long QUERY_SECONDS = 2;
-
     static boolean appliesTo(String statement, CqlException error) {
         return statement.length() <= WebConsole.ASSISTED_LENGTH_MAX
                 && error.code() != ErrorCode.OVERLOADED
@@ -64,12 +59,10 @@ record ErrorAdvice(RequestHandler handler, ClientState client, RequestBudget bud
         try (RequestAccount account = request.openAccount();
                 RequestAccount.Scope _ = account.enter()) {
             ByteWriter body = new ByteWriter(1024);
-            PendingResult later = new PendingResult(new CompletableFuture<>());
-            return rows(
-                    handler.query(cql, request, body, true, later) == RequestHandler.Outcome.DONE
-                            ? body.toArray()
-                            : later.result().orTimeout(QUERY_SECONDS, TimeUnit.SECONDS).join());
-        } catch (CqlException | CompletionException _) {
+            return handler.query(cql, request, body, true, new IgnoredResult()) == RequestHandler.Outcome.DONE
+                    ? rows(body.toArray())
+                    : List.of();
+        } catch (CqlException _) {
             return List.of();
         }
     }
@@ -90,15 +83,12 @@ record ErrorAdvice(RequestHandler handler, ClientState client, RequestBudget bud
         return rows;
     }
 
-    private record PendingResult(CompletableFuture<byte[]> result) implements RequestHandler.Completion {
+    /// System tables are read on the calling thread. Advice is optional, so it waits for no other result.
+    private static final class IgnoredResult implements RequestHandler.Completion {
         @Override
-        public void done(byte[] body, List<String> warnings) {
-            boolean _ = result.complete(body);
-        }
+        public void done(byte[] body, List<String> warnings) {}
 
         @Override
-        public void failed(CqlException error) {
-            boolean _ = result.completeExceptionally(error);
-        }
+        public void failed(CqlException error) {}
     }
 }
