@@ -21,7 +21,9 @@ public final class Advisor {
     private static final int CORRECTED_TOKENS_MAX = 1000;
 
     private static final int MARKED_CHARS_MAX = 1 << 20;
-    private static final int CORRECTIONS_MAX = 64;
+
+    /// The most tokens in all corrections of one statement. Each is parsed again, so this bounds the time of a call.
+    private static final int RECHECKED_TOKENS_MAX = 10_000;
 
     /// Except in the definition of a column.
     private static final Pattern PASSWORD = Pattern.compile("(?i)passw\\w{0,20}+(?!`? (text|varchar|char|blob))|identified");
@@ -73,6 +75,7 @@ public final class Advisor {
     private List<Suggestion> follow(Finding first) {
         Finding finding = first;
         Set<String> seen = new HashSet<>();
+        int tokens = 0;
         while (true) {
             notes.add(finding.note());
             isGuess |= finding.isGuess();
@@ -80,7 +83,8 @@ public final class Advisor {
             if (corrected == null) {
                 return finish(finding.suggestions());
             }
-            if (!seen.add(corrected) || seen.size() > CORRECTIONS_MAX || !isSmall(corrected)) {
+            tokens += Tokens.of(corrected).size();
+            if (!seen.add(corrected) || tokens > RECHECKED_TOKENS_MAX || !isSmall(corrected)) {
                 return finish(List.of());
             }
             finding = check(corrected, null);

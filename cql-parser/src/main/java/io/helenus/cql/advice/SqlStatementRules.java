@@ -84,7 +84,7 @@ final class SqlStatementRules {
 
     private static @Nullable Finding write(Attempt attempt, Tokens t) {
         if (t.is(0, "DELETE") && t.is(t.afterName(1), "WHERE") && t.isName(1)) {
-            return attempt.replace(0, 1, "DELETE FROM", "DELETE needs FROM.");
+            return attempt.replace(0, 1, "DELETE FROM", "DELETE needs FROM.").asGuess();
         }
         if (t.is(0, "INSERT") && t.isName(1) && t.is(t.afterName(1), "(|VALUES")) {
             return attempt.replace(0, 1, "INSERT INTO", "INSERT needs INTO.");

@@ -132,6 +132,14 @@ final class SyntaxRules {
                 return AnalyticRules.export(attempt, at, at + 1, "This server does not support " + phrase.replace(" (", "()") + ".");
             }
         }
+        int at = attempt.says("line ", "unsupported", "properly indexed") ? t.anywhere("BETWEEN|LIKE|!=|<>") : -1;
+        if (at >= 0 && t.is(0, "SELECT")) {
+            return AnalyticRules.export(attempt, at, at + 1, "This server does not support " + t.word(at) + " here.");
+        }
+        at = attempt.says("line ") ? Math.max(t.anywhere("NOT NULL"), t.anywhere("CHECK (")) : -1;
+        if (at >= 0 && t.is(0, "CREATE|ALTER TABLE")) {
+            return attempt.explain(at, t.next(at + 1), "This server does not accept the constraint. Cassandra 5 has neither NOT NULL nor CHECK.");
+        }
         return null;
     }
 }

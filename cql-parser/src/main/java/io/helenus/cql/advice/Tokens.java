@@ -118,6 +118,9 @@ final class Tokens {
 
     /// Whether a phrase begins at a token. Spaces separate its tokens and bars their alternatives: `CREATE|DROP TABLE`.
     boolean is(int i, String phrase) {
+        if (!phrase.contains(word(i))) {
+            return false; // the usual case, and cheaper than the loop
+        }
         int at = i;
         boolean matches = false;
         for (int from = 0, to = 0; to <= phrase.length(); to++) {
