@@ -95,7 +95,8 @@ public final class ClusterCollector {
             Json.Members entry =
                     Json.object()
                             .put("host_id", member.hostId().toString())
-                            .put("address", member.endpoint().address().getHostAddress());
+                            .put("address", member.endpoint().address().getHostAddress())
+                            .put("port", member.endpoint().port());
             CompletionStage<Json> results =
                     member.hostId().equals(node.info().hostId())
                             ? self.run(reports)

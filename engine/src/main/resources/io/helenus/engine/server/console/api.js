@@ -4,6 +4,7 @@
  * @typedef {object} RingNode
  * @property {string} host_id
  * @property {string} address
+ * @property {number} port
  * @property {string} rack
  * @property {'UP' | 'DOWN'} status
  * @property {string} state
@@ -15,7 +16,7 @@
  * @typedef {object} Ring
  * @property {string} cluster
  * @property {{name: string, nodes: RingNode[]}[]} datacenters
- * @property {{token: string, address: string}[]} tokens ascending
+ * @property {{token: string, host_id: string}[]} tokens ascending
  * @property {{description: string}[]} operations
  * @property {string[]} notices
  *
@@ -83,7 +84,7 @@
  * @property {{reads: HotPartition[], writes: HotPartition[]}} [hot_partitions]
  * @property {{threshold_micros: number, queries: SlowQuery[]}} [slow_queries]
  *
- * @typedef {{host_id: string, address: string, reports?: Reports, error?: string}} NodeReports
+ * @typedef {{host_id: string, address: string, port: number, reports?: Reports, error?: string}} NodeReports
  *
  * @typedef {object} CqlRequest
  * @property {string} statement
@@ -155,11 +156,26 @@ const post = (path, body, signal) =>
 /** @returns {Promise<{role: string | null}>} */
 export const session = () => get('console/session');
 
-/** @returns {Promise<Ring>} */
-export const ring = () => get('v1/ring');
+/**
+ * Adds the internode ports to the addresses if nodes share one, as those of the demo do.
+ * @template {{address: string, port: number}} N @param {N[]} nodes
+ */
+function distinguish(nodes) {
+  if (new Set(nodes.map(({ address }) => address)).size < nodes.length) {
+    for (const node of nodes)
+      node.address = `${node.address.includes(':') ? `[${node.address}]` : node.address}:${node.port}`;
+  }
+  return nodes;
+}
+
+export async function ring() {
+  const result = /** @type {Ring} */ (await get('v1/ring'));
+  distinguish(result.datacenters.flatMap(({ nodes }) => nodes));
+  return result;
+}
 
 /** @param {...Exclude<keyof Reports, 'uptime_millis'>} names @returns {Promise<NodeReports[]>} */
-export const reports = async (...names) => (await get(`v1/nodes?reports=${names.join(',')}`)).nodes;
+export const reports = async (...names) => distinguish((await get(`v1/nodes?reports=${names.join(',')}`)).nodes);
 
 /** @param {string} text @returns {Promise<Statement[]>} */
 export const split = async (text) => (await post('console/split', { text })).statements;

@@ -19,14 +19,14 @@ const position = (token) => Number(token) / 2 ** 64 + 0.5;
 
 /** @param {Ring} ring @param {Ring['datacenters'][number]} datacenter @param {number} radius @param {number} width */
 function circle(ring, datacenter, radius, width) {
-  const nodes = new Map(datacenter.nodes.map((node) => [node.address, node]));
-  const tokens = ring.tokens.filter(({ address }) => nodes.has(address));
+  const nodes = new Map(datacenter.nodes.map((node) => [node.host_id, node]));
+  const tokens = ring.tokens.filter(({ host_id }) => nodes.has(host_id));
   const length = 2 * Math.PI * radius;
   const gap = Math.min(0.8, length / tokens.length / 8);
   return datacenter.nodes.map((node) => {
     // A node owns the range from the previous token to its own. The first range wraps around.
-    const ranges = tokens.flatMap(({ token, address }, i) => {
-      if (address !== node.address) return [];
+    const ranges = tokens.flatMap(({ token, host_id }, i) => {
+      if (host_id !== node.host_id) return [];
       const start = position(tokens.at(i - 1)?.token ?? token) - (i === 0 ? 1 : 0);
       return svg('circle', {
         r: radius,

@@ -134,14 +134,14 @@ public record RingRoutes(NodeControl node, Supplier<List<String>> notices) {
 
     /// The status, and each token with its node, ascending.
     private Json ring(AdminRequest request) {
-        SortedMap<Long, String> addresses = new TreeMap<>();
+        SortedMap<Long, ClusterView.Seen> owners = new TreeMap<>();
         for (ClusterView.Seen seen : node.cluster().nodes()) {
-            seen.node().tokens().forEach(token -> addresses.put(token, seen.address()));
+            seen.node().tokens().forEach(token -> owners.put(token, seen));
         }
         List<Json> tokens = new ArrayList<>();
-        addresses.forEach((token, address) ->
+        owners.forEach((token, owner) ->
                 tokens.add(
-                        Json.object().put("token", Long.toString(token)).put("address", address)));
+                        Json.object().put("token", Long.toString(token)).put("address", owner.address()).put("host_id", owner.node().hostId().toString())));
         return status(request).put("tokens", new Json.Items(tokens));
     }
 
