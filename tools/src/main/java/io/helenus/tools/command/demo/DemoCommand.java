@@ -4,6 +4,7 @@ import io.helenus.shell.ShellCommand;
 import io.helenus.shell.options.ShellEnvironment;
 import io.helenus.shell.options.ShellExtension;
 import io.helenus.sstable.codec.ZstdLibrary;
+import io.helenus.tools.lib.admin.AdminFailure;
 import io.helenus.tools.lib.cli.ArgumentParser;
 import io.helenus.tools.lib.cli.Command;
 import io.helenus.tools.lib.cli.Context;
@@ -38,7 +39,7 @@ public final class DemoCommand implements Command {
 
     private static final List<String> SUGGESTIONS =
             List.of(
-                    "SELECT sent, sender, body FROM inbox WHERE recipient = 'ada' LIMIT 5;",
+                    "SELECT * FROM inbox WHERE recipient = 'ada' LIMIT 5;",
                     "STOP europe",
                     "NODES",
                     "CONSISTENCY QUORUM",
@@ -63,7 +64,7 @@ public final class DemoCommand implements Command {
             // After a failure, nodes may still be writing, so the deletion waits for the end of the process.
             directory.delete();
             return code;
-        } catch (IOException | RuntimeException e) {
+        } catch (AdminFailure | IOException | RuntimeException e) {
             context.err().println("The demo failed: " + StartFailure.text(e));
             return FAILED;
         }
@@ -91,13 +92,16 @@ public final class DemoCommand implements Command {
         throw new UsageException("--address is '%s', must be an IPv4 loopback address, such as 127.0.0.1".formatted(text));
     }
 
-    private static void start(DemoCluster cluster, Context context) throws IOException, InterruptedException {
+    private static void start(DemoCluster cluster, Context context) throws AdminFailure, IOException, InterruptedException {
         context.err().println(
                 "Starting %s nodes in the data centres %s..."
                         .formatted(cluster.nodes().size(), String.join(", ", DemoCluster.DATA_CENTERS)));
         cluster.startAll();
         DemoNode first = cluster.coordinator();
         SampleData.load(first.engine().session(), Instant.now());
+        for (DemoNode node : cluster.nodes()) {
+            node.flush(SampleData.KEYSPACE); // so that the tables have a size on disk
+        }
         context.err().println(
                 "The demo is ready: CQL on %s, %s rows in messaging.inbox".formatted(first.cqlAddressText(), SampleData.MESSAGES));
         context.err().println("Web console: " + first.consoleUrl());

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// One embedded node of the demo, which can be stopped and restarted. One thread at a time.
 final class DemoNode {
     private static final int PROBE_MILLIS = 200;
-    private static final int STATUS_MILLIS = 10_000;
+    private static final int ADMIN_MILLIS = 60_000;
 
     private static final Map<String, String> SETTINGS =
             Map.of(
@@ -37,6 +37,7 @@ final class DemoNode {
 
     private final String name;
     private final String dataCenter;
+    private final String rack;
     private final Path directory;
     private final InetAddress address;
 
@@ -51,6 +52,7 @@ final class DemoNode {
         this.dataCenter = dataCenter;
         this.address = address;
         name = dataCenter + number;
+        rack = "rack" + number;
         directory = parent.resolve(name);
         reservation = new ServerSocket(0, 1, address);
     }
@@ -130,6 +132,7 @@ final class DemoNode {
                 builder.dataDirectory(directory)
                         .nativeAddress(new InetSocketAddress(address, cql))
                         .set("data_center", dataCenter)
+                        .set("rack", rack)
                         .set("listen_address", host)
                         .set("rpc_address", host)
                         .set("storage_port", Integer.toString(internodePort()))
@@ -146,11 +149,18 @@ final class DemoNode {
         node.close();
     }
 
+    void flush(String keyspace) throws AdminFailure {
+        var _ = admin().post("/v1/flush", Json.object().put("keyspace", keyspace));
+    }
+
+    private AdminClient admin() {
+        return new AdminClient(address.getHostAddress(), adminPort, ADMIN_MILLIS);
+    }
+
     /// The internode ports of the nodes that this node sees as up and normal.
     Set<Integer> liveNodes() throws AdminFailure {
         Set<Integer> ports = new HashSet<>();
-        AdminClient client = new AdminClient(address.getHostAddress(), adminPort, STATUS_MILLIS);
-        for (Json.Members each : client.get("/v1/status").objects("datacenters")) {
+        for (Json.Members each : admin().get("/v1/status").objects("datacenters")) {
             for (Json.Members node : each.objects("nodes")) {
                 if (node.text("status").equals("UP") && node.text("state").equals("NORMAL")) {
                     ports.add((int) node.whole("port"));
