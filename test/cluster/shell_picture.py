@@ -32,7 +32,7 @@ def main() -> None:
             "INSERT INTO chat.inbox (owner, sent, sender, body)"
             f" VALUES ('ada', '2026-03-02 {time}+0000', '{sender}', '{body}');"
             for time, sender, body in MESSAGES))
-        with closing(Terminal([ADDRESS, "-k", "chat"], columns=96)) as terminal:
+        with closing(Terminal([ADDRESS, "-k", "chat"], columns=120)) as terminal:
             terminal.clear()
             for line in SESSION:
                 terminal.prompt(line + "\r")

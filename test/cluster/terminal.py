@@ -30,7 +30,9 @@ class Terminal:
         self.process.close(force=True)
 
     def text(self) -> str:
-        return "\n".join(line.rstrip() for line in self.screen.display).rstrip()
+        rows = (self.screen.buffer[y] for y in range(self.screen.lines))
+        return "\n".join("".join(row[x].data for x in range(max(row, default=0) + 1)).rstrip()
+                         for row in rows).rstrip()
 
     def wait(self, condition: Callable[[str], object]) -> str:
         """Returns the first screen that meets the condition."""

@@ -92,6 +92,13 @@ def test_a_statement_from_the_command_line_fits_only_on_a_terminal() -> None:
     assert f" | {PROSE} | " in run(HELENUS, "shell", *arguments)
 
 
+def test_plans_and_traces_stay_tables(shell: Terminal) -> None:
+    plan = shell.run("EXPLAIN ANALYZE SELECT id FROM items WHERE id = 1;")
+    trace = shell.run("TRACING ON; SELECT id FROM items WHERE id = 1; TRACING OFF")
+    assert "@ Row" not in plan + trace and "Request complete" in trace
+    assert ("rows_returned=1" in plan) == (shell.screen.columns == 80)
+
+
 def test_captured_results_are_not_wrapped(shell: Terminal, tmp_path: Path) -> None:
     shell.run(f"CAPTURE '{tmp_path}/out'; SELECT * FROM items; CAPTURE OFF")
     assert f" | {PROSE} | " in (tmp_path / "out").read_text()
@@ -212,7 +219,8 @@ def test_a_slow_count_shows_progress_and_can_be_stopped(shell: Terminal, cluster
         assert "Count stopped after" in shell.prompt(CTRL_C)
     assert f" {ROWS}\n" in shell.run("SELECT count(*) FROM events;")
     with paused(cluster.pids()[2]):
-        shell.press("SELECT count(1) AS low FROM events WHERE n < 10 LIMIT 1 ALLOW FILTERING;\r", "Counting")
+        shell.press("SELECT count(1) AS ends FROM events WHERE n < 5 OR n > 44 LIMIT 1 ALLOW FILTERING;\r",
+                    "Counting")
     screen = shell.prompt()
-    assert f" low\n-----\n {ROWS // 5}\n" in screen and "Counting" not in screen
+    assert f" ends\n------\n  {ROWS // 5}\n" in screen and "Counting" not in screen
     shell.run("CONSISTENCY ONE")

@@ -34,7 +34,7 @@ public final class RangeCounter {
     private static final Duration AGGREGATE_TIMEOUT = Duration.ofSeconds(3);
     private static final int PARTS = 8;
     private static final int PAGING_DEPTH = 2;
-    private static final List<Integer> PAGE_SIZES = List.of(5000, 250, 10);
+    private static final List<Integer> PAGE_SIZES = List.of(2000, 100, 10);
     private static final int WARNINGS_MAX = 10;
 
     private final CountQuery query;
@@ -95,7 +95,8 @@ public final class RangeCounter {
                 rows = fetchRows(List.of(), pageSize);
                 return;
             } catch (CqlException e) {
-                if (!e.isTimeout() || pageSize == PAGE_SIZES.getLast()) {
+                // The page size guardrail rejects large pages.
+                if (!(e.isTimeout() || e.isRejection()) || pageSize == PAGE_SIZES.getLast()) {
                     throw e;
                 }
             }

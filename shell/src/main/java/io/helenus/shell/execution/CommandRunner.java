@@ -67,6 +67,7 @@ public final class CommandRunner {
         this.traces =
                 new Traces(
                         holder,
+                        settings,
                         output,
                         environment.nanoTime(),
                         environment.pause(),

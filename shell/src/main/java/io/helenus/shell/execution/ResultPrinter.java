@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /// Prints one result page by page, as a table or in the format of `--format`. It holds one page at a time.
@@ -99,10 +100,33 @@ final class ResultPrinter {
             FittedTable.vertical(content, width).forEach(output::result);
             return;
         }
+        if (isPlan && !FittedTable.fits(content, width)) {
+            content = withMeasurementsAsDetail(content);
+        }
         fitted.lines(content, isFirstPage || typed, width).forEach(output::result);
         if ((typed || rows.isEmpty()) && !fitted.isVertical()) {
             output.result("");
         }
+    }
+
+    /// Most measurements of `EXPLAIN ANALYZE` are blank, so a vertical plan would be long and nearly empty.
+    private static FittedTable.Content withMeasurementsAsDetail(FittedTable.Content plan) {
+        List<List<FormattedText>> rows = new ArrayList<>();
+        for (List<FormattedText> row : plan.rows()) {
+            rows.add(row.subList(0, PLAN_TEXT_COLUMNS));
+            StringJoiner measured = new StringJoiner(" ");
+            for (int i = PLAN_TEXT_COLUMNS; i < row.size(); i++) {
+                if (row.get(i).width() > 0) {
+                    measured.add(plan.names().get(i).plain() + "=" + row.get(i).plain());
+                }
+            }
+            if (measured.length() > 0) {
+                rows.add(
+                        List.of(FormattedText.plain(""), FormattedText.plain(measured.toString())));
+            }
+        }
+        List<FormattedText> header = plan.names().subList(0, PLAN_TEXT_COLUMNS);
+        return new FittedTable.Content(header, rows, 1, PLAN_TEXT_COLUMNS, plan.color());
     }
 
     private List<FormattedText> columnNames(List<Column> columns, ValueFormatter formatter)

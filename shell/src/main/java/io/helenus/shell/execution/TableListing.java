@@ -86,10 +86,12 @@ final class TableListing {
     }
 
     private static String withUnit(long bytes) {
+        if (bytes < 4096) {
+            return "< 4 KiB"; // memtables are measured in steps of this size
+        }
         int unit = Math.min(UNITS.size() - 1, (63 - Long.numberOfLeadingZeros(bytes | 1)) / 10);
         double amount = Math.scalb((double) bytes, -10 * unit);
-        return String.format(
-                Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", amount, UNITS.get(unit));
+        return String.format(Locale.ROOT, "%.1f %s", amount, UNITS.get(unit));
     }
 
     /// Bytes by [#labels].

@@ -43,6 +43,7 @@ final class Traces {
             List.of("activity", "timestamp", "source", "source_elapsed", "client");
 
     private final ClientHolder holder;
+    private final Settings settings;
     private final Output output;
     private final LongSupplier nanoTime;
     private final Pause pause;
@@ -51,11 +52,13 @@ final class Traces {
     /// @param waitMax how long a trace is waited for
     Traces(
             ClientHolder holder,
+            Settings settings,
             Output output,
             LongSupplier nanoTime,
             Pause pause,
             Duration waitMax) {
         this.holder = holder;
+        this.settings = settings;
         this.output = output;
         this.nanoTime = nanoTime;
         this.pause = pause;
@@ -118,9 +121,19 @@ final class Traces {
         FittedTable.Content trace =
                 new FittedTable.Content(
                         names, rows(session, events, formatter), 1, 0, formatter.color());
-        new FittedTable().lines(trace, true, output.resultColumns()).forEach(output::result);
+        int width = settings.fit ? output.resultColumns() : 0;
+        if (!FittedTable.fits(trace, width)) {
+            List<List<FormattedText>> rows = trace.rows().stream().map(Traces::narrow).toList();
+            trace = new FittedTable.Content(narrow(names), rows, 1, 1, formatter.color());
+        }
+        new FittedTable().lines(trace, true, width).forEach(output::result);
         output.result("");
         output.flush();
+    }
+
+    /// Selects `activity`, `source` and `source_elapsed`, which keeps a trace a table on a narrow terminal.
+    private static List<FormattedText> narrow(List<FormattedText> row) {
+        return List.of(row.get(0), row.get(2), row.get(3));
     }
 
     private List<List<FormattedText>> rows(Page session, Page events, ValueFormatter formatter) {

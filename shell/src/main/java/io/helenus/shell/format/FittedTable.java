@@ -58,6 +58,12 @@ public final class FittedTable {
         return isVertical ? vertical(page, width) : wrapped(page, withHeader, natural, widths);
     }
 
+    /// Whether the page can be shown as a table, possibly with wrapped values.
+    public static boolean fits(Content page, int width) {
+        return width <= 0
+                || total(narrow(page, TableFormatter.widths(page.names, page.rows), width)) <= width;
+    }
+
     private static long total(int[] widths) {
         return Arrays.stream(widths).asLongStream().sum() + (long) PADDING * widths.length - 1;
     }

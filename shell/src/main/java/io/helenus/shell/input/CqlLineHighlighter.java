@@ -31,7 +31,7 @@ final class CqlLineHighlighter implements Highlighter {
         for (Span span : CqlHighlighter.highlight(text)) {
             String shown = text.substring(span.start(), span.end());
             boolean first = text.substring(0, span.start()).isBlank();
-            boolean command = first && LineCommands.contains(shown);
+            boolean command = first && (LineCommands.contains(shown) || shown.equals("\\"));
             styled.append(text.substring(at, span.start()));
             styled.append(shown, command ? WORD : style(span, shown));
             at = span.end();
