@@ -90,7 +90,7 @@ final class CompactionPlanner {
             return List.of();
         }
         List<SSTable> files = table.store.sstables();
-        try (OverlapTimestamps memtables = new OverlapTimestamps(table.store, List.of())) {
+        try (OverlapTimestamps memtables = new OverlapTimestamps(table.store, files)) {
             return new WindowSurvey(
                             options,
                             files,
@@ -158,7 +158,7 @@ final class CompactionPlanner {
         CompactionStrategy strategy = CompactionStrategy.of(settings);
         boolean checkExpired = isTimeToCheckExpired(table, settings.strategy());
         List<CompactionCandidate> picks = new ArrayList<>();
-        try (OverlapTimestamps memtables = new OverlapTimestamps(table.store, List.of())) {
+        try (OverlapTimestamps memtables = new OverlapTimestamps(table.store, files)) {
             for (boolean repaired : new boolean[] {false, true}) {
                 List<SSTableStats> group =
                         whole.stream().filter(file -> file.repaired() == repaired).toList();

@@ -36,7 +36,7 @@ public final class OverlapTimestamps implements AutoCloseable {
 
     private FileRuns outside = FileRuns.of(List.of());
 
-    /// @param inside the files that are compacted
+    /// @param inside the files that are compacted, or that a plan has considered
     public OverlapTimestamps(TableStore table, Collection<? extends TableFile> inside) {
         this.table = table;
         this.inside = List.copyOf(inside);
@@ -110,7 +110,8 @@ public final class OverlapTimestamps implements AutoCloseable {
     }
 
     /// Whether a memtable of the table, or what is on its way here, may have anything as old as this,
-    /// or older. Looks through all memtables if need be.
+    /// or older. Looks through all memtables if need be. The SSTables outside count too: a flush or a stream may have
+    /// ended since the caller listed its files.
     public boolean memtablesHoldUpTo(long timestamp) {
         if (table.isPurgingSuspended()) {
             return true;
@@ -119,6 +120,12 @@ public final class OverlapTimestamps implements AutoCloseable {
         try {
             for (CountedMemtable memtable : view.memtables) {
                 if (memtable.memtable().holdsUpTo(timestamp, cursor)) {
+                    return true;
+                }
+            }
+            Set<TableFile> listed = Set.copyOf(inside);
+            for (TableFile file : view.sstables) {
+                if (file.file().minTimestamp() <= timestamp && !listed.contains(file)) {
                     return true;
                 }
             }

@@ -71,7 +71,11 @@ final class Purge implements PurgeRules {
     public boolean mayPurgeExpired(
             long timestamp, int deletionTime, int expiry, byte[] key, int keyOffset) {
         if (isVerified(expiry, key, keyOffset)) {
-            return mayPurge(timestamp, deletionTime, key, keyOffset);
+            boolean isPurged = mayPurge(timestamp, deletionTime, key, keyOffset);
+            // Without a limit the cell may only be exempt, which a change of tombstone_gc ends.
+            if (isPurged || verifiedBefore(key, keyOffset) != Long.MAX_VALUE) {
+                return isPurged;
+            }
         }
         earliestUnverifiedSeconds =
                 Math.min(earliestUnverifiedSeconds, Integer.toUnsignedLong(deletionTime));
@@ -79,11 +83,14 @@ final class Purge implements PurgeRules {
     }
 
     private boolean isVerified(int seconds, byte[] key, int keyOffset) {
-        return Integer.toUnsignedLong(seconds)
-                < verified.verifiedBefore(RowKeys.token(key, keyOffset));
+        return Integer.toUnsignedLong(seconds) < verifiedBefore(key, keyOffset);
     }
 
-    /// The earliest deletion time that an unverified expired cell has received.
+    private long verifiedBefore(byte[] key, int keyOffset) {
+        return verified.verifiedBefore(RowKeys.token(key, keyOffset));
+    }
+
+    /// The earliest deletion time that a possibly unverified expired cell has received.
     long earliestUnverifiedSeconds() {
         return earliestUnverifiedSeconds;
     }

@@ -28,6 +28,7 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A table `t` of a [TestNode] and the node's compactions, in one thread: steps of compactions wait in
@@ -45,6 +46,7 @@ public final class CompactedTable implements AutoCloseable {
     private final AtomicLong ids = new AtomicLong();
     TableCompaction settings = settings(0);
     List<OwnedTokens.Range> owned = List.of(OwnedTokens.Range.ALL);
+    Supplier<PurgeLimits> purgeLimits = () -> PurgeLimits.NONE;
 
     /// The present, for expiry and grace.
     long nowSeconds = 1_000;
@@ -179,7 +181,7 @@ public final class CompactedTable implements AutoCloseable {
                                 () -> nowSeconds * 1_000_000,
                                 () -> new UUID(0x1000, ids.incrementAndGet()),
                                 _ -> owned,
-                                _ -> PurgeLimits.NONE,
+                                _ -> purgeLimits.get(),
                                 new Events(),
                                 itemsPerStep,
                                 new ColdOffload(),
