@@ -23,7 +23,8 @@ final class HintFiles {
     /// of a crash, and deleted.
     ///
     /// @throws io.helenus.engine.error.NewerVersionException if a later release wrote one of them
-    static Map<UUID, List<HintFile>> find(StorageFiles files, Path directory) throws IOException {
+    static Map<UUID, List<HintFile>> find(StorageFiles files, Path directory, HintCounts counts)
+            throws IOException {
         TreeMap<UUID, List<HintFile>> found = new TreeMap<>();
         for (Path path : files.list(directory)) {
             String text = String.valueOf(path.getFileName());
@@ -32,6 +33,8 @@ final class HintFiles {
                 HintFile file = new HintFile(path, name.number(), 0, name.number());
                 if (check(files, file, name.host())) {
                     found.computeIfAbsent(name.host(), _ -> new ArrayList<>()).add(file);
+                } else {
+                    counts.reportLoss(name.host());
                 }
             } else if (text.endsWith(HintFile.ENDING + HintFile.TAKEN)
                     && !files.exists(HintFile.ofProgress(path))) {

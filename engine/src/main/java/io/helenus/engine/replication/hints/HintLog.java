@@ -297,7 +297,7 @@ final class HintLog {
                         "All {} hints in {} have expired; deleting the file",
                         file.hints,
                         file.path);
-                counts.expired.add(file.hints);
+                counts.expire(host, file.hints);
                 delete(file);
             }
         }

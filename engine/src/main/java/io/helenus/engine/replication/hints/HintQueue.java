@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.hints;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -9,9 +10,15 @@ import java.util.concurrent.atomic.AtomicLong;
 final class HintQueue {
     private static final int HINT_BYTES = 96; // of the objects around a payload
 
+    /// The hints of one write share their payload. From this size on it counts once, at the cost of a lock.
+    private static final int SHARED_BYTES_MIN = 64 << 10;
+
     private final ConcurrentLinkedQueue<QueuedHint> hints = new ConcurrentLinkedQueue<>();
     private final AtomicLong bytes = new AtomicLong();
     private final long bytesMax;
+
+    /// The number of hints of each large payload. Guarded by this.
+    private final IdentityHashMap<byte[], Integer> shared = new IdentityHashMap<>();
 
     HintQueue(long bytesMax) {
         this.bytesMax = bytesMax;
@@ -19,7 +26,20 @@ final class HintQueue {
 
     /// Whether there is room for a hint, which is taken then. A hint that is larger than the queue finds room
     /// when nothing else is there.
-    boolean reserve(int payloadBytes) {
+    boolean reserve(byte[] payload) {
+        if (payload.length < SHARED_BYTES_MIN) {
+            return reserveBytes(payload.length);
+        }
+        synchronized (this) {
+            if (!shared.containsKey(payload) && !reserveBytes(payload.length)) {
+                return false;
+            }
+            shared.merge(payload, 1, Integer::sum);
+            return true;
+        }
+    }
+
+    private boolean reserveBytes(int payloadBytes) {
         long wanted = payloadBytes + (long) HINT_BYTES;
         long before = bytes.getAndAdd(wanted);
         if (before > 0 && before + wanted > bytesMax) {
@@ -53,9 +73,20 @@ final class HintQueue {
     void release(List<QueuedHint> taken) {
         long freed = 0;
         for (QueuedHint hint : taken) {
-            freed += hint.payload.length + HINT_BYTES;
+            if (hint.payload.length < SHARED_BYTES_MIN) {
+                freed += hint.payload.length + HINT_BYTES;
+            } else {
+                releaseShared(hint.payload);
+            }
         }
-        bytes.addAndGet(-freed);
+        long left = bytes.addAndGet(-freed);
+        assert left >= 0 : "a hint was released twice";
+    }
+
+    private synchronized void releaseShared(byte[] payload) {
+        if (shared.computeIfPresent(payload, (_, count) -> count > 1 ? count - 1 : null) == null) {
+            bytes.addAndGet(-(payload.length + HINT_BYTES));
+        }
     }
 
     boolean isEmpty() {

@@ -143,6 +143,7 @@ final class HintReplay {
                             context.environment().files(), from, host.host, context.counts());
         } catch (DamagedHintsException e) {
             host.log.setAside(from, e);
+            context.counts().reportLoss(host.host);
             return null;
         }
         reader = open;
@@ -177,13 +178,21 @@ final class HintReplay {
             if (!tryReserve(from.nextBytes())) {
                 return page;
             }
+            long expected = from.position();
             HintReader.Hint hint = from.next();
+            boolean hasSkippedDamage = (hint == null ? from.position() : hint.position()) > expected;
+            if (hasSkippedDamage) {
+                context.counts().reportLoss(host.host);
+            }
             if (hint == null) {
                 break;
             }
-            if (hint.expiresAtSeconds() <= nowSeconds) {
-                context.counts().expired.increment();
+            if (hasSkippedDamage) {
+                from.seek(hint.position()); // to reserve its memory first
+            } else if (hint.expiresAtSeconds() <= nowSeconds) {
+                context.counts().expire(host.host, 1);
             } else {
+                assert reservation != null || hint.payload().remaining() < BYTES_MAX;
                 page.add(hint);
             }
         }

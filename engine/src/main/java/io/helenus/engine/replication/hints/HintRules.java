@@ -38,9 +38,11 @@ public final class HintRules {
         if (disabledDatacenters.contains(datacenter)) {
             return HintLoss.DATACENTER_DISABLED;
         }
-        if (known == null) {
-            return null;
-        }
+        return known == null ? null : exceededLimit(known, nowMillis);
+    }
+
+    /// Null if a host is within its hint window and its size limit.
+    @Nullable HintLoss exceededLimit(HostHints known, long nowMillis) {
         if (nowMillis - known.awaySinceMillis() > windowMillis) {
             return HintLoss.WINDOW;
         }

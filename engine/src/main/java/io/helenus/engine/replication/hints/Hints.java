@@ -96,7 +96,6 @@ public final class Hints {
     private final HintQueue queue = new HintQueue(QUEUE_BYTES_MAX);
     private final AtomicBoolean isTurnDue = new AtomicBoolean();
     private final ConcurrentSkipListMap<UUID, HostHints> hosts = new ConcurrentSkipListMap<>();
-    private volatile Consumer<UUID> lossListener = _ -> {};
     private volatile boolean isClosed;
     private volatile boolean isLeaving;
     private volatile Deliveries deliveries; // of the owner, for all to see
@@ -130,12 +129,17 @@ public final class Hints {
 
     private void find() throws IOException {
         long now = environment.wallMillis();
-        HintFiles.find(environment.files(), options.directory())
+        HintFiles.find(environment.files(), options.directory(), counts)
                 .forEach((host, files) -> {
                     HintLog log = new HintLog(host, options, rules, environment, limiter);
                     files.forEach(log::add);
                     hosts.put(host, new HostHints(host, log, now));
                 });
+        for (HostHints host : hosts.values()) {
+            if (rules.exceededLimit(host, now) != null) {
+                counts.reportLoss(host.host); // the last process may have refused hints
+            }
+        }
     }
 
     /// Begins to deliver what is there, and what comes.
@@ -149,10 +153,10 @@ public final class Hints {
         });
     }
 
-    /// Reports each host for which a hint is refused, cannot be written or is deleted. The listener runs on any thread
-    /// and must not block.
+    /// Reports each host for which a hint is refused, cannot be written or read, expires or is deleted, also before this
+    /// call. The listener runs on any thread and must not block.
     public void onLoss(Consumer<UUID> listener) {
-        lossListener = listener;
+        counts.onLoss(listener);
     }
 
     /// Keeps a write for a host that did not take it.
@@ -198,12 +202,11 @@ public final class Hints {
         if (loss == null && expiresAtSeconds <= TimeUnit.MILLISECONDS.toSeconds(now)) {
             loss = HintLoss.EXPIRED;
         }
-        if (loss == null && !queue.reserve(payload.length)) {
+        if (loss == null && !queue.reserve(payload)) {
             loss = HintLoss.OVERLOADED;
         }
         if (loss != null) {
-            counts.lose(loss, 1);
-            lossListener.accept(host);
+            counts.lose(host, loss, 1);
             return false;
         }
         HostHints target = known == null ? host(host, now) : known;
@@ -371,7 +374,7 @@ public final class Hints {
             running.cancel();
         }
         if (host.bytes() > 0) {
-            lossListener.accept(host.host);
+            counts.reportLoss(host.host);
         }
         host.log.deleteAll();
         host.publish();
@@ -455,16 +458,13 @@ public final class Hints {
         scratch = buffer;
         byHost.forEach((host, those) -> {
             if (hosts.get(host.host) != host) {
-                counts.lose(HintLoss.UNKNOWN_HOST, those.size()); // since a moment ago
+                counts.lose(host.host, HintLoss.UNKNOWN_HOST, those.size()); // since a moment ago
                 those.forEach(hint -> hint.written(false));
                 return;
             }
             int kept = host.log.append(those, buffer);
             counts.kept.add(kept);
-            counts.lose(HintLoss.DISK, those.size() - kept);
-            if (kept < those.size()) {
-                lossListener.accept(host.host);
-            }
+            counts.lose(host.host, HintLoss.DISK, those.size() - kept);
             host.publish();
             if (!host.isPlanned) {
                 plan(host, isLeaving ? RETURN_NANOS : PERIOD_NANOS); // it was only late

@@ -11,7 +11,7 @@ final class QueuedHint {
     final HostHints host;
     final long madeMillis;
     final long expiresAtSeconds;
-    final byte[] payload; // its own copy
+    final byte[] payload; // shared by the hints of one write
     private final Hints.@Nullable Written listener;
 
     QueuedHint(

@@ -209,7 +209,7 @@ class HintsTest {
         long expires = world.nowSeconds() + 100;
         int kept = 0;
         for (int i = 0; i < 40; i++) {
-            kept += world.hints.keep(ADA, payload, 1, expires, null) ? 1 : 0;
+            kept += world.hints.keep(ADA, payload.clone(), 1, expires, null) ? 1 : 0;
         }
         assertThat(kept).isEqualTo(15); // of 16 MiB, with what is around them
         assertThat(world.hints.statistics().lost()).containsEntry(HintLoss.OVERLOADED, 25L);
