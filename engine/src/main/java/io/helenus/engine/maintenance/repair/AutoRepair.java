@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.maintenance.repair.RepairProgress.State;
 import io.helenus.engine.maintenance.repair.RepairRequest.Trigger;
 import io.helenus.engine.maintenance.repair.merkle.RepairEnvironment;
+import io.helenus.engine.maintenance.repair.merkle.Segment;
 import io.helenus.engine.replication.sync.RepairTopology;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.util.background.BackgroundTask;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +34,7 @@ final class AutoRepair {
     private static final long CHECK_NANOS =
             TimeUnit.MILLISECONDS.toNanos(RepairSchedule.CHECK_MILLIS_MAX);
     private static final int REST_FACTOR = 4;
+    private static final Backoff RETRY = Backoff.ofMillis(30_000, 3_600_000);
     private static final long WARNING_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private final RepairService service;
@@ -47,6 +50,12 @@ final class AutoRepair {
     private final SequencedMap<String, Long> warnedAtNanos = new LinkedHashMap<>(); // oldest first
     private long restUntilNanos;
     private long tombstoneCheckAtNanos;
+
+    // What the last repair for missed writes has left to do; also of the running thread.
+    private List<Segment> unfinished = List.of();
+    private List<UUID> skippedReplicas = List.of();
+    private int failures;
+    private long retryAtNanos;
 
     AutoRepair(
             RepairService service,
@@ -123,7 +132,7 @@ final class AutoRepair {
         ClusterState state = Objects.requireNonNull(environment.topology().state());
         long waitNanos = CHECK_NANOS;
         warnOfHeldTombstones();
-        if (hasMissedWrites() && RepairTopology.isVerifying(state)) {
+        if ((hasMissedWrites() || isRetryDue()) && RepairTopology.isVerifying(state)) {
             long now = environment.nanoTime().getAsLong();
             boolean isSettled =
                     now - createdAtNanos >= SETTLE_NANOS
@@ -141,7 +150,7 @@ final class AutoRepair {
                     Math.min(waitNanos, TimeUnit.MILLISECONDS.toNanos(next.waitMillis())));
         }
         TableSchema table = plan.segments().getFirst().table();
-        RepairProgress result = run(plan);
+        RepairProgress result = run(service.newJob(plan));
         schedule.ended(table, result.state() != State.COMPLETED);
         if (result.state() == State.FAILED && mayWarn("failed " + table)) {
             LOG.warn("Automatic repair failed and will be retried: {}", result.message());
@@ -149,8 +158,8 @@ final class AutoRepair {
         return Next.after(0);
     }
 
-    private RepairProgress run(RepairJob.Plan plan) {
-        RepairProgress result = service.runHere(plan);
+    private RepairProgress run(RepairJob job) {
+        RepairProgress result = service.runHere(job);
         if (result.state() == State.FAILED) {
             task.reportError(result.message());
         }
@@ -161,8 +170,23 @@ final class AutoRepair {
         return hasMissedWrites;
     }
 
+    private boolean isRetryDue() {
+        if (unfinished.isEmpty()) {
+            return false;
+        }
+        return (failures > 0 && environment.nanoTime().getAsLong() - retryAtNanos >= 0)
+                || skippedReplicas.stream().anyMatch(this::isUpOrRemoved);
+    }
+
+    private boolean isUpOrRemoved(UUID host) {
+        ReplicaNode node = environment.replicas().node(host);
+        return node == null || node.isUp();
+    }
+
     private void repairMissedWrites(ClusterState state) {
+        boolean isRetry;
         synchronized (this) {
+            isRetry = !hasMissedWrites;
             hasMissedWrites = false;
         }
         List<TableSchema> tables = RepairSchedule.tables(state);
@@ -174,13 +198,18 @@ final class AutoRepair {
         RepairJob.Plan plan =
                 new RepairJob.Plan(
                         request,
-                        new SegmentPlanner(environment).plan(request),
+                        isRetry ? unfinished : new SegmentPlanner(environment).plan(request),
                         settings.autoBytesPerSecond(),
                         0);
         if (!plan.segments().isEmpty()) {
             long began = environment.nanoTime().getAsLong();
-            RepairProgress _ = run(plan);
+            RepairJob job = service.newJob(plan);
+            RepairProgress result = run(job);
             long ended = environment.nanoTime().getAsLong();
+            unfinished = job.unfinished();
+            skippedReplicas = job.skippedReplicas();
+            retryAtNanos = ended + RETRY.nanos(failures);
+            failures = result.state() == State.COMPLETED ? 0 : failures + 1;
             restUntilNanos = ended + Math.max(SETTLE_NANOS, REST_FACTOR * (ended - began));
         }
     }

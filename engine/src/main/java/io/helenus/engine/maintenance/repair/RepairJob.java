@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -63,6 +64,8 @@ final class RepairJob {
     private final AtomicInteger done = new AtomicInteger();
     private final AtomicInteger unchanged = new AtomicInteger();
     private final Set<UUID> notAwaited = ConcurrentHashMap.newKeySet();
+    private final Set<UUID> skipped = new ConcurrentSkipListSet<>();
+    private final Set<Segment> finished = ConcurrentHashMap.newKeySet();
     private final Set<Segment> written = Collections.synchronizedSet(new LinkedHashSet<>());
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
     private volatile String obstacle = "";
@@ -105,6 +108,16 @@ final class RepairJob {
 
     void cancel() {
         isCancelled = true;
+    }
+
+    /// The segments that have not been compared with all their replicas.
+    List<Segment> unfinished() {
+        return plan.segments().stream().filter(segment -> !finished.contains(segment)).toList();
+    }
+
+    /// The replicas that were left out because they were down.
+    List<UUID> skippedReplicas() {
+        return List.copyOf(skipped);
     }
 
     RepairProgress progress() {
@@ -154,7 +167,8 @@ final class RepairJob {
         String error = failure.get();
         State state =
                 isCancelled ? State.CANCELLED : error == null ? State.COMPLETED : State.FAILED;
-        return progress(state, environment.nowMillis(), error == null || isCancelled ? "" : error);
+        String note = skipped.isEmpty() ? "" : "It will be repeated with the replicas that were down: " + skipped;
+        return progress(state, environment.nowMillis(), error == null || isCancelled ? note : error);
     }
 
     private boolean hasViews(Segment segment) {
@@ -241,11 +255,14 @@ final class RepairJob {
     private boolean attempt(Segment planned, boolean isFull, long flushBeforeNanos)
             throws ReplicaSyncException {
         boolean wasCompared = false;
+        boolean isPartial = false;
         for (Segment segment : planner.refresh(planned)) {
             List<UUID> replicas =
                     new ArrayList<>(planner.participants(request, segment.replicas()));
             if (request.trigger() == Trigger.MISSED_WRITES) {
-                replicas.removeIf(host -> !isUp(host));
+                List<UUID> down = replicas.stream().filter(host -> !isUp(host)).toList();
+                skipped.addAll(down);
+                isPartial |= replicas.removeAll(down);
             }
             if (replicas.size() < 2) {
                 continue;
@@ -272,6 +289,9 @@ final class RepairJob {
                     written.add(segment);
                 }
             }
+        }
+        if (!isPartial) {
+            finished.add(planned);
         }
         return wasCompared;
     }

@@ -12,7 +12,7 @@ import java.util.Locale;
 /// @param segmentsDone of `segments`, failed ones included
 /// @param segmentsUnchanged of those, the ones in which no replica had received anything since the last verification
 /// @param bytesRead see [io.helenus.engine.maintenance.repair.merkle.RepairCounters], also for the next three
-/// @param message why it has failed or is waiting; else empty
+/// @param message why it has failed, is waiting or will be repeated; else empty
 public record RepairProgress(
         long id,
         RepairRequest request,

@@ -107,6 +107,11 @@ public final class RepairService {
                 resume(job);
             }
         }
+        history.jobs().reversed().stream()
+                .filter(job -> job.request().trigger() == Trigger.MISSED_WRITES)
+                .findFirst()
+                .filter(last -> last.state() != State.COMPLETED || !last.message().isEmpty())
+                .ifPresent(_ -> automatic.missedWrites());
         automatic.start();
     }
 
@@ -212,7 +217,7 @@ public final class RepairService {
         return result;
     }
 
-    private RepairJob newJob(RepairJob.Plan plan) {
+    RepairJob newJob(RepairJob.Plan plan) {
         return new RepairJob(history.nextId(), environment.nowMillis(), plan, server, environment);
     }
 
@@ -223,8 +228,7 @@ public final class RepairService {
     }
 
     /// Runs a background job on the caller's thread.
-    RepairProgress runHere(RepairJob.Plan plan) {
-        RepairJob job = newJob(plan);
+    RepairProgress runHere(RepairJob job) {
         running.put(job.id(), job);
         return run(job);
     }

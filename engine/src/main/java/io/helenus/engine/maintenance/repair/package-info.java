@@ -26,7 +26,8 @@
 ///
 /// Verifications are the durable progress. The file `repair-history` in the metadata directory, a JSON object with the
 /// members `version` (1) and `jobs`, is replaced when a job that is not a scheduled one begins or ends. After a restart,
-/// a job that it lists as running continues with the ranges that have not been verified since the job began.
+/// a job that it lists as running continues with the ranges that have not been verified since the job began. A repair for
+/// missed writes starts again unless the last one completed with all replicas.
 ///
 /// # Messages
 ///
