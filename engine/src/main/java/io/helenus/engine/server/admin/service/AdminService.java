@@ -168,7 +168,9 @@ public final class AdminService implements NodeControl {
         if (wanted == isGossiping()) {
             return CompletableFuture.completedStage(null);
         }
-        if (internode == null || mode != Mode.NORMAL) {
+        // Another node can start the decommission of this one, which cannot finish without gossip.
+        boolean isAllowed = mode == Mode.NORMAL || (wanted && mode == Mode.LEAVING);
+        if (internode == null || !isAllowed) {
             throw AdminException.conflict(
                     "Gossip can only be switched on a node with a storage port in mode NORMAL; the mode is "
                             + mode());
