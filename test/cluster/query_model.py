@@ -70,6 +70,7 @@ class Table:
         self.sizes = {"k": partitions, "c": clusterings, "d": 3}
         self.rows: dict[tuple[int, int, int], Row] = {}
         self.statics: dict[int, int | None] = {}
+        self.scanned: list[Row] = []  # empty after a write
 
     def value(self, column: str) -> Any:
         if column == "t":
@@ -77,6 +78,7 @@ class Table:
         return self.random.randrange(self.sizes.get(column, 4))
 
     def write(self) -> str:
+        self.scanned = []
         k, c, d = map(self.value, "kcd")
         kind = self.random.random()
         if kind < 0.1 or k == 0:  # partition 0 never has rows
@@ -200,7 +202,8 @@ class Table:
             where = both(where, self.null_test()) if filters else where
         else:
             where = self.filtered() if filters else self.bounded()
-        rows = list(filter(where.matches, self.scan()))
+        self.scanned = self.scanned or self.scan()
+        rows = list(filter(where.matches, self.scanned))
         if where.has_keys and form != "top":
             rows.sort(key=lambda row: row["k"])
         selected, clauses, expected = self.shape(form, rows)

@@ -105,6 +105,12 @@ def scenario() -> Iterator[Scenario]:
         yield scenario
 
 
+@pytest.mark.parametrize("where", ["k IN ()", "(k = 1 OR k = 2) AND token(k) = 0"])
+def test_a_serial_read_of_no_partitions_is_empty(scenario: Scenario, where: str) -> None:
+    query = Query(f"SELECT count(*) FROM {scenario.equal.name} WHERE {where}", [], [(0,)])
+    scenario.check_query(query, ConsistencyLevel.SERIAL, 2, False)
+
+
 @pytest.mark.parametrize("count", [500, pytest.param(20_000, marks=pytest.mark.extended)])
 def test_queries_agree_with_the_model(scenario: Scenario, count: int) -> None:
     targets = [(scenario.two, ALL), (scenario.three, QUORUM), (scenario.equal, ONE), (scenario.wide, QUORUM),

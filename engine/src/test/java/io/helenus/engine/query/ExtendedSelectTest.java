@@ -109,6 +109,8 @@ class ExtendedSelectTest {
                     SELECT v FROM versions WHERE v = 1 OR v = 3 ORDER BY v DESC LIMIT 5 ALLOW FILTERING | 3; 1
                     SELECT k, c FROM tx WHERE k = 1 AND c > 1 OR k = 2 AND c < 3 ORDER BY c DESC | 1, 3; 1, 2; 2, 2; 2, 1
                     BEGIN TRANSACTION SELECT k, c FROM tx WHERE k = 1 AND c = 3 OR k = 2 AND c < 2; COMMIT TRANSACTION | 1, 3; 2, 1
+                    SELECT count(*) FROM tx WHERE k IN () | 0
+                    BEGIN TRANSACTION SELECT k FROM tx WHERE (k = 1 OR k = 2) AND token(k) = 0; COMMIT TRANSACTION | ``
                     BEGIN TRANSACTION LET r = (SELECT * FROM tx WHERE k = 1 AND (c = 3 OR c = 2) LIMIT 1); SELECT r.c; COMMIT TRANSACTION | 2
                     SELECT keyspace_name FROM system_schema.keyspaces WHERE keyspace_name = 'ks' OR keyspace_name = 'own' ORDER BY keyspace_name DESC LIMIT 2 | 'own'; 'ks'
                     SELECT lower(k), system.lower(k) FROM own.t WHERE lower(k) = 'AA' ALLOW FILTERING | 'AA', 'a'

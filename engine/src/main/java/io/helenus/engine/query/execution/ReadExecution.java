@@ -209,6 +209,9 @@ public final class ReadExecution {
     }
 
     private boolean needsTransaction(Worker worker, ReadCommand command, Request request) {
+        if (command.partitions() == 0) {
+            return false;
+        }
         return PartitionRead.isNeededFor(command, request.consistency)
                 || PartitionRead.isPossibleFor(command, request.consistency)
                         && coordinator.transactions().isUnified()

@@ -115,7 +115,10 @@ final class PartitionRows implements AutoCloseable {
 
     /// @param needsValues false if only the timestamps are read
     RowAccess open(ReadCommand command, boolean needsValues) {
-        if (command.partitions() == 0 || buffers.isEmpty() && !isPartOfDeclared(command)) {
+        if (command.partitions() == 0) { // the plan may have no home partition
+            return stored(command);
+        }
+        if (buffers.isEmpty() && !isPartOfDeclared(command)) {
             return needsValues ? storedValues(command) : stored(command);
         }
         List<PartitionBuffer> ofCommand = new ArrayList<>(command.partitions());
