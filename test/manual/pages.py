@@ -54,7 +54,8 @@ def read(path: Path) -> Page:
             last.output += body.splitlines()
         else:
             raise ValueError(f"{path}:{line}: nothing runs or compares this '{language}' block")
-    return Page(path, "<!-- starts its own nodes -->" in text, "<!-- needs the shared cluster -->" in text, examples)
+    has_own_nodes = "<!-- starts its own nodes -->" in text
+    return Page(path, has_own_nodes, "<!-- needs the shared cluster -->" in text, examples)
 
 
 def normalized(line: str) -> str:
