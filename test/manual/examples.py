@@ -186,6 +186,12 @@ def main() -> bool:
     return bool(results) and all(results)
 
 
+def terminate(*_: object) -> None:
+    """Unwinds, which ends the nodes. `timeout` sends a second signal, which must not interrupt that."""
+    signal.signal(signal.SIGTERM, signal.SIG_IGN)
+    sys.exit(1)
+
+
 if __name__ == "__main__":
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # so that the nodes are ended
+    signal.signal(signal.SIGTERM, terminate)
     sys.exit(not main())
