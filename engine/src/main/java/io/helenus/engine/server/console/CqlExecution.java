@@ -75,7 +75,7 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
             client.logIn(role);
         }
         parameters.text("keyspace").ifPresent(client::useKeyspace);
-        advice = new ErrorAdvice(handler, client, budget);
+        advice = new ErrorAdvice(handler, client, role != null, budget);
         request.reset(PROTOCOL_VERSION, client);
         request.values.reset(new byte[0]);
         request.consistency = consistency(parameters.text("consistency").orElse("LOCAL_ONE"));

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Produces the position and the hints of a failed statement. It reads the schema with SELECTs as the console's user, so
 /// a hint reveals nothing that the user could not query. Runs on a request thread.
-record ErrorAdvice(RequestHandler handler, ClientState client, RequestBudget budget) {
+record ErrorAdvice(RequestHandler handler, ClientState client, boolean isLoggedIn, RequestBudget budget) {
     static boolean appliesTo(String statement, CqlException error) {
         return statement.length() <= WebConsole.ASSISTED_LENGTH_MAX
                 && error.code() != ErrorCode.OVERLOADED
@@ -51,6 +51,9 @@ record ErrorAdvice(RequestHandler handler, ClientState client, RequestBudget bud
     }
 
     private List<List<@Nullable ByteBuffer>> select(String cql) {
+        if (isLoggedIn && cql.contains(" FROM system_views.")) {
+            return List.of(); // these need a permission, and a refusal would be audited as the user's own attempt
+        }
         Request request = new Request();
         request.reset(CqlExecution.PROTOCOL_VERSION, client);
         request.values.reset(new byte[0]);
