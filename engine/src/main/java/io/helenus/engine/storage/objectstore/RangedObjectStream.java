@@ -3,6 +3,7 @@ package io.helenus.engine.storage.objectstore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Reads an object as a series of ranges, so that a broken connection costs one range and a slow reader holds
 /// no connection. It requests as many ranges ahead as the store's [TransferPool] allows.
@@ -15,6 +16,7 @@ final class RangedObjectStream extends InputStream {
     private byte[] range = new byte[0];
     private int position;
     private long nextOffset;
+    private @Nullable Throwable failure; // reading on would skip the range that failed
 
     RangedObjectStream(ObjectStore store, ObjectInfo object) {
         this.store = store;
@@ -45,6 +47,9 @@ final class RangedObjectStream extends InputStream {
         if (position < range.length) {
             return true;
         }
+        if (failure != null) {
+            throw new IOException("An earlier read of " + object.key() + " failed", failure);
+        }
         range = new byte[0];
         position = 0;
         while (nextOffset < object.size()) {
@@ -59,7 +64,12 @@ final class RangedObjectStream extends InputStream {
         if (ranges.size() == 0) {
             return false;
         }
-        range = ranges.take();
+        try {
+            range = ranges.take();
+        } catch (IOException | RuntimeException | Error e) {
+            failure = e;
+            throw e;
+        }
         return true;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -28,6 +29,17 @@ final class DirectoryStoreTest extends ObjectStoreContract {
         assertThatThrownBy(() -> store.putIfAbsent("a/b", new byte[1]))
                 .isInstanceOf(ObjectStoreException.class);
         assertThat(directory.resolve("store")).doesNotExist();
+    }
+
+    @Test
+    void aStreamDoesNotSkipARangeThatFailed() throws IOException {
+        store.put("a", bytes(10));
+        try (InputStream in = store.open("a")) {
+            store.delete("a");
+
+            assertThatThrownBy(in::read).isInstanceOf(ObjectNotFoundException.class);
+            assertThatThrownBy(in::read).hasCauseInstanceOf(ObjectNotFoundException.class);
+        }
     }
 
     @Override
