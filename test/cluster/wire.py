@@ -50,6 +50,7 @@ def options(bound: Sequence[bytes] | dict[str, bytes], page_rows: int = 5000) ->
 class Response:
     body: bytes
     error: int | None
+    stream: int = 0
 
     @property
     def message(self) -> str:
@@ -87,7 +88,7 @@ class Connection:
         header = self.input.read(HEADER.size)
         if len(header) < HEADER.size:
             raise ConnectionError("the node closed the connection")
-        _, flags, _, opcode, length = HEADER.unpack(header)
+        _, flags, stream, opcode, length = HEADER.unpack(header)
         body = self.input.read(length)
         self.bytes += length
         if flags & TRACING_FLAG:
@@ -97,7 +98,7 @@ class Connection:
             for _ in range(int.from_bytes(body[:2])):
                 at += 2 + int.from_bytes(body[at:at + 2])
             body = body[at:]
-        return Response(body, int.from_bytes(body[:4]) if opcode == ERROR else None)
+        return Response(body, int.from_bytes(body[:4]) if opcode == ERROR else None, stream)
 
     def request(self, opcode: int, body: bytes) -> Response:
         self.send(opcode, body)

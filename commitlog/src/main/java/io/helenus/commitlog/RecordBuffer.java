@@ -110,7 +110,15 @@ public final class RecordBuffer extends LogRecord {
     @Override
     int checksum() {
         precomputeChecksum();
+        assert isChecksumCurrent() : "the record changed after its checksum was computed";
         return (int) crc.getValue();
+    }
+
+    private boolean isChecksumCurrent() {
+        long precomputed = crc.getValue();
+        crc.reset();
+        crc.update(buffer.array(), RECORD_HEADER_BYTES, end - RECORD_HEADER_BYTES);
+        return crc.getValue() == precomputed;
     }
 
     @Override
