@@ -148,6 +148,7 @@ class CompactionPropertyTest {
                 assertThat(t.node.events)
                         .noneMatch(event -> event.startsWith("damage"))
                         .noneMatch(event -> event.startsWith("unknown"));
+                t.node.deleteUnconfirmed(t.table());
                 assertThat(lostFiles()).isEmpty();
             }
             t.close();

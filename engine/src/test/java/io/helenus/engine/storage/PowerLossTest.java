@@ -147,6 +147,7 @@ class PowerLossTest {
                 t.disk.crashToForced();
             }
             t.restart();
+            t.node.deleteUnconfirmed(t.table());
             check();
             t.node.runExecutor();
             check();

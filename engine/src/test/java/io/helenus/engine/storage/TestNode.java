@@ -9,6 +9,7 @@ import io.helenus.commitlog.ReplayProgress;
 import io.helenus.commitlog.SegmentKind;
 import io.helenus.commitlog.SyncMode;
 import io.helenus.commitlog.files.LogFiles;
+import io.helenus.engine.storage.directory.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.util.clock.WallClock;
@@ -130,6 +131,20 @@ public final class TestNode implements AutoCloseable {
                 replayWorkers);
         context = opened.newReadContext();
         return this;
+    }
+
+    /// What the warning asks of an operator if a power loss has torn a manifest edit.
+    void deleteUnconfirmed(TableStore table) throws IOException {
+        if (table.tracker().manifest().wasTorn()) {
+            Path lost = table.directory().resolve(OrphanFiles.LOST_AND_FOUND);
+            for (Path path : files.list(lost)) {
+                if (path.toString().endsWith(OrphanFiles.UNCONFIRMED_ENDING)) {
+                    files.delete(path);
+                    files.forceDirectory(lost);
+                }
+            }
+            new OrphanFiles(files, lost).deleteIfEmpty();
+        }
     }
 
     StorageEngine engine() {

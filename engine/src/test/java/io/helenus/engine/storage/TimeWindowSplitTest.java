@@ -186,6 +186,7 @@ class TimeWindowSplitTest {
             t.disk.crash();
             t.node.start();
             t.open();
+            t.node.deleteUnconfirmed(t.table());
             assertThat(t.disk.list(t.table().directory().resolve("lost+found"))).isEmpty();
             assertThat(t.table().sstables().size()).isIn(0, 3);
             if (isDurable || !t.table().sstables().isEmpty()) {

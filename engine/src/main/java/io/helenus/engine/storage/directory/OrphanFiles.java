@@ -17,6 +17,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Handles the files in a table's directory that are not part of the table: recognizes them by name, moves them aside,
 /// and removes the remains of a dropped table. Holds no state except the location; does I/O. Used by one thread at a
@@ -24,6 +26,11 @@ import java.util.regex.Pattern;
 public final class OrphanFiles {
     public static final String LOST_AND_FOUND = "lost+found";
     public static final String BACKUPS = "backups";
+
+    /// `refresh` skips such a file, because a late import could bring deleted rows back.
+    public static final String UNCONFIRMED_ENDING = ".unconfirmed";
+
+    private static final Logger LOG = LoggerFactory.getLogger(OrphanFiles.class);
 
     private static final Pattern SSTABLE = Pattern.compile("([1-9][0-9]{0,17})\\.sst");
     private static final Pattern PUT_ASIDE =
@@ -66,9 +73,13 @@ public final class OrphanFiles {
     ///
     /// @return where it is then
     public Path putAside(Path path) throws IOException {
+        return putAside(path, "");
+    }
+
+    private Path putAside(Path path, String ending) throws IOException {
         Path lost = directory.resolve(LOST_AND_FOUND);
         files.createDirectories(lost);
-        String fileName = String.valueOf(path.getFileName());
+        String fileName = path.getFileName() + ending;
         Path to = lost.resolve(fileName);
         for (int i = 1; files.exists(to); i++) {
             to = lost.resolve(fileName + "." + i);
@@ -118,7 +129,9 @@ public final class OrphanFiles {
             // Where files are missing the directory was not left like this by us.
             boolean isAnnounced =
                     manifest.announced().contains(generation) && !generations.isShared(generation);
-            if (missing.isEmpty() && (isAnnounced || isRetired(manifest, path, generation))) {
+            if (missing.isEmpty() && isAnnounced && manifest.wasTorn()) {
+                keepUnconfirmed(path);
+            } else if (missing.isEmpty() && (isAnnounced || isRetired(manifest, path, generation))) {
                 files.delete(path);
             } else {
                 manifest.skipGeneration(generation);
@@ -129,6 +142,17 @@ public final class OrphanFiles {
         manifest.discarded().forEach(manifest::forget);
         manifest.announced().forEach(manifest::forget);
         return unknown;
+    }
+
+    /// Damage to the last edit can look like a torn write. The file is then the only copy of a flush.
+    private void keepUnconfirmed(Path path) throws IOException {
+        Path kept = putAside(path, UNCONFIRMED_ENDING);
+        LOG.warn(
+                "The last manifest edit is incomplete; moved its SSTable to {}. After a power loss or a"
+                        + " full disk, delete that file. Otherwise the manifest was damaged and rows are"
+                        + " missing: rename the file to {} and run 'nodetool refresh'",
+                kept,
+                path.getFileName());
     }
 
     /// Whether a file is what the last process was about to delete: a snapshot may hold the same bytes under

@@ -53,6 +53,10 @@ final class DecryptingFile implements ReadOnlyFile {
         return key;
     }
 
+    boolean hasTornEnd() throws IOException {
+        return extent.limit() < stored.size();
+    }
+
     /// Where the last intact frame ends.
     FrameWriter.End intactEnd() {
         return extent.intact();

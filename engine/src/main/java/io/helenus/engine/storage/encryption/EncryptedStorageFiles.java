@@ -134,6 +134,13 @@ public final class EncryptedStorageFiles extends ForwardingFiles {
         }
     }
 
+    @Override
+    public boolean hidesTornEnd(Path path) throws IOException {
+        try (BlockFile content = content(path)) {
+            return content instanceof DecryptingFile frames && frames.hasTornEnd();
+        }
+    }
+
     /// Replaces a file, atomically and durably, by a copy that is stored as new files are.
     ///
     /// @param salvages whether damaged bytes are copied as filler, for the owner's checksums to find; if not, they

@@ -24,6 +24,7 @@ final class EncryptingFile implements BlockFile {
     private @Nullable FrameWriter writer;
 
     private @Nullable BlockFile reader; // until the next write
+    private boolean hasWritten;
     private boolean failed;
     private boolean closed;
 
@@ -65,7 +66,14 @@ final class EncryptingFile implements BlockFile {
         }
         reader = null;
         failed = true;
-        writer().write(source);
+        FrameWriter frames = writer();
+        if (!hasWritten && frames.end().syncedTo() < frames.end().position()) {
+            // Lets the new frames state that the existing ones are durable. Otherwise a zeroed
+            // sector in a file that is reopened for each append would read as a torn write.
+            frames.force();
+        }
+        hasWritten = true;
+        frames.write(source);
         failed = false;
     }
 

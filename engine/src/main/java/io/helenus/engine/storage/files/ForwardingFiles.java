@@ -75,6 +75,11 @@ public abstract class ForwardingFiles implements StorageFiles {
     }
 
     @Override
+    public boolean hidesTornEnd(Path path) throws IOException {
+        return files.hidesTornEnd(path);
+    }
+
+    @Override
     public @Nullable ColdObject coldObject(Path path) throws IOException {
         return files.coldObject(path);
     }

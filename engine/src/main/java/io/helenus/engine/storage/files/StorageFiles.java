@@ -57,6 +57,11 @@ public interface StorageFiles extends SSTableFiles {
         return false;
     }
 
+    /// Whether a file ends with a torn write that its readers do not see, as an encrypted one can.
+    default boolean hidesTornEnd(Path path) throws IOException {
+        return false;
+    }
+
     /// The object of an SSTable that is in cold storage; null for any other file. Does no I/O if the SSTable is open.
     default @Nullable ColdObject coldObject(Path path) throws IOException {
         return null;

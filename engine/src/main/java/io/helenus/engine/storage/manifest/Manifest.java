@@ -27,6 +27,7 @@ public final class Manifest implements AutoCloseable {
     private final Path path;
     private final ManifestFormat format;
     private final long foundWrittenMillis;
+    private final boolean wasTorn;
 
     /// A copy from the state: hint replay reads it, and must not wait for the lock, which is held during an fsync.
     private volatile long truncatedAtMicros;
@@ -60,6 +61,7 @@ public final class Manifest implements AutoCloseable {
         format = new ManifestFormat(tableId);
         if (!files.exists(path)) {
             foundWrittenMillis = 0;
+            wasTorn = false;
             requireNoSSTables();
             apply(state, initial);
             truncatedAtMicros = state.truncatedAtMicros;
@@ -75,6 +77,7 @@ public final class Manifest implements AutoCloseable {
         rewrittenBytes = bytes;
         mustRewrite = !read.isPresentVersion();
         boolean isTorn = read.validBytes() < content.length;
+        wasTorn = isTorn || files.hidesTornEnd(path);
         if (adoptIncarnation(initial) || isTorn) {
             rewrite(state);
         } else {
@@ -228,6 +231,11 @@ public final class Manifest implements AutoCloseable {
     /// When the manifest was written last, before this process opened it.
     public long foundWrittenMillis() {
         return foundWrittenMillis;
+    }
+
+    /// Whether its last edit was incomplete when this process opened it.
+    public boolean wasTorn() {
+        return wasTorn;
     }
 
     /// What a removed file was, without its keys; null if that is not known any more.

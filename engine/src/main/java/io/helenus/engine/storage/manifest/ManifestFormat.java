@@ -148,7 +148,7 @@ final class ManifestFormat {
 
     /// Whether the bad edit at `at` is what a crash leaves. If its head is good, its end is known: a
     /// torn edit is the last, and is cut or has a sector of zeros. If its head is not, then the head is
-    /// cut, or a sector that the head touches is zeros from there to the file's end.
+    /// cut, or a sector that the head touches is zeros from there on and no later edit follows.
     private boolean isTorn(byte[] bytes, int at, int number) {
         int rest = bytes.length - at;
         if (rest < HEAD_BYTES) {
@@ -161,13 +161,27 @@ final class ManifestFormat {
                         && length > 0;
         if (!headIsGood) {
             int headEnd = at + HEAD_BYTES;
-            return hasZeroSector(bytes, at, headEnd, bytes.length);
+            return hasZeroSector(bytes, at, headEnd, bytes.length)
+                    && !hasLaterEdit(bytes, headEnd, number);
         }
         if (rest - HEAD_BYTES - CRC_BYTES < length) {
             return true;
         }
         int end = at + HEAD_BYTES + length + CRC_BYTES;
         return end == bytes.length && hasZeroSector(bytes, at, end, end);
+    }
+
+    /// An edit is written only after the previous one is durable, so its head is proof enough.
+    private boolean hasLaterEdit(byte[] bytes, int from, int number) {
+        for (int at = from; at <= bytes.length - HEAD_BYTES; at++) {
+            int found = ByteWriter.getInt(bytes, at + NUMBER_AT);
+            if (found > number
+                    && ByteWriter.getInt(bytes, at + HEAD_CRC_AT)
+                            == headCrc(ByteWriter.getInt(bytes, at), found)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Whether one of the sectors that `[from, to)` touches is zeros where it lies in `[from, limit)`.

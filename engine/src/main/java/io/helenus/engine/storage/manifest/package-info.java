@@ -49,7 +49,8 @@
 ///
 /// **Torn writes.** A crash can leave the last edit incomplete: either the file ends inside it, or one of its
 /// 512-byte sectors was never written and reads as zeros. Such an edit was never acknowledged and is ignored. Any
-/// other inconsistency is corruption, and the table is not opened.
+/// other inconsistency is corruption, and the table is not opened. That includes zeros before a later edit. Damage to
+/// the end of the file can look like a torn write, so announced SSTables then go to `lost+found` instead of being deleted.
 @NullMarked
 package io.helenus.engine.storage.manifest;
 

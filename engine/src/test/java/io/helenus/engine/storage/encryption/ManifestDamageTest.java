@@ -1,0 +1,105 @@
+package io.helenus.engine.storage.encryption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.helenus.engine.storage.directory.Generations;
+import io.helenus.engine.storage.directory.OrphanFiles;
+import io.helenus.engine.storage.files.NioStorageFiles;
+import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.manifest.Manifest;
+import io.helenus.engine.storage.manifest.ManifestEdit;
+import io.helenus.engine.storage.manifest.ManifestException;
+import io.helenus.engine.storage.manifest.ManifestFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Damage that resembles a torn write, in plain and encrypted manifests.
+class ManifestDamageTest {
+    private static final int SECTOR_BYTES = 512;
+
+    @TempDir private Path directory;
+    @TempDir private Path keys;
+
+    private StorageFiles files(boolean isEncrypted) throws IOException {
+        StorageFiles plain = new NioStorageFiles();
+        return isEncrypted
+                ? new EncryptedStorageFiles(plain, new TestKeys(keys).keyring(1), new Random(1))
+                : plain;
+    }
+
+    private Manifest open(StorageFiles files) throws IOException {
+        return Manifest.open(files, directory, new UUID(1, 2), new ManifestEdit());
+    }
+
+    private void recover(StorageFiles files) throws IOException {
+        try (Manifest manifest = open(files)) {
+            Generations generations = new Generations(() -> 0, new Random(1));
+            assertThat(new OrphanFiles(files, directory).tidy(manifest, generations)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aZeroedSectorBeforeLaterEditsIsCorruption(boolean isEncrypted) throws IOException {
+        StorageFiles files = files(isEncrypted);
+        try (Manifest manifest = open(files)) {
+            for (int position = 1; position <= 100; position++) {
+                manifest.append(new ManifestEdit().replayPosition(position));
+            }
+        }
+        Path path = directory.resolve(Manifest.FILE_NAME);
+        byte[] whole = Files.readAllBytes(path);
+        for (int at = 0; at + 2 * SECTOR_BYTES <= whole.length; at += SECTOR_BYTES) {
+            byte[] damaged = whole.clone();
+            Arrays.fill(damaged, at, at + SECTOR_BYTES, (byte) 0);
+            Files.write(path, damaged);
+
+            assertThatExceptionOfType(ManifestException.class)
+                    .as("sector at %d", at)
+                    .isThrownBy(() -> open(files));
+            assertThat(path).hasBinaryContent(damaged);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSSTableOfALostLastEditIsKept(boolean isEncrypted) throws IOException {
+        StorageFiles files = files(isEncrypted);
+        byte[] key = {1};
+        try (Manifest manifest = open(files)) {
+            manifest.append(new ManifestEdit().announce(1));
+            Files.writeString(directory.resolve("1.sst"), "rows");
+            ManifestFile flushed = new ManifestFile(1, 4, 0, 0, 0, 5, 6, key, key, List.of());
+            manifest.append(new ManifestEdit().add(flushed));
+        }
+        Path path = directory.resolve(Manifest.FILE_NAME);
+        Files.write(path, Arrays.copyOf(Files.readAllBytes(path), (int) Files.size(path) - 1));
+
+        recover(files);
+
+        assertThat(directory.resolve("lost+found/1.sst.unconfirmed")).hasContent("rows");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUnfinishedSSTableOfAnIntactManifestIsDeleted(boolean isEncrypted) throws IOException {
+        StorageFiles files = files(isEncrypted);
+        try (Manifest manifest = open(files)) {
+            manifest.append(new ManifestEdit().announce(1));
+            Files.writeString(directory.resolve("1.sst"), "rows");
+        }
+
+        recover(files);
+
+        assertThat(files.list(directory)).containsExactly(directory.resolve(Manifest.FILE_NAME));
+    }
+}
