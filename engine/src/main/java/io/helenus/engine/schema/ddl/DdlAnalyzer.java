@@ -56,15 +56,22 @@ public final class DdlAnalyzer {
     public DdlPlan analyze(SchemaStatement statement) {
         List<String> warnings = new ArrayList<>();
         SchemaTransformation transformation = transformation(statement, warnings::add);
-        if (transformation != null && changesNothing(transformation)) {
-            transformation = null;
-        }
-        return new DdlPlan(transformation, warnings);
+        return new DdlPlan(transformation == null ? null : checked(transformation), warnings);
     }
 
-    private boolean changesNothing(SchemaTransformation transformation) {
+    /// @return null if it changes nothing
+    private @Nullable SchemaTransformation checked(SchemaTransformation transformation) {
         KeyspaceSchema before = schema.keyspace(transformation.keyspace());
-        return before != null && before.equals(transformation.applyTo(before));
+        if (before == null) {
+            return transformation;
+        }
+        KeyspaceSchema after = transformation.applyTo(before);
+        if (after != null) {
+            for (TableSchema table : after.tablesNotIn(before)) {
+                DdlChecks.requireStorableColumns(table, before.table(table.name()));
+            }
+        }
+        return before.equals(after) ? null : transformation;
     }
 
     private @Nullable SchemaTransformation transformation(

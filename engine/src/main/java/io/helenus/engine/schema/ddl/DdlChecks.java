@@ -1,16 +1,21 @@
 package io.helenus.engine.schema.ddl;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableSchema;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /// The checks that several DDL statements share, with Cassandra's error texts.
 final class DdlChecks {
+    /// An SSTable's schema header stores each name and type with a 16-bit length.
+    private static final int COLUMN_TEXT_BYTES_MAX = 0xffff;
+
     private DdlChecks() {}
 
     static KeyspaceSchema requireKeyspace(Schema schema, String name) {
@@ -33,6 +38,25 @@ final class DdlChecks {
     static void requireUserKeyspace(String keyspace) {
         if (SchemaNames.isLocalSystem(keyspace) || SchemaNames.isVirtualSystem(keyspace)) {
             throw CqlException.invalid("System keyspace '" + keyspace + "' is not user-modifiable");
+        }
+    }
+
+    /// Existing columns pass, so that a table with an oversized one can still be altered.
+    static void requireStorableColumns(TableSchema table, @Nullable TableSchema before) {
+        for (ColumnSchema column : table.columns()) {
+            if (before == null || before.column(column.name()) == null) {
+                requireStorable("name", column.name(), column);
+                requireStorable("type", column.type().cqlName(), column);
+            }
+        }
+    }
+
+    private static void requireStorable(String part, String text, ColumnSchema column) {
+        int bytes = text.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > COLUMN_TEXT_BYTES_MAX) {
+            throw CqlException.invalid(
+                    "The %s of column %.48s takes %s bytes; the limit is %s"
+                            .formatted(part, column.name(), bytes, COLUMN_TEXT_BYTES_MAX));
         }
     }
 
