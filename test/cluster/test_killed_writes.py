@@ -8,7 +8,7 @@ from itertools import count, islice
 
 import pytest
 import wire
-from harness import Server, admin, helenus, wait_until, workspace
+from harness import Server, admin, helenus, say, wait_until, workspace
 
 from cassandra.cluster import Cluster
 
@@ -89,6 +89,6 @@ def test_acknowledged_writes_survive(setting: str) -> None:
         acknowledged: list[int] = []
         for _ in range(KILLS):
             kill_under_load(node, keys, acknowledged)
+            say(f"killed after {len(acknowledged)} acknowledged writes")
             node.spawn(*options).ready()
         assert not set(acknowledged) - set(stored_keys())
-        print(f"{len(acknowledged)} acknowledged writes")
