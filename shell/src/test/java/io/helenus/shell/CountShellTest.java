@@ -6,6 +6,7 @@ import static io.helenus.shell.FakeClient.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.DriverTimeoutException;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.api.core.type.DataTypes;
 import io.helenus.shell.client.CqlClient.Column;
 import io.helenus.shell.client.CqlClient.Page;
@@ -31,6 +32,7 @@ class CountShellTest {
     private final NavigableMap<Long, Integer> rowsByToken = new TreeMap<>();
     private ShellFixture shell;
     private int rowsPerRequest = 300;
+    private int pageSizeMax = Integer.MAX_VALUE;
 
     @BeforeEach
     void createTable(@TempDir Path folder) {
@@ -54,6 +56,9 @@ class CountShellTest {
     }
 
     private Page respond(Request request) {
+        if (request.pageSize() > pageSizeMax) {
+            throw new CqlException("InvalidRequest", "Guardrail page_size violated", new InvalidQueryException(null, ""));
+        }
         Matcher range = RANGE.matcher(request.cql());
         boolean isBounded = range.find();
         long after = isBounded ? Long.parseLong(range.group(1)) : Long.MIN_VALUE;
@@ -61,6 +66,9 @@ class CountShellTest {
         int count =
                 rowsByToken.subMap(after, false, last, true).values().stream()
                         .reduce(0, Integer::sum);
+        if (request.cql().contains("FILTERING")) {
+            read(count); // a page may have to scan the whole range
+        }
         if (request.cql().startsWith("SELECT k ")) {
             return page(count, request.pageSize());
         }
@@ -91,6 +99,21 @@ class CountShellTest {
         assertThat(shell.run("SELECT count(*) FROM ks.t;")).isZero();
         assertThat(shell.out).isEqualTo("\n count\n-------\n 71024\n\n(1 rows)\n");
         assertThat(shell.err).isEmpty();
+    }
+
+    @Test
+    void aFilterOnThePartitionKeyIsCountedByRange() {
+        rowsByToken.remove(Long.MAX_VALUE);
+        assertThat(shell.run("SELECT count(*) FROM ks.t WHERE k > 0 ALLOW FILTERING;")).isZero();
+        assertThat(shell.out).contains(" 21024\n");
+    }
+
+    @Test
+    void aPageSizeGuardrailDoesNotPreventCountingByRange() {
+        rowsByToken.remove(Long.MAX_VALUE);
+        pageSizeMax = 500;
+        assertThat(shell.run("SELECT count(*) FROM ks.t WHERE v = 0 ALLOW FILTERING;")).isZero();
+        assertThat(shell.out).contains(" 21024\n");
     }
 
     @Test

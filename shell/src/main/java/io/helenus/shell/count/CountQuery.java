@@ -78,16 +78,17 @@ public record CountQuery(Select select, Column column, List<Identifier> partitio
                 && select.changes() == null;
     }
 
-    /// Whether the statement already selects partitions, by key or by token.
+    /// Whether the statement already selects partitions, by token or by the whole key. Other conditions on the key scan.
     boolean restrictsPartitions() {
-        return select.where().stream().anyMatch(this::restrictsPartitions);
+        return select.where().stream().anyMatch(Relation.CompareToken.class::isInstance)
+                || partitionKey.stream().allMatch(key -> select.where().stream().anyMatch(each -> isEquality(each, key)));
     }
 
-    private boolean restrictsPartitions(Relation relation) {
+    private static boolean isEquality(Relation relation, Identifier key) {
         return switch (relation) {
-            case Relation.Compare compare -> partitionKey.contains(compare.column());
-            case Relation.In in -> partitionKey.contains(in.column());
-            default -> relation instanceof Relation.CompareToken;
+            case Relation.Compare compare -> compare.operator() == ComparisonOperator.EQ && key.equals(compare.column());
+            case Relation.In in -> !in.negated() && key.equals(in.column());
+            default -> false;
         };
     }
 

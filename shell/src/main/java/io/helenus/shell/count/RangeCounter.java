@@ -43,6 +43,7 @@ public final class RangeCounter {
     private final LongSupplier nanoTime;
     private final Progress progress;
     private final Set<String> warnings = new LinkedHashSet<>();
+    private int pageSizeMax = Integer.MAX_VALUE;
     private long rows;
     private double ringShare;
 
@@ -95,8 +96,7 @@ public final class RangeCounter {
                 rows = fetchRows(List.of(), pageSize);
                 return;
             } catch (CqlException e) {
-                // The page size guardrail rejects large pages.
-                if (!(e.isTimeout() || e.isRejection()) || pageSize == PAGE_SIZES.getLast()) {
+                if (!e.isTimeout() || pageSize == PAGE_SIZES.getLast()) {
                     throw e;
                 }
             }
@@ -147,9 +147,8 @@ public final class RangeCounter {
     }
 
     private long aggregate(List<Relation> bounds) throws InterruptedException {
-        Request request = request(query.aggregate(bounds), PAGE_SIZES.getFirst());
         long count = 0;
-        Page page = holder.client().execute(request.within(AGGREGATE_TIMEOUT));
+        Page page = execute(query.aggregate(bounds), PAGE_SIZES.getFirst(), AGGREGATE_TIMEOUT);
         for (; page != null; page = page.fetchNext()) {
             keepWarnings(page);
             for (List<@Nullable ByteBuffer> row : page.rows()) {
@@ -162,7 +161,7 @@ public final class RangeCounter {
 
     private long fetchRows(List<Relation> bounds, int pageSize) throws InterruptedException {
         long count = 0;
-        Page page = holder.client().execute(request(query.rows(bounds), pageSize));
+        Page page = execute(query.rows(bounds), pageSize, null);
         for (; page != null; page = page.fetchNext()) {
             keepWarnings(page);
             count += page.rows().size();
@@ -171,9 +170,19 @@ public final class RangeCounter {
         return count;
     }
 
-    private Request request(String cql, int pageSize) {
-        return new Request(
-                cql, original.consistency(), original.serialConsistency(), pageSize, false);
+    /// A guardrail may reject a large page. The session's page size is then used, which the server has accepted.
+    private Page execute(String cql, int wanted, @Nullable Duration timeout) throws InterruptedException {
+        int pageSize = Math.min(wanted, pageSizeMax);
+        try {
+            return holder.client().execute(new Request(cql, original.consistency(), original.serialConsistency(), pageSize, false, timeout));
+        } catch (CqlException e) {
+            int smaller = original.pageSize() > 0 ? original.pageSize() : PAGE_SIZES.getLast();
+            if (!e.serverMessage().contains("Guardrail page_size") || pageSize <= smaller) {
+                throw e;
+            }
+            pageSizeMax = smaller;
+            return execute(cql, wanted, timeout);
+        }
     }
 
     private void keepWarnings(Page page) {
