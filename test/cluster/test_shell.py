@@ -5,6 +5,7 @@ import io
 import json
 import os
 import re
+import shlex
 import signal
 import subprocess
 from collections.abc import Iterator
@@ -12,6 +13,7 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
 
+import pexpect
 import pytest
 from harness import HELENUS, SecureCluster, run, workspace
 from terminal import CTRL_C, RIGHT, Terminal
@@ -50,7 +52,8 @@ def populate(session: Any) -> None:
 @pytest.fixture(scope="module")
 def cluster() -> Iterator[SecureCluster]:
     with workspace() as (work, cleanup):
-        yield SecureCluster(cleanup, work / "cluster", NODES, "phi_convict_threshold=16")
+        yield SecureCluster(cleanup, work / "cluster", NODES, "phi_convict_threshold=16",
+                            "dynamic_data_masking_enabled=true", "page_size_fail_threshold=500")
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -63,7 +66,7 @@ def session(cluster: SecureCluster) -> Any:
     return connected
 
 
-@pytest.fixture(scope="module", params=[80, 200])
+@pytest.fixture(scope="module", params=[80, pytest.param(200, marks=pytest.mark.extended)])
 def shell(request: Any) -> Iterator[Terminal]:
     editor = """f() { printf 'Column? '; read -r name; sed -i "s/about/$name/" "$1"; [ "$name" ]; }; f"""
     with closing(Terminal(ARGUMENTS, request.param, EDITOR=editor)) as terminal:
@@ -85,6 +88,7 @@ def test_wide_rows_turn_vertical_and_follow_the_window(shell: Terminal) -> None:
     assert "@ Row 1" not in shell.run("EXPAND OFF; SELECT * FROM items; EXPAND AUTO")
 
 
+@pytest.mark.extended
 def test_a_statement_from_the_command_line_fits_only_on_a_terminal() -> None:
     arguments = [*ARGUMENTS, "-e", "SELECT * FROM items"]
     with closing(Terminal(arguments, 80)) as terminal:
@@ -122,6 +126,7 @@ def test_less_gets_all_pages_and_the_keyboard(shell: Terminal) -> None:
     shell.run("PAGER OFF")
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("pager, expected", [("tail -1 | tr a-z A-Z", f"({ROWS} ROWS)"),
                                              ("head -2", " | A | n\n"), ("/missing", "PAGER is now OFF")])
 def test_the_pager_variable(pager: str, expected: str) -> None:
@@ -147,6 +152,47 @@ def test_the_editor_changes_the_last_or_the_current_statement(shell: Terminal) -
     shell.press("\r", "exited with code 1")
     shell.wait(lambda text: text.count("\n") > 2 and "> SELECT about, about" in text.split("\n")[-1])
     shell.prompt(CTRL_C)
+
+
+def test_the_editor_gets_the_last_statement_but_no_password(shell: Terminal) -> None:
+    shell.run("SELECT about AS login FROM items;")  # which the history omits
+    shell.press("EDIT\r", "Column?")
+    shell.press("id\r", "> SELECT id AS login FROM items;")
+    shell.prompt(CTRL_C)
+    shell.clear()
+    assert "Column?" not in shell.press("ALTER ROLE a WITH PASSWORD = 'b'\x18\x05", "may contain a password")
+    shell.wait(lambda text: text.endswith("'b'"))
+    shell.prompt(CTRL_C)
+    assert "Hint" not in shell.run("UPDATE items SET passwd = secret WHERE id = 1;")
+    assert "secret" not in shell.run("HISTORY 5")
+
+
+def test_sqls_show_gets_advice(shell: Terminal) -> None:
+    assert "\n  DESCRIBE TABLE items;" in shell.run("SHOW INDEX FROM items;")
+    assert "Hint" not in shell.run("SHOW SESSION")
+
+
+@pytest.mark.extended
+def test_redirected_errors_get_no_advice(tmp_path: Path) -> None:
+    command = [HELENUS, "shell", *ARGUMENTS, "-e", "SELECT abuot FROM items"]
+    pexpect.run(shlex.join(["sh", "-c", '"$@" 2>errors', "sh", *command]), cwd=tmp_path, timeout=120)
+    [line] = (tmp_path / "errors").read_text().splitlines()
+    assert "Undefined column name abuot" in line
+
+
+@pytest.mark.extended
+def test_the_suggested_export_connects_like_the_shell(cluster: SecureCluster, tmp_path: Path,
+                                                      monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in ["HELENUS_USERNAME", "HELENUS_PASSWORD", "SSL_CERTFILE"]:
+        monkeypatch.delenv(name)
+    security = tmp_path / "it's $here"
+    security.symlink_to(cluster.directory / "security")
+    with closing(Terminal([NODES[1], "--cqlshrc", f"{security}/cqlshrc"], 400)) as terminal:
+        screen = terminal.run("SELECT id FROM shop.items HAVING id > 0;")
+    [arguments] = re.findall(r"^  helenus (.*)", screen, re.M)
+    assert f"--host {NODES[1]}:9042" in arguments and cluster.superuser[1] not in screen
+    subprocess.run(["sh", "-c", f'"$0" {arguments}', HELENUS], cwd=tmp_path, check=True, timeout=120)
+    assert (tmp_path / "shop.items.parquet").read_bytes().endswith(b"PAR1")
 
 
 def test_the_history_suggests_the_rest(shell: Terminal) -> None:
@@ -189,6 +235,7 @@ def test_json_recreates_the_rows(session: Any) -> None:
     assert list(session.execute(as_text)) == before
 
 
+@pytest.mark.extended
 def test_csv_is_exact() -> None:
     text = formatted("csv", "SELECT id, t, d FROM typed WHERE id IN (1, 2, 3)")
     assert list(csv.reader(io.StringIO(text, newline="")))[:2] == [
@@ -196,6 +243,7 @@ def test_csv_is_exact() -> None:
     assert text.endswith('\n2,"",NaN\n3,,\n')
 
 
+@pytest.mark.extended
 def test_a_full_disk_fails_the_script() -> None:
     command = [HELENUS, "shell", *ARGUMENTS, "--format", "csv", "-e", "SELECT * FROM events"]
     with open("/dev/full", "w") as full:
@@ -224,3 +272,28 @@ def test_a_slow_count_shows_progress_and_can_be_stopped(shell: Terminal, cluster
     screen = shell.prompt()
     assert f" ends\n------\n  {ROWS // 5}\n" in screen and "Counting" not in screen
     shell.run("CONSISTENCY ONE")
+
+
+@pytest.mark.extended
+def test_slow_counts_are_exact_under_guardrails_and_masks(cluster: SecureCluster, session: Any) -> None:
+    for statement in """
+            CREATE ROLE reader WITH LOGIN = true AND PASSWORD = 'reader-password';
+            GRANT SELECT ON KEYSPACE shop TO reader;
+            CREATE TABLE masked (k int MASKED WITH DEFAULT, c int, s int STATIC, PRIMARY KEY (k, c));
+            CREATE TABLE base (k int PRIMARY KEY, v int);
+            CREATE MATERIALIZED VIEW by_v AS SELECT * FROM base WHERE k IS NOT NULL AND v IS NOT NULL
+                PRIMARY KEY (v, k)""".split(";"):
+        session.execute(statement)
+    for k in range(20):
+        session.execute("INSERT INTO masked (k, s) VALUES (%s, 0)", [k])
+        session.execute("INSERT INTO masked (k, c) VALUES (0, %s)", [k])
+        session.execute("INSERT INTO base (k, v) VALUES (%s, %s)", [k, k % 5 or None])
+    counts = {"masked": 39, "by_v": 16, "events WHERE z > 39": 500, "events WHERE z IN (1, 2)": 100}
+    with closing(Terminal(ARGUMENTS, 200, HELENUS_USERNAME="reader",
+                          HELENUS_PASSWORD="reader-password")) as terminal:
+        terminal.run("CONSISTENCY ALL")
+        for source, count in counts.items():
+            terminal.clear()
+            with paused(cluster.pids()[2]):
+                terminal.press(f"SELECT count(*) FROM {source} ALLOW FILTERING;\r", "Counting")
+            assert f" {count}\n" in terminal.prompt()

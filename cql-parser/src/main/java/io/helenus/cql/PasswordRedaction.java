@@ -26,7 +26,19 @@ public final class PasswordRedaction {
     private static final Pattern BCRYPT_HASH =
             Pattern.compile("\\$2[abxy]?\\$\\d\\d\\$[./A-Za-z0-9]{22,}");
 
+    /// Except in the definition of a column.
+    private static final Pattern PASSWORD_WORD =
+            Pattern.compile("(?i)passw\\w{0,20}+(?!`? (?:text|varchar|char|blob))(`?\\s*=)?|identified");
+
     private PasswordRedaction() {}
+
+    /// Whether typed text should be neither saved nor repeated. Stricter than [#redact]: it also covers SQL's statements,
+    /// and applications' own password columns.
+    public static boolean mayHavePassword(String text) {
+        int lastQuote = "'\"$‘“".chars().map(text::lastIndexOf).max().orElseThrow();
+        return PASSWORD_WORD.matcher(text).results().anyMatch(word -> word.end() <= lastQuote || word.group(1) != null)
+                || !redact(text).equals(text);
+    }
 
     /// The text without passwords; the same instance if it has none.
     public static String redact(String cql) {

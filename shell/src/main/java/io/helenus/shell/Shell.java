@@ -94,7 +94,7 @@ public final class Shell {
     private int runBatch() {
         Output output =
                 output(writer(environment.out()), writer(environment.err()), environment.out());
-        if (environment.outputIsTerminal()) {
+        if (environment.outputIsTerminal() && environment.terminals().showsErrors()) {
             output.markPlaces();
         }
         if (options.username() != null && options.password() == null) {

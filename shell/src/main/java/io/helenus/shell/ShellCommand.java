@@ -14,6 +14,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -368,7 +369,19 @@ public final class ShellCommand implements Callable<Integer> {
                 debug,
                 cqlVersion(configuration),
                 recordFormat(),
+                loginFiles(),
                 configuration.cqlshrc());
+    }
+
+    private List<String> loginFiles() {
+        List<String> arguments = new ArrayList<>();
+        if (cqlshrc != null) {
+            arguments.addAll(List.of("--cqlshrc", environment.path(cqlshrc).toString()));
+        }
+        if (credentials != null) {
+            arguments.addAll(List.of("--credentials", environment.path(credentials).toString()));
+        }
+        return arguments;
     }
 
     private static String first(@Nullable String... candidates) {

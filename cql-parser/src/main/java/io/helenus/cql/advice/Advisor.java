@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Produces the [Advice] for a statement that a server has rejected.
@@ -25,9 +25,6 @@ public final class Advisor {
     /// The most tokens in all corrections of one statement. Each is parsed again, so this bounds the time of a call.
     private static final int RECHECKED_TOKENS_MAX = 10_000;
 
-    /// Except in the definition of a column.
-    private static final Pattern PASSWORD = Pattern.compile("(?i)passw\\w{0,20}+(?!`? (text|varchar|char|blob))|identified");
-
     private static final Rule SYNTAX =
             Rule.firstOf(SyntaxRules::quotes, SqlStatementRules.ALL, AnalyticRules::syntax, SqlInsertRules.ALL, SqlTableRules.ALL, SqlClauseRules.ALL, SyntaxRules.ALL, AnalyticRules::expression);
     private static final Rule MEANING =
@@ -36,11 +33,19 @@ public final class Advisor {
     private final String keyspace;
     private final Catalog catalog;
     private final Set<String> notes = new LinkedHashSet<>();
+    private final List<String> connection;
     private boolean isGuess;
+    private boolean hasPassword;
 
-    private Advisor(String keyspace, Catalog catalog) {
+    private Advisor(String keyspace, Catalog catalog, List<String> connection) {
+        this.connection = connection;
         this.keyspace = keyspace;
         this.catalog = catalog;
+    }
+
+    /// For a caller that does not know how the user's command-line tools reach the cluster.
+    public static Advice advise(String statement, int code, String message, @Nullable String keyspace, SchemaQuery schema) {
+        return advise(statement, code, message, keyspace, schema, List.of());
     }
 
     /// Gives no advice for a statement that may contain a password, or for an error such as a timeout, which is not the
@@ -48,23 +53,20 @@ public final class Advisor {
     ///
     /// @param code the native protocol's error code
     /// @param keyspace the connection's current keyspace
-    public static Advice advise(String statement, int code, String message, @Nullable String keyspace, SchemaQuery schema) {
-        if (!MISTAKES.contains(code) || statement.length() > MARKED_CHARS_MAX || mayHavePassword(statement)) {
+    /// @param connection the unquoted arguments with which `helenus bulk` connects to the same cluster
+    public static Advice advise(String statement, int code, String message, @Nullable String keyspace, SchemaQuery schema, List<String> connection) {
+        if (!MISTAKES.contains(code) || statement.length() > MARKED_CHARS_MAX || PasswordRedaction.mayHavePassword(statement)) {
             return Advice.NONE;
         }
-        Advisor advisor = new Advisor(keyspace == null ? "" : keyspace, new Catalog(schema));
+        Advisor advisor = new Advisor(keyspace == null ? "" : keyspace, new Catalog(schema), connection);
         Finding first = isSmall(statement) ? advisor.check(statement, message) : null;
-        List<Suggestion> suggestions = first == null ? List.of() : advisor.follow(first);
+        List<Suggestion> suggestions = first == null ? List.of() : advisor.follow(statement, first);
+        if (advisor.hasPassword) {
+            return Advice.NONE;
+        }
         return first == null || advisor.catalog.isIncomplete()
                 ? new Advice(Excerpts.of(statement, message), List.of())
                 : new Advice(Excerpts.of(statement, first.start(), Math.max(first.start(), first.end())), suggestions);
-    }
-
-    /// Stricter than the redaction of logs: it also covers SQL's statements, and applications' own password columns.
-    private static boolean mayHavePassword(String statement) {
-        Matcher word = PASSWORD.matcher(statement);
-        boolean hasLiteral = word.find() && statement.chars().skip(word.end()).anyMatch(c -> "'\"$‘“".indexOf(c) >= 0);
-        return hasLiteral || !PasswordRedaction.redact(statement).equals(statement);
     }
 
     private static boolean isSmall(String statement) {
@@ -72,19 +74,34 @@ public final class Advisor {
     }
 
     /// Checks each correction in turn, until one has no mistake or a rule ends the advice.
-    private List<Suggestion> follow(Finding first) {
+    private List<Suggestion> follow(String statement, Finding first) {
+        String sql = statement; // with the corrections before the first translation
+        List<String> laterNotes = new ArrayList<>();
         Finding finding = first;
         Set<String> seen = new HashSet<>();
         int tokens = 0;
         while (true) {
             notes.add(finding.note());
-            isGuess |= finding.isGuess();
+            isGuess |= finding.kind() == Finding.Kind.GUESS;
             String corrected = finding.corrected();
             if (corrected == null) {
-                return finish(finding.suggestions());
+                if (laterNotes.isEmpty() || finding.suggestions().stream().allMatch(each -> each.commands().isEmpty())) {
+                    return finish(finding.suggestions());
+                }
+                laterNotes.forEach(notes::remove);
+                return finish(AnalyticRules.export(new Attempt(Tokens.of(sql), null, -1, keyspace, catalog)));
+            }
+            if (laterNotes.isEmpty() && finding.kind() != Finding.Kind.TRANSLATION) {
+                sql = corrected;
+            } else if (finding.kind() != Finding.Kind.GUESS) {
+                laterNotes.add(finding.note());
+            }
+            if (!isSmall(corrected) || !seen.add(corrected)) {
+                return finish(List.of());
             }
             tokens += Tokens.of(corrected).size();
-            if (!seen.add(corrected) || tokens > RECHECKED_TOKENS_MAX || !isSmall(corrected)) {
+            hasPassword = PasswordRedaction.mayHavePassword(corrected); // a correction can add the column's name
+            if (hasPassword || tokens > RECHECKED_TOKENS_MAX) {
                 return finish(List.of());
             }
             finding = check(corrected, null);
@@ -128,21 +145,35 @@ public final class Advisor {
         return parts;
     }
 
-    /// Drops the suggestions that do not parse, and puts the notes before the first of the others.
+    /// Drops the suggestions that cannot be run, and puts the notes before the first of the others.
     private List<Suggestion> finish(List<Suggestion> drafts) {
         List<Suggestion> finished = new ArrayList<>();
         for (Suggestion draft : drafts) {
             List<Tokens> statements = draft.statements().stream().map(Tokens::of).toList();
-            if (statements.stream().allMatch(each -> SyntaxRules.errorOffset(each.text()) < 0)) {
+            if (statements.stream().allMatch(Advisor::isRunnable)) {
                 notes.add(draft.text());
+                if (!draft.commands().isEmpty()) {
+                    notes.add("In your system's shell" + (connection.isEmpty() ? " (add --host for a remote cluster):" : ":"));
+                }
                 if (isGuess && statements.stream().anyMatch(Advisor::isDestructive)) {
                     notes.add("This is a guess, and it can delete or overwrite data: check it before you run it.");
                 }
-                finished.add(new Suggestion(takeNotes(), statements.stream().map(each -> each.text() + ";").toList(), draft.commands()));
+                finished.add(new Suggestion(takeNotes(), statements.stream().map(each -> each.text() + ";").toList(), draft.commands().stream().map(this::connected).toList()));
             }
         }
         String rest = takeNotes();
         return rest.isEmpty() ? finished : List.of(Suggestion.of(rest));
+    }
+
+    private static boolean isRunnable(Tokens t) {
+        return SyntaxRules.errorOffset(t.text()) < 0
+                && IntStream.range(0, t.size()).allMatch(i -> !t.isName(i) || Spelling.isPrintable(t.text(i)));
+    }
+
+    private String connected(String command) {
+        return command.startsWith("helenus ")
+                ? command + connection.stream().map(each -> " " + AnalyticRules.argument(each)).collect(Collectors.joining())
+                : command;
     }
 
     private String takeNotes() {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -16,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Answers joins, subqueries and general grouping with an export to Parquet and the same query in DuckDB.
 final class AnalyticRules {
-    static final String IN_SYSTEM_SHELL = "In your system's shell (add --host for a remote cluster):";
-
     /// Phrases, with what they are called.
     private static final List<Map.Entry<String, String>> CONSTRUCTS =
             List.of(
@@ -26,9 +25,10 @@ final class AnalyticRules {
                     Map.entry("HAVING", "HAVING"),
                     Map.entry("UNION|INTERSECT|EXCEPT SELECT|ALL", "UNION, INTERSECT or EXCEPT"),
                     Map.entry("OVER (", "window functions"),
+                    Map.entry("NULLS FIRST|LAST", "NULLS FIRST or NULLS LAST"),
                     Map.entry("WHEN", "CASE"),
                     Map.entry("( DISTINCT", "aggregates of distinct values"),
-                    Map.entry("NOT LIKE|BETWEEN|(", "general NOT"));
+                    Map.entry("NOT LIKE|ILIKE|BETWEEN|(", "general NOT"));
 
     private AnalyticRules() {}
 
@@ -62,7 +62,7 @@ final class AnalyticRules {
     static @Nullable Finding expression(Attempt attempt, Tokens t) {
         int at = attempt.errorAt();
         boolean isComputed = at > t.until(0, "WHERE") && t.isName(at - 1) && t.is(at, "+|-|*|/|%|(");
-        boolean isSql = isComputed || t.text(at, at + 2).equals("||") || t.is(at - 1, "* ,") || t.is(at - 1, "WHERE|AND|OR NOT");
+        boolean isSql = isComputed || t.text(at, at + 2).matches("\\|\\||::") || t.is(at - 2, "IS NOT TRUE|FALSE") || t.is(at - 1, "* ,") || t.is(at - 1, "WHERE|AND|OR NOT");
         return isSql && t.is(0, "SELECT") ? export(attempt, at, at + 1, "CQL does not support this expression.") : null;
     }
 
@@ -116,11 +116,13 @@ final class AnalyticRules {
         Tokens t = attempt.tokens();
         Set<String> commands = new LinkedHashSet<>();
         Set<String> views = new LinkedHashSet<>();
+        Set<String> columns = new HashSet<>();
         for (int at : tables(t)) {
             Table table = attempt.table(at);
             if (table == null) {
                 return List.of();
             }
+            table.columns().forEach(column -> columns.add(column.name().toUpperCase(Locale.ROOT)));
             String file = table.keyspace() + "." + table.name() + ".parquet";
             commands.add("helenus bulk export --table %s --output %s".formatted(argument(table.cql()), argument(file)));
             if (t.is(at + 1, ".")) {
@@ -131,15 +133,30 @@ final class AnalyticRules {
         if (commands.isEmpty()) {
             return List.of();
         }
-        commands.add("duckdb -c " + argument(String.join("\n    ", views) + "\n    " + t.text(0, t.until(0, "ALLOW FILTERING"))));
-        return List.of(new Suggestion("For analysis, export to Parquet and query with DuckDB. " + IN_SYSTEM_SHELL, List.of(), List.copyOf(commands)));
+        commands.add("duckdb -c " + argument(String.join("\n    ", views) + "\n    " + forDuckDb(t, columns)));
+        return List.of(new Suggestion("For analysis, export to Parquet and query with DuckDB.", List.of(), List.copyOf(commands)));
+    }
+
+    /// Translates MySQL's double-quoted strings and `rand()`.
+    ///
+    /// @param columns in upper case, because DuckDB ignores the case of names
+    private static String forDuckDb(Tokens t, Set<String> columns) {
+        Tokens sql = Tokens.of(t.map(i -> {
+            boolean isString = t.kind(i) == Kind.QUOTED_NAME
+                    && t.is(i - 1, Restriction.COMPARISONS + "|LIKE")
+                    && !t.is(i + 1, ".")
+                    && !columns.contains(t.name(i).toUpperCase(Locale.ROOT))
+                    && !NameRules.isAlias(t, i);
+            return isString ? CqlWords.string(t.name(i)) : t.is(i, "RAND ( )") ? "random" : null;
+        }));
+        return sql.text(0, sql.until(0, "ALLOW FILTERING"));
     }
 
     /// An export has numbers of arbitrary precision as strings, which would not add up or compare as numbers.
     private static String casts(Table table) {
         String casts =
                 table.columns().stream()
-                        .filter(column -> column.type().matches("decimal|varint"))
+                        .filter(column -> column.type().matches("decimal|varint") && Spelling.isPrintable(column.name()))
                         .map(column -> "%1$s::%2$s AS %1$s".formatted(CqlWords.quoted(column.name()), column.type().equals("decimal") ? "DECIMAL(38, 9)" : "HUGEINT"))
                         .collect(Collectors.joining(", "));
         return casts.isEmpty() ? "" : "SELECT * REPLACE (" + casts + ") ";
@@ -147,7 +164,7 @@ final class AnalyticRules {
 
     /// Quotes one argument for a POSIX shell. Only single quotes keep an interactive shell from expanding `!`.
     static String argument(String text) {
-        if (text.matches("[\\w.]+")) {
+        if (text.matches("[\\w.:/=-]+")) {
             return text;
         }
         return text.contains("!") ? "'" + text.replace("'", "'\\''") + "'" : '"' + text.replaceAll("[\"$`\\\\]", "\\\\$0") + '"';

@@ -68,7 +68,7 @@ record Attempt(Tokens tokens, @Nullable String message, int errorAt, String keys
 
     /// Marks some tokens and replaces the whole statement.
     Finding rewrite(int from, int to, String statement, String note) {
-        return new Finding(tokens.start(from), tokens.end(to - 1), note, statement, false, List.of());
+        return new Finding(tokens.start(from), tokens.end(to - 1), note, statement, Finding.Kind.PLAIN, List.of());
     }
 
     Finding didYouMean(int from, int to, String replacement) {
@@ -81,6 +81,6 @@ record Attempt(Tokens tokens, @Nullable String message, int errorAt, String keys
     }
 
     Finding explain(int from, int to, String note, List<Suggestion> suggestions) {
-        return new Finding(tokens.start(from), tokens.end(to - 1), note, null, false, suggestions);
+        return new Finding(tokens.start(from), tokens.end(to - 1), note, null, Finding.Kind.PLAIN, suggestions);
     }
 }

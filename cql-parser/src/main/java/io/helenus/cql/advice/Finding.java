@@ -8,9 +8,20 @@ import org.jspecify.annotations.Nullable;
 /// suggestions.
 ///
 /// @param start the offset of the text at fault
-/// @param isGuess whether the correction may not be what the user meant
-record Finding(int start, int end, String note, @Nullable String corrected, boolean isGuess, List<Suggestion> suggestions) {
+record Finding(int start, int end, String note, @Nullable String corrected, Kind kind, List<Suggestion> suggestions) {
+    enum Kind {
+        PLAIN,
+        /// The correction may not be what the user meant.
+        GUESS,
+        /// The correction turns valid SQL into CQL, so a query for DuckDB must not have it.
+        TRANSLATION
+    }
+
+    Finding asTranslation() {
+        return new Finding(start, end, note, corrected, Kind.TRANSLATION, suggestions);
+    }
+
     Finding asGuess() {
-        return new Finding(start, end, note, corrected, true, suggestions);
+        return new Finding(start, end, note, corrected, Kind.GUESS, suggestions);
     }
 }

@@ -164,8 +164,8 @@ final class NameRules {
         return null;
     }
 
-    private static boolean isAlias(Tokens t, int at) {
-        return t.is(0, "SELECT") && IntStream.range(0, at).anyMatch(i -> t.is(i - 1, "AS") && t.name(i).equals(t.name(at)));
+    static boolean isAlias(Tokens t, int at) {
+        return t.is(0, "SELECT|WITH") && IntStream.range(0, at).anyMatch(i -> t.is(i - 1, "AS") && t.name(i).equals(t.name(at)));
     }
 
     /// Whether a token of a valid statement refers to an existing column.

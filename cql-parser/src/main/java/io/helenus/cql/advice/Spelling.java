@@ -30,6 +30,12 @@ final class Spelling {
         return best;
     }
 
+    /// CQL has no escapes, so a name with a control character cannot be shown for copying. Its line breaks would also
+    /// forge lines of the advice.
+    static boolean isPrintable(String name) {
+        return name.chars().noneMatch(Character::isISOControl);
+    }
+
     /// The first few names, for a sentence.
     static String list(Collection<String> names) {
         return names.stream().limit(LISTED_MAX).map(CqlWords::identifier).collect(Collectors.joining(", "))

@@ -25,7 +25,7 @@ final class SqlClauseRules {
             return null;
         }
         String note = "LIMIT sets the number of rows.";
-        if (t.is(1, "TOP") && number(t, 2) > 0) {
+        if (t.is(1, "TOP") && number(t, 2) > 0 && (!t.is(3, "PERCENT") || t.is(4, ",|FROM"))) {
             return attempt.rewrite(1, 3, t.replace(1, 3, "") + " LIMIT " + t.text(2), note);
         }
         int fetch = t.find("FETCH FIRST|NEXT");
@@ -42,7 +42,7 @@ final class SqlClauseRules {
         String rows = Long.toString(number(t, limit + 1) + number(t, at + 1));
         Tokens raised = number(t, limit + 1) < 0 ? t : Tokens.of(t.replace(limit + 1, limit + 2, rows));
         return attempt.rewrite(at, end, raised.replace(at, end, ""),
-                "There is no OFFSET: drivers and the shell fetch a result page by page. This also returns the rows that you wanted to skip.");
+                "There is no OFFSET: drivers and the shell fetch a result page by page. This also returns the rows that you wanted to skip.").asTranslation();
     }
 
     private static @Nullable Finding alias(Attempt attempt, Tokens t) {
@@ -101,18 +101,24 @@ final class SqlClauseRules {
         if (t.is(at, "FOR UPDATE|SHARE")) {
             return attempt.replace(at, t.size(), "", "Reads take no locks. To detect a concurrent change, add IF to the UPDATE.");
         }
+        if (t.is(at, "ILIKE") && t.name(at + 1).matches("(?s).*_.*|.+%.+")) {
+            return AnalyticRules.export(attempt, at, at + 1, "There is no ILIKE, and the only wildcard of LIKE is % at the start or end.");
+        }
+        if (t.is(at - 1, "DATE|TIME|TIMESTAMP") && t.kind(at) == Kind.STRING && !t.is(at - 2, "WHERE|SET|USING")) {
+            return attempt.replace(at - 1, at + 1, t.text(at), "A date or time is a plain string.").asTranslation();
+        }
         if (t.is(at, "ILIKE") && t.kind(at + 1) == Kind.STRING) {
-            return attempt.replace(at - 1, at + 2, "lower(%s) LIKE %s".formatted(t.text(at - 1), t.text(at + 1).toLowerCase(Locale.ROOT)), "There is no ILIKE; compare in lower case.");
+            return attempt.replace(at - 1, at + 2, "lower(%s) LIKE %s".formatted(t.text(at - 1), t.text(at + 1).toLowerCase(Locale.ROOT)), "There is no ILIKE; compare in lower case.").asTranslation();
         }
         if (t.is(at - 1, "WHERE 1 = 1 AND") || t.is(0, "SELECT") && t.is(at - 1, "WHERE 1 = 1")) {
             int from = t.is(at + 3, "AND") ? at : at - 1;
             return attempt.replace(from, from + 4, "", "A condition begins with a column.");
         }
         Matcher interval = INTERVAL.matcher(t.text(at - 1, t.size()));
-        if (interval.lookingAt()) {
+        if (interval.lookingAt() && interval.end() >= t.end(at) - t.start(at - 1)) {
             String unit = interval.group(2).toLowerCase(Locale.ROOT);
             String duration = interval.group(1) + unit.substring(0, unit.equals("month") ? 2 : 1);
-            return attempt.replace(at - 1, t.at(t.start(at - 1) + interval.end()), duration, "An interval is written as a duration.");
+            return attempt.replace(at - 1, t.at(t.start(at - 1) + interval.end()), duration, "An interval is written as a duration.").asTranslation();
         }
         int flag = t.is(at, "NOT") ? at + 1 : at - 1;
         Table table = t.is(flag - 1, "WHERE|AND|OR|NOT") && (flag + 1 == t.size() || t.is(flag + 1, "AND|OR|ORDER|LIMIT|ALLOW")) ? attempt.table() : null;
@@ -123,7 +129,9 @@ final class SqlClauseRules {
         if (t.is(at - 1, "IS TRUE|FALSE")) {
             return attempt.replace(at - 1, at, "=", "Booleans are compared with =.");
         }
-        if (t.is(0, "SELECT") && t.is(at - 1, ")") && t.isName(at) && t.is(at + 1, ",|FROM")) {
+        Table selected = t.is(0, "SELECT") && at < t.find("FROM") && t.isName(at - 1) ? attempt.table() : null;
+        boolean isNewName = selected != null && selected.column(t.name(at - 1)) != null && Spelling.nearest(t.name(at), selected.columns().stream().map(Column::name).toList()) == null;
+        if (t.is(0, "SELECT") && (t.is(at - 1, ")") || isNewName) && t.isName(at) && t.is(at + 1, ",|FROM")) {
             return attempt.replace(at, at + 1, "AS " + t.text(at), "An alias needs AS.");
         }
         if (t.is(0, "SELECT") && t.find("FROM") < 0 && at == t.size() && (t.is(2, "(") || t.kind(1) == Kind.NUMBER)) {

@@ -27,6 +27,10 @@ final class SqlInsertRules {
         if (on < 0) {
             return null;
         }
+        Table table = t.is(on + 2, "(") ? attempt.table() : null;
+        if (table != null && !t.items(on + 2).stream().map(each -> t.name(each.from())).sorted().toList().equals(table.key().stream().map(Column::name).sorted().toList())) {
+            return attempt.explain(on, t.next(on + 2), "Rows conflict only by the primary key (%s). To keep other columns unique, make them the key of a second table, and insert into it first with IF NOT EXISTS.".formatted(Table.list(table.key())));
+        }
         return t.find("DO NOTHING") > on
                 ? attempt.replace(on, t.size(), "IF NOT EXISTS", KEEPS)
                 : attempt.replace(on, t.size(), "", OVERWRITES + " It writes all the listed values.").asGuess();
@@ -52,9 +56,11 @@ final class SqlInsertRules {
         int end = t.until(comma, "IF|USING|RETURNING");
         String clauses = t.is(end, "IF|USING") ? " " + t.text(end, t.size()) : "";
         List<String> inserts = t.split(values + 1, end).stream().map(row -> t.text(0, values + 1) + " " + t.text(row) + clauses).toList();
+        Table table = attempt.table();
+        String begin = table != null && table.hasCounters() ? "BEGIN COUNTER BATCH" : "BEGIN BATCH";
         return t.is(end, "IF") // a conditional batch is confined to one partition
                 ? attempt.explain(comma, end, "An INSERT writes one row.", inserts.toArray(String[]::new))
-                : attempt.rewrite(comma, end, "BEGIN BATCH\n    " + String.join(";\n    ", inserts) + ";\n  APPLY BATCH", "An INSERT writes one row. A batch applies a few together; COPY FROM loads many.");
+                : attempt.rewrite(comma, end, begin + "\n    " + String.join(";\n    ", inserts) + ";\n  APPLY BATCH", "An INSERT writes one row. A batch applies a few together; COPY FROM loads many.");
     }
 
     private static Finding copy(Attempt attempt, Tokens t, int select) {
@@ -66,7 +72,7 @@ final class SqlInsertRules {
             return attempt.explain(select, select + 1, note);
         }
         String command = "helenus bulk copy --from %s --to %s".formatted(AnalyticRules.argument(from.cql()), AnalyticRules.argument(to.cql()));
-        return attempt.explain(select, select + 1, note, List.of(new Suggestion(AnalyticRules.IN_SYSTEM_SHELL, List.of(), List.of(command))));
+        return attempt.explain(select, select + 1, note, List.of(new Suggestion("", List.of(), List.of(command))));
     }
 
     /// The schema does not keep the order of CREATE TABLE, so each value gets the first free column that it fits.

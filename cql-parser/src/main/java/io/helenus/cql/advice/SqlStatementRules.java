@@ -22,6 +22,9 @@ final class SqlStatementRules {
         if (t.is(1, "CREATE TABLE") || t.is(1, "COLUMNS|FIELDS|INDEX|INDEXES|KEYS FROM|IN")) {
             return attempt.replace(0, 3, "DESCRIBE TABLE", note);
         }
+        if (t.is(1, "FULL|ALL TABLES") || t.is(1, "TABLES LIKE")) {
+            return attempt.replace(0, t.size(), "DESCRIBE TABLES", note);
+        }
         if (t.is(1, "DATABASES|SCHEMAS")) {
             return attempt.replace(0, t.size(), "DESCRIBE KEYSPACES", note);
         }
@@ -37,6 +40,10 @@ final class SqlStatementRules {
         }
         if (t.is(0, "USE DATABASE|KEYSPACE") && t.size() == 3) {
             return attempt.replace(1, 2, "", "USE takes only the keyspace's name.");
+        }
+        int wrong = attempt.errorAt();
+        if (t.is(0, "CREATE KEYSPACE|SCHEMA") && wrong > 2 && t.is(wrong, "DEFAULT|CHARACTER|CHARSET|COLLATE|ENCODING")) {
+            return attempt.replace(wrong, t.size(), "", "Text is always UTF-8.");
         }
         if (t.is(0, "CREATE UNIQUE INDEX")) {
             return attempt.replace(1, 2, "", "Only the primary key is unique: this index allows duplicates.");
@@ -69,6 +76,9 @@ final class SqlStatementRules {
             return attempt.replace(at + 1, at + 2, "", "RENAME does not take the word COLUMN.");
         }
         if (t.is(at, "ADD|DROP") && t.is(attempt.errorAt(), ",")) {
+            if (t.find(t.is(at, "ADD") ? ", DROP" : ", ADD") >= 0) {
+                return attempt.explain(attempt.errorAt(), attempt.errorAt() + 1, "ADD and DROP need separate statements.");
+            }
             List<String> columns = new ArrayList<>();
             for (Range each : t.split(at, t.size())) {
                 int from = each.from() + (t.is(each.from(), t.word(at)) ? 1 : 0);

@@ -123,6 +123,9 @@ final class SqlTableRules {
             return null;
         }
         String type = TYPES.entrySet().stream().filter(each -> t.is(at, each.getValue())).map(Map.Entry::getKey).findFirst().orElse(t.name(at));
+        if (t.is(at, "FLOAT|BIT (") && t.word(at + 2).matches("\\d{1,9}") && Integer.parseInt(t.word(at + 2)) > (t.is(at, "BIT") ? 1 : Float.PRECISION)) {
+            type = t.is(at, "BIT") ? "blob" : "double"; // the usual type has too few bits
+        }
         if (NATIVE.contains(type)) {
             return attempt.replace(at, end, type, t.is(at + 1, "(") && t.kind(at + 2) == Kind.NUMBER ? "Types have no length or precision." : "Use %s for %s.".formatted(type, t.text(at, end)));
         }

@@ -87,6 +87,9 @@ final class SyntaxRules {
         if (t.is(at, "& &")) {
             return attempt.replace(at, at + 2, t.end(at - 1) == t.start(at) ? " AND " : "AND", "Conditions are joined with AND.");
         }
+        if (t.text(at, at + 2).equals("||") && t.is(at - 2, Restriction.COMPARISONS) && t.is(at + 3, Restriction.COMPARISONS)) {
+            return attempt.replace(at, at + 2, t.end(at + 1) == t.start(at + 2) ? " OR " : "OR", "Alternatives are joined with OR.");
+        }
         if (t.is(at, "AND") && t.is(0, "UPDATE") && at < t.find("WHERE")) {
             return attempt.rewrite(at, at + 1, t.replace(at - 1, at + 1, t.text(at - 1) + ","), "Assignments are separated by commas.");
         }

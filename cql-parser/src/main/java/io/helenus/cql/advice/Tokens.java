@@ -196,7 +196,8 @@ final class Tokens {
     String replace(int from, int to, String replacement) {
         String before = source.substring(0, start(from));
         if (replacement.isEmpty()) {
-            before = source.substring(0, end(from - 1));
+            boolean joinsWords = isWord(from - 1) && isWord(to) && end(to - 1) == start(to);
+            before = source.substring(0, end(from - 1)) + (joinsWords ? " " : "");
         }
         return before + replacement + source.substring(end(to - 1));
     }

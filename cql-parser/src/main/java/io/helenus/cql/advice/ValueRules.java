@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class ValueRules {
     static final String SINGLE_QUOTES = "A string takes single quotes; double quotes are for names.";
 
+    private static final int PLACEHOLDER_LENGTH_MAX = 20;
+
     private ValueRules() {}
 
     /// Corrects a name where the parser requires a value.
@@ -32,7 +34,7 @@ final class ValueRules {
             return null;
         }
         if (t.is(at, "CURRENT_TIMESTAMP|CURRENT_DATE|CURRENT_TIME")) {
-            return attempt.replace(at, at + 1, t.name(at) + "()", "A function call needs parentheses.");
+            return attempt.replace(at, at + 1, t.name(at) + "()", "A function call needs parentheses.").asTranslation();
         }
         boolean isQuoted = t.kind(at) == Kind.QUOTED_NAME;
         String string = CqlWords.string(isQuoted ? t.name(at) : t.text(at));
@@ -40,10 +42,10 @@ final class ValueRules {
             return null;
         }
         Table table = attempt.table();
-        if (!isQuoted && table != null && table.column(t.name(at)) != null) {
+        if ((!isQuoted || !t.is(0, "INSERT")) && table != null && table.column(t.name(at)) != null) {
             return t.is(0, "SELECT")
-                    ? AnalyticRules.export(attempt, at, at + 1, "A condition compares a column with a value, not with another column.")
-                    : attempt.explain(at, at + 1, "A column cannot be used as a value here. Read the row, and write the computed value.");
+                    ? AnalyticRules.export(attempt, at, at + 1, "A condition compares a column with a value, not with another column." + (isQuoted ? " " + SINGLE_QUOTES : ""))
+                    : attempt.explain(at, at + 1, "A column cannot be used as a value here. Read the row, and write the computed value." + (isQuoted ? " " + SINGLE_QUOTES : ""));
         }
         return isQuoted ? attempt.replace(at, at + 1, string, SINGLE_QUOTES) : attempt.replace(at, at + 1, string, "A string takes single quotes.").asGuess();
     }
@@ -64,7 +66,7 @@ final class ValueRules {
 
     static @Nullable Finding check(Attempt attempt, Tokens t) {
         Table table = t.is(0, "SELECT|INSERT|UPDATE|DELETE") ? attempt.table() : null;
-        if (table == null || !attempt.maySay("type", "null", "operation", "literal", "unable to", "filtering", "collection")) {
+        if (table == null || !attempt.maySay("type", "null", "operation", "literal", "unable to", "filtering", "key parts", "collection")) {
             return null;
         }
         for (Map.Entry<Integer, Integer> value : values(t).entrySet()) {
@@ -107,7 +109,7 @@ final class ValueRules {
         String content = t.name(at);
         boolean isString = t.kind(at) == Kind.STRING;
         boolean isNumber = t.kind(at) == Kind.NUMBER;
-        if (t.is(0, "SELECT") && t.is(at - 1, "=|!=|<> NULL")) {
+        if (t.is(at - 1, "=|!=|<> NULL") && at > t.until(0, "WHERE") && at < Restriction.clauseEnd(t)) {
             return attempt.replace(at - 1, at + 1, (t.end(at - 2) == t.start(at - 1) ? " " : "") + (t.is(at - 1, "=") ? "IS NULL" : "IS NOT NULL"), "No value equals null; test for it with IS.");
         }
         if (isString && (column.isNumber() && content.matches("-?\\d+(\\.\\d+)?") || type.endsWith("uuid") && isUuid(content) || type.equals("boolean") && content.matches("(?i)true|false"))) {
@@ -123,7 +125,7 @@ final class ValueRules {
             return attempt.replace(at, at + 1, Boolean.toString(t.is(at, "1")), has + ", whose values are true and false.");
         }
         if (type.matches("timestamp|date|time") && t.is(at, "NOW ( )")) {
-            return attempt.replace(at, at + 1, "current_" + type, has + ", but now() returns a timeuuid.");
+            return attempt.replace(at, at + 1, "current_" + type, has + ", but now() returns a timeuuid.").asTranslation();
         }
         if (type.startsWith("set<") && t.is(at, "[") || type.startsWith("list<") && t.is(at, "{")) {
             String elements = t.text(at + 1, t.next(at) - 1);
@@ -132,7 +134,8 @@ final class ValueRules {
         if (type.matches("(set|list)<.*") && (isString || isNumber) && t.is(0, "SELECT") && t.is(at - 1, "=")) {
             return attempt.replace(at - 2, at + 1, column.cql() + " CONTAINS " + t.text(at), has + "; CONTAINS tests for an element.");
         }
-        if (type.endsWith("uuid") && (isString || isNumber) && !isUuid(content) && t.is(0, "INSERT")) {
+        // A longer value is a mistyped UUID, which must not become a random one.
+        if (type.endsWith("uuid") && (isString || isNumber) && content.length() <= PLACEHOLDER_LENGTH_MAX && t.is(0, "INSERT")) {
             return attempt.replace(at, at + 1, WriteRules.generator(column), has + "; this generates a value.");
         }
         if (isString && type.matches("date|timestamp") && attempt.says("unable to") && attempt.mayConcern(at)) {

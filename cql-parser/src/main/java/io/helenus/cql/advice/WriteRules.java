@@ -80,12 +80,17 @@ final class WriteRules {
             }
             boolean isRelative = t.is(at + 1, "+=|-=") || t.text(at + 2).equals(t.text(at));
             if (column != null && column.isNumber() && !table.hasCounters() && isRelative && t.find("IF") < 0) {
+                if (t.find("IN") >= 0) { // IF applies to a single row
+                    return attempt.explain(at, each.to(), "A plain write does not read the old value. Update each of these rows separately, with IF:", select(t, table, "*"));
+                }
                 return attempt.catalog().isHelenus()
                         ? attempt.rewrite(at, each.to(), t.insert(t.size(), " IF EXISTS"), "A plain write does not read the old value. IF makes it a lightweight transaction, which does.")
                         : attempt.explain(at, each.to(), "Only a counter can be added to. Read the value, and write the new one with IF:", select(t, table, column.cql()));
             }
             if (column != null && table.hasCounters() && each.size() == 3 && t.is(at + 1, "=")) {
-                return attempt.replace(at + 2, at + 3, column.cql() + " + " + t.text(at + 2), COUNTERS);
+                return t.is(at + 2, "0|NULL")
+                        ? attempt.explain(at, each.to(), "A counter cannot be reset. Read it, and subtract its value:", select(t, table, column.cql()))
+                        : attempt.replace(at + 2, at + 3, column.cql() + " + " + t.text(at + 2), COUNTERS);
             }
         }
         return null;

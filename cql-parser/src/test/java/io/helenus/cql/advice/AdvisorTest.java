@@ -23,6 +23,7 @@ class AdvisorTest {
                 "CREATE ROLE a WITH PASSWORD = \"secret\"",
                 "CRATE USER a WITH PASWORD secret",
                 "CREATE USER a IDENTIFIED BY 'secret'",
+                "UPDATE logins SET passwd = secret WHERE id = 1",
                 "SET PASSWORD FOR a = 'secret'",
                 "INSERT INTO logins (name, password) VALUES ('a', \"secret\")"
             })

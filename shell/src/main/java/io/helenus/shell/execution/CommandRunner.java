@@ -16,6 +16,7 @@ import io.helenus.shell.options.ShellExtension.ExtraCommand;
 import io.helenus.shell.options.ShellOptions;
 import io.helenus.shell.syntax.Command;
 import io.helenus.shell.syntax.CommandException;
+import io.helenus.shell.syntax.CommandParser;
 import io.helenus.shell.text.TextFiles;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -42,6 +43,7 @@ public final class CommandRunner {
     private final Dialog dialog;
     private final StatementRunner statements;
     private final Describer describer;
+    private final FailureReport failures;
     private final Traces traces;
     private final CopyRunner copies;
     private final ShellEnvironment environment;
@@ -56,7 +58,7 @@ public final class CommandRunner {
             ShellEnvironment environment,
             ShellOptions options,
             ShellExtension extension) {
-        FailureReport failures = new FailureReport(holder, output, options.debug());
+        this.failures = new FailureReport(holder, output, options);
 
         this.extension = extension;
         this.holder = holder;
@@ -75,7 +77,7 @@ public final class CommandRunner {
         this.statements =
                 new StatementRunner(
                         holder, settings, output, names, traces, dialog, failures, environment.nanoTime());
-        this.describer = new Describer(holder, output);
+        this.describer = new Describer(holder, output, failures);
         this.copies = new CopyRunner(holder, settings, output, this::path, options.configuration());
         this.environment = environment;
         if (options.format() != null && !output.isTerminal()) {
@@ -85,6 +87,14 @@ public final class CommandRunner {
 
     public Set<String> extraCommands() {
         return extension.commandNames();
+    }
+
+    /// Reports a malformed command. SQL's SHOW statements never reach the server, so they get their advice here.
+    public void reject(String text, CommandException error) {
+        output.error(String.valueOf(error.getMessage()));
+        if (CommandParser.firstWord(text).equals("SHOW")) {
+            failures.advice().showTranslation(text);
+        }
     }
 
     public SchemaNames names() {

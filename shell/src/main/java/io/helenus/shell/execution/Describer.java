@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class Describer {
     private final ClientHolder holder;
     private final Output output;
+    private final FailureReport failures;
 
-    Describer(ClientHolder holder, Output output) {
+    Describer(ClientHolder holder, Output output, FailureReport failures) {
+        this.failures = failures;
         this.holder = holder;
         this.output = output;
     }
@@ -33,7 +35,7 @@ final class Describer {
             pages = fetch(command.cql());
         } catch (CqlException e) {
             output.error(e.serverMessage());
-            new ErrorAdvice(holder, output).show(command.cql(), e);
+            failures.advice().show(command.cql(), e);
             return;
         }
         switch (command.what()) {

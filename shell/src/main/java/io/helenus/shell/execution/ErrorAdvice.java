@@ -8,9 +8,11 @@ import com.datastax.oss.driver.api.core.servererrors.SyntaxError;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import io.helenus.cql.advice.Advice;
 import io.helenus.cql.advice.Advisor;
+import io.helenus.shell.client.ClientFactory.Target;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.CqlException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,20 +20,54 @@ import org.jspecify.annotations.Nullable;
 final class ErrorAdvice {
     private final ClientHolder holder;
     private final Output output;
+    private final List<String> loginFiles;
 
     /// Set when a schema query is interrupted or gets no response, so that the user waits for one timeout at most.
     private boolean isAbandoned;
 
-    ErrorAdvice(ClientHolder holder, Output output) {
+    ErrorAdvice(ClientHolder holder, Output output, List<String> loginFiles) {
+        this.loginFiles = loginFiles;
         this.holder = holder;
         this.output = output;
     }
 
     void show(String cql, CqlException failure) {
-        if (!output.marksPlaces()) {
-            return;
+        if (output.marksPlaces()) {
+            print(advise(cql, code(failure), failure.serverMessage()));
         }
-        Advice advice = Advisor.advise(cql, code(failure), failure.serverMessage(), holder.client().keyspace(), this::rows);
+    }
+
+    /// For a command that the shell has rejected. It is not CQL, so only a translation is of use.
+    void showTranslation(String command) {
+        Advice advice = output.marksPlaces() ? advise(command, ErrorCode.SYNTAX_ERROR, "") : Advice.NONE;
+        if (advice.suggestions().stream().anyMatch(each -> !each.statements().isEmpty())) {
+            print(advice);
+        }
+    }
+
+    private Advice advise(String cql, int code, String message) {
+        return Advisor.advise(cql, code, message, holder.client().keyspace(), this::rows, connection());
+    }
+
+    /// The arguments with which `helenus bulk` connects as this session does. It finds the password, or prompts for it.
+    private List<String> connection() {
+        Target target = holder.target();
+        String host = target.host();
+        boolean needsBrackets = host.contains(":") && !host.startsWith("[");
+        List<String> arguments = new ArrayList<>(List.of("--host", (needsBrackets ? "[" + host + "]" : host) + ":" + target.port()));
+        if (target.username() != null) {
+            arguments.add("--username=" + target.username());
+        }
+        if (target.tls() != null) {
+            arguments.add("--ssl");
+        }
+        if (target.username() != null || target.tls() != null) {
+            arguments.addAll(loginFiles);
+        }
+        return arguments;
+    }
+
+    private void print(Advice advice) {
         if (!isAbandoned) {
             new AdviceLayout(output.columns(), output.color()).lines(advice).forEach(output::errorPainted);
         }

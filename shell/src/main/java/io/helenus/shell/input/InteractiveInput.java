@@ -1,5 +1,6 @@
 package io.helenus.shell.input;
 
+import io.helenus.cql.PasswordRedaction;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.execution.DataLines;
 import io.helenus.shell.execution.Output;
@@ -41,6 +42,7 @@ public final class InteractiveInput implements Conversation, DataLines {
     private final LineReader reader;
     private final LineReader asker;
     private final Editor editor;
+    private @Nullable String lastStatement; // which the history may have omitted
     private @Nullable String toEdit;
     private Completer completer = NullCompleter.INSTANCE;
 
@@ -136,6 +138,9 @@ public final class InteractiveInput implements Conversation, DataLines {
             output.flush();
             return false;
         }
+        if (isStatement(text)) {
+            lastStatement = PasswordRedaction.mayHavePassword(text) ? "" : text;
+        }
         try {
             for (StatementCutter.Piece piece : interpreter.cut(text + "\n").complete()) {
                 if (!interpreter.run(piece.text(), null, this)) {
@@ -205,12 +210,15 @@ public final class InteractiveInput implements Conversation, DataLines {
     @Override
     public boolean edit() {
         toEdit =
-                history().reversed().stream()
-                        .filter(line -> !line.startsWith("\\"))
-                        .filter(line -> !LineCommands.contains(CommandParser.firstWord(line)))
-                        .findFirst()
-                        .orElse("");
+                lastStatement != null
+                        ? lastStatement
+                        : history().reversed().stream().filter(InteractiveInput::isStatement).findFirst().orElse("");
         return true;
+    }
+
+    private static boolean isStatement(String input) {
+        String first = CommandParser.firstWord(input);
+        return !first.isEmpty() && !first.startsWith("\\") && !LineCommands.contains(first);
     }
 
     /// Ends the line first, so that the editor gets the terminal in its normal mode.

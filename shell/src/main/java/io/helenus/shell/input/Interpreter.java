@@ -52,7 +52,7 @@ public final class Interpreter {
             Command command = CommandParser.parse(text, commands.extraCommands());
             return commands.run(command, place == null, source, data);
         } catch (CommandException e) {
-            output.error(String.valueOf(e.getMessage()));
+            commands.reject(text, e);
         } catch (CqlException e) {
             output.failure(e, debug);
         } finally {

@@ -12,7 +12,7 @@ final class SecretlessHistory extends DefaultHistory {
 
     /// Errs on the side of forgetting: a mistyped statement may have its password anywhere.
     static boolean mayHavePassword(String line) {
-        return SECRET.matcher(line).find() || !PasswordRedaction.redact(line).equals(line);
+        return SECRET.matcher(line).find() || PasswordRedaction.mayHavePassword(line);
     }
 
     @Override

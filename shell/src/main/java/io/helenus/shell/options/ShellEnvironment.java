@@ -66,6 +66,11 @@ public record ShellEnvironment(
     public interface TerminalFactory {
         Terminal open(Charset encoding) throws IOException;
 
+        /// False if standard error is known to be redirected.
+        default boolean showsErrors() {
+            return true;
+        }
+
         /// The terminal's width for a session that does not open it; 0 if unknown.
         default int columns() {
             return 0;
@@ -98,7 +103,7 @@ public record ShellEnvironment(
     /// The JVM tells only whether both are one. Without Linux's `/proc` this one counts as none.
     ///
     /// @param descriptor 0 is standard input, 1 standard output
-    private static boolean isTerminal(int descriptor) {
+    static boolean isTerminal(int descriptor) {
         try {
             String device =
                     Files.readSymbolicLink(Path.of("/proc/self/fd", String.valueOf(descriptor)))

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The validated options of a shell.
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param debug also prints the origin of each error
 /// @param cqlVersion the version that the server must support, null for any
 /// @param format of results; null for tables
+/// @param loginFiles the arguments `--cqlshrc` and `--credentials`, if given, for the commands that advice suggests
 /// @param configuration the remaining settings: how values are displayed, and the options of COPY
 public record ShellOptions(
         String host,
@@ -47,6 +49,7 @@ public record ShellOptions(
         boolean debug,
         @Nullable String cqlVersion,
         @Nullable RecordFormat format,
+        List<String> loginFiles,
         Cqlshrc configuration) {
     public static final String DEFAULT_HOST = "127.0.0.1";
     public static final int DEFAULT_PORT = 9042;

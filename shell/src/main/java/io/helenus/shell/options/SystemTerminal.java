@@ -36,6 +36,12 @@ final class SystemTerminal implements ShellEnvironment.TerminalFactory {
         return terminal;
     }
 
+    /// A system that cannot tell reports neither stream as a terminal.
+    @Override
+    public boolean showsErrors() {
+        return ShellEnvironment.isTerminal(2) || !ShellEnvironment.isTerminal(1);
+    }
+
     /// Asks `stty`, because JLine sets the terminal's attributes, which would stop a background job.
     @Override
     public int columns() {

@@ -1,5 +1,6 @@
 package io.helenus.shell.terminal;
 
+import io.helenus.cql.PasswordRedaction;
 import io.helenus.shell.options.ShellEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,9 @@ import java.util.stream.Stream;
 public record Editor(ShellEnvironment environment) {
     /// @throws IOException also if the editor exits with an error, which is how a user cancels
     public String edit(String text) throws IOException {
+        if (PasswordRedaction.mayHavePassword(text)) {
+            throw new IOException("it may contain a password, which the editor would write to a file");
+        }
         String command =
                 Stream.of("VISUAL", "EDITOR")
                         .map(name -> environment.variables().getOrDefault(name, ""))

@@ -127,6 +127,30 @@ class BeginnerStatementsTest {
     }
 
     @Test
+    void noStatementIsSuggestedThatWouldWriteSomethingElse() {
+        for (String cql : List.of(
+                "UPDATE shop.users SET name = \"age\" WHERE id = 1",
+                "INSERT INTO shop.users (id, name) VALUES (5, 'Ann') ON CONFLICT (name) DO NOTHING",
+                "INSERT INTO shop.notes (id) VALUES ('123e4567-e89b-12d3-a456-42661417400')",
+                "ALTER TABLE shop.users ADD a int, DROP age")) {
+            assertThat(withoutKeyspace(cql)).as(cql).isEmpty();
+        }
+    }
+
+    @Test
+    void columnNamesNeitherForgeLinesNorRevealPasswords() {
+        node.rows("CREATE TABLE staff.logins (id int PRIMARY KEY, passwd text, \"a\nforged\" decimal)");
+        try {
+            for (String cql : List.of("INSERT INTO staff.logins VALUES (1, 2)", "INSERT INTO staff.logins VALUES (1, 'secret')", "SELECT id FROM staff.logins HAVING id > 1")) {
+                CqlException error = assertThrows(CqlException.class, () -> node.rows(cql));
+                assertThat(advise(cql, error, null).toString()).doesNotContain("forged", "secret");
+            }
+        } finally {
+            node.rows("DROP TABLE staff.logins");
+        }
+    }
+
+    @Test
     void scriptsGetOnlyTheError() {
         assertThat(node.shell(directory, "SELECT * FROM shop.usres")).isNotZero();
         assertThat(node.err()).hasLineCount(1).endsWith("table usres does not exist\"\n");
