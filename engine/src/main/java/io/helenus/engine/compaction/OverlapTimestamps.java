@@ -35,6 +35,7 @@ public final class OverlapTimestamps implements AutoCloseable {
     private WeakReference<View> seen = new WeakReference<>(null);
 
     private FileRuns outside = FileRuns.of(List.of());
+    private long oldestOutside = Long.MAX_VALUE;
 
     /// @param inside the files that are compacted, or that a plan has considered
     public OverlapTimestamps(TableStore table, Collection<? extends TableFile> inside) {
@@ -104,6 +105,7 @@ public final class OverlapTimestamps implements AutoCloseable {
             List<TableFile> others = new ArrayList<>(List.of(view.sstables));
             others.removeAll(Set.copyOf(inside));
             outside = FileRuns.of(others);
+            oldestOutside = others.stream().mapToLong(file -> file.file().minTimestamp()).min().orElse(Long.MAX_VALUE);
             seen = new WeakReference<>(view);
         }
         return outside;
@@ -123,11 +125,9 @@ public final class OverlapTimestamps implements AutoCloseable {
                     return true;
                 }
             }
-            Set<TableFile> listed = Set.copyOf(inside);
-            for (TableFile file : view.sstables) {
-                if (file.file().minTimestamp() <= timestamp && !listed.contains(file)) {
-                    return true;
-                }
+            FileRuns _ = outside(view);
+            if (oldestOutside <= timestamp) {
+                return true;
             }
             for (ReplayableWrites.InFile each : table.tracker().replayable().files()) {
                 if (each.file().minTimestamp() <= timestamp) {
