@@ -223,6 +223,14 @@ public final class Batchlog {
         }
     }
 
+    /// Never postpones a scan, or continuous failures would prevent it.
+    private void scheduleScan() {
+        long due = nanoTime.getAsLong() + RETRY_NANOS;
+        if (scanNanos - due > 0) {
+            scanNanos = due;
+        }
+    }
+
     private boolean hasDue(long now) {
         for (long due : open.values()) {
             if (due - now <= 0) {
@@ -331,7 +339,7 @@ public final class Batchlog {
                 BatchlogEntry.micros(id),
                 outcome -> {
                     if (outcome == ReplayWriter.Outcome.NOT_YET) {
-                        scanNanos = nanoTime.getAsLong() + RETRY_NANOS;
+                        scheduleScan();
                     } else {
                         forget(id);
                     }
