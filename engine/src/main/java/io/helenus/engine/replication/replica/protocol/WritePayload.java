@@ -128,23 +128,22 @@ public final class WritePayload {
     /// @return the same if there are none, null if nothing is left
     public static @Nullable ByteBuffer without(ByteBuffer payload, Predicate<UUID> gone) {
         int from = payload.position();
-        int kept = 0;
-        int dropped = 0;
-        ByteBuffer left = ByteBuffer.allocate(payload.remaining()).put(payload.get(from));
+        ByteBuffer left = null; // until the first mutation is dropped
         for (int at = from + 1; at < payload.limit(); ) {
             int length = HEADER_BYTES + payload.getInt(at + 2 * Long.BYTES);
-            if (gone.test(new UUID(payload.getLong(at), payload.getLong(at + Long.BYTES)))) {
-                dropped++;
-            } else {
+            boolean isGone =
+                    gone.test(new UUID(payload.getLong(at), payload.getLong(at + Long.BYTES)));
+            if (isGone && left == null) {
+                left = ByteBuffer.allocate(payload.remaining()).put(payload.slice(from, at - from));
+            } else if (!isGone && left != null) {
                 left.put(payload.slice(at, length));
-                kept++;
             }
             at += length;
         }
-        if (dropped == 0) {
+        if (left == null) {
             return payload;
         }
-        return kept == 0 ? null : left.flip();
+        return left.position() == 1 ? null : left.flip();
     }
 
     /// The mutations in a payload from another node.
