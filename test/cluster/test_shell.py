@@ -297,3 +297,22 @@ def test_slow_counts_are_exact_under_guardrails_and_masks(cluster: SecureCluster
             with paused(cluster.pids()[2]):
                 terminal.press(f"SELECT count(*) FROM {source} ALLOW FILTERING;\r", "Counting")
             assert f" {count}\n" in terminal.prompt()
+
+
+@pytest.mark.extended
+def test_only_the_users_own_refusals_are_audited(cluster: SecureCluster, session: Any) -> None:
+    session.execute("CREATE ROLE clerk WITH LOGIN = true AND PASSWORD = 'clerk-password'")
+    session.execute("GRANT SELECT ON KEYSPACE shop TO clerk")
+    run(HELENUS, "node", "-h", NODES[0], "enableauditlog")
+    with closing(Terminal(ARGUMENTS, 200, HELENUS_USERNAME="clerk",
+                          HELENUS_PASSWORD="clerk-password")) as terminal:
+        assert "CREATE MATERIALIZED VIEW" in terminal.run("SELECT * FROM items WHERE about = '';")
+        assert "they need SELECT on system_views.metrics" in terminal.run("SHOW TABLES")
+        session.execute("GRANT SELECT ON KEYSPACE system_views TO clerk")
+        assert "KiB" in terminal.run("SHOW TABLES")
+        terminal.run("TRUNCATE items;")
+    run(HELENUS, "node", "-h", NODES[0], "disableauditlog")
+    [log] = cluster.directory.glob("**/audit.jsonl")
+    records = map(json.loads, log.read_text().splitlines())
+    assert [each["operation"] for each in records if "error" in each and each["category"] == "AUTH"] == [
+        "TRUNCATE items;"]

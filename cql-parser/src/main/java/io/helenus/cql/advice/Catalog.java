@@ -34,8 +34,10 @@ final class Catalog {
         return table("system_views", "hot_partitions") != null;
     }
 
+    /// Assumes the server's default if the setting cannot be read.
     boolean allowsViews() {
-        return !firsts("value FROM system_views.settings WHERE name = 'materialized_views_enabled'").contains("false");
+        List<String> setting = firsts("value FROM system_views.settings WHERE name = 'materialized_views_enabled'");
+        return setting.isEmpty() ? isHelenus() : setting.contains("true");
     }
 
     static boolean isSystem(String keyspace) {

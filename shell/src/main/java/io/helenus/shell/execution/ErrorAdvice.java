@@ -84,7 +84,9 @@ final class ErrorAdvice {
     }
 
     private List<List<@Nullable ByteBuffer>> rows(String select) {
-        if (isAbandoned) {
+        // system_views needs a permission, and a refusal would be audited as the user's own attempt.
+        boolean mayBeLoggedIn = holder.target().username() != null || holder.target().tls() != null;
+        if (isAbandoned || (mayBeLoggedIn && select.contains(" FROM system_views."))) {
             return List.of();
         }
         try {

@@ -1,6 +1,7 @@
 package io.helenus.shell.execution;
 
 import com.datastax.oss.driver.api.core.type.DataTypes;
+import io.helenus.cql.CqlWords;
 import io.helenus.shell.client.Cells;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.CqlClient.Column;
@@ -97,6 +98,10 @@ final class TableListing {
     /// Bytes by [#labels].
     private Map<String, Long> sizes() throws InterruptedException {
         boolean isHelenus = new SchemaNames(holder).tables("system_views").contains("metrics");
+        String source = isHelenus ? "system_views.metrics" : "system_views.disk_usage";
+        if (lacksSelect(source)) {
+            throw new CqlException("they need SELECT on " + source + ".");
+        }
         Map<String, Long> sizes = new HashMap<>();
         Page page = holder.query(isHelenus ? HELENUS_SIZES : CASSANDRA_SIZES);
         for (; page != null; page = page.fetchNext()) {
@@ -113,6 +118,23 @@ final class TableListing {
             }
         }
         return sizes;
+    }
+
+    /// Reads the user's own grants, because a refused SELECT would be audited as an unauthorized attempt.
+    private boolean lacksSelect(String table) throws InterruptedException {
+        String user = holder.target().username();
+        if (user == null) {
+            return false;
+        }
+        String of = " OF " + CqlWords.string(user);
+        try {
+            Page roles = holder.query("LIST ROLES" + of);
+            ByteBuffer yes = ByteBuffer.wrap(new byte[] {1});
+            return roles.rows().stream().noneMatch(row -> yes.equals(row.get(roles.indexOf("super"))))
+                    && holder.query("LIST SELECT ON " + table + of).rows().isEmpty();
+        } catch (CqlException _) {
+            return false; // such as on a server without authorization
+        }
     }
 
     private static String labels(@Nullable String keyspace, @Nullable String table) {
