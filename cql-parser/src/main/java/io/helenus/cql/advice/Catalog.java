@@ -70,7 +70,7 @@ final class Catalog {
             List<Column> columns =
                     rows("column_name, type, kind, CAST(position AS text) FROM " + schema + ".columns" + where(keyspace, name)).stream()
                             .map(row -> new Column(row.get(0), row.get(1), row.get(2), Integer.parseInt(row.get(3))))
-                            .sorted(Comparator.comparing((Column each) -> !each.isPartitionKey()).thenComparing(each -> !each.isKey()).thenComparing(Column::position))
+                            .sorted(Comparator.comparing((Column each) -> !each.isPartitionKey()).thenComparing(each -> !each.isKey()).thenComparingInt(Column::position))
                             .toList();
             if (!columns.isEmpty()) {
                 return new Table(keyspace, name, columns);
