@@ -196,20 +196,15 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
 
     /// By a worker.
     private void serve(Received received, Login login, RequestAccount account) {
-        String operation =
-                LogText.line(
-                        AdminRequest.withoutKeys(
-                                "%s %s %s"
-                                        .formatted(
-                                                received.method(), received.uri(), received.body())
-                                        .strip()),
-                        LOGGED_CHARS_MAX);
+        String text = AdminRequest.withoutKeys("%s %s %s".formatted(received.method(), received.uri(), received.body()));
+        String operation = LogText.line(text, LOGGED_CHARS_MAX);
         Work work;
         try {
             shared.guard().authorize(login, received.method());
             work = account.run(() -> workOf(received, login));
             shared.guard().authorize(login, work.route());
-            shared.guard().audit(login, received.client(), operation, null);
+            // A request that runs is audited in full: any parameter may say what it acted on.
+            shared.guard().audit(login, received.client(), LogText.line(text, text.length()), null);
         } catch (CqlException e) {
             shared.guard().audit(login, received.client(), operation, e.getMessage());
             answer(status(e), error(e.getMessage()));

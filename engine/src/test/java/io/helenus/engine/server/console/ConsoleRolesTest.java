@@ -56,6 +56,15 @@ final class ConsoleRolesTest {
                         "ALTER_ROLE");
     }
 
+    @Test
+    void auditsAllParametersOfALongAdminRequest(@TempDir Path directory) throws IOException {
+        String request = "/v1/tables?tables=" + "local,".repeat(60) + "peers&keyspace=system";
+        try (Helenus node = ConsoleClient.node(directory).set("audit_logging_options.enabled", "true").start()) {
+            var _ = ConsoleClient.of(node).get(request);
+        }
+        assertThat(directory.resolve("audit/audit.jsonl")).content().contains(request);
+    }
+
     private static void work(ConsoleClient app) throws IOException {
         assertThat(app.get("/console/session").json().text("role")).isEqualTo("app");
         Json.Members read = app.cql("SELECT v FROM ks.t").json();
