@@ -2,6 +2,7 @@ package io.helenus.engine.query;
 
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.query.guardrails.GuardrailCheck;
+import io.helenus.engine.schema.FunctionSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.schema.TableSchema;
@@ -38,7 +39,13 @@ public interface SchemaAuthority {
     ///
     /// @param role gets all permissions on what the statement creates; null if the client has no role
     /// @param authorization throws if the client may not run the statement on a schema
-    record Author(@Nullable String role, Consumer<Schema> authorization) {}
+    /// @param callCheck throws if the client may not call a function
+    record Author(@Nullable String role, Consumer<Schema> authorization, Consumer<FunctionSchema> callCheck) {
+        /// For a change that evaluates no terms of a client.
+        public Author(@Nullable String role, Consumer<Schema> authorization) {
+            this(role, authorization, _ -> {});
+        }
+    }
 
     /// @param change null if there was nothing to change
     record Applied(@Nullable SchemaChange change, List<String> warnings) {

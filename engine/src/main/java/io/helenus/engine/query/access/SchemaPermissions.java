@@ -59,6 +59,11 @@ public final class SchemaPermissions {
                     if (authorizer.checksPermissions() && !client.isInternal()) {
                         of(statement, latest, currentKeyspace).check(authorizer, role);
                     }
+                },
+                function -> {
+                    if (!client.isInternal()) {
+                        authorizer.require(role, EXECUTE, Resource.function(function.keyspace(), function.signature()));
+                    }
                 });
     }
 

@@ -35,6 +35,10 @@ public final class UserFunction implements ScalarFunction {
         isNormalized = NormalForm.isNeeded(schema.returnType().freeze());
     }
 
+    FunctionSchema schema() {
+        return schema;
+    }
+
     @Override
     public String name() {
         return schema.name();

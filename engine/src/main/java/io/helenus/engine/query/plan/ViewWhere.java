@@ -15,6 +15,7 @@ import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.FunctionSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
@@ -30,6 +31,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Binds the WHERE clause of a materialized view like that of a SELECT with ALLOW FILTERING. Its operands are evaluated
@@ -39,6 +41,7 @@ public final class ViewWhere implements ViewSupport {
     private final WallClock wallMicros;
     private final TimeUuids timeUuids;
     private final FunctionRuntime functions;
+    private final Consumer<FunctionSchema> callCheck;
 
     /// @param functions runs those that users have defined
     public ViewWhere(
@@ -46,10 +49,20 @@ public final class ViewWhere implements ViewSupport {
             WallClock wallMicros,
             TimeUuids timeUuids,
             FunctionRuntime functions) {
+        this(isEnabled, wallMicros, timeUuids, functions, _ -> {});
+    }
+
+    private ViewWhere(boolean isEnabled, WallClock wallMicros, TimeUuids timeUuids, FunctionRuntime functions, Consumer<FunctionSchema> callCheck) {
+        this.callCheck = callCheck;
         this.functions = functions;
         this.isEnabled = isEnabled;
         this.wallMicros = wallMicros;
         this.timeUuids = timeUuids;
+    }
+
+    @Override
+    public ViewSupport withCallCheck(Consumer<FunctionSchema> check) {
+        return new ViewWhere(isEnabled, wallMicros, timeUuids, functions, check);
     }
 
     @Override
@@ -64,7 +77,7 @@ public final class ViewWhere implements ViewSupport {
                 new TermBinder(
                         new TypeNames(keyspace)::resolveStored,
                         new Functions(
-                                List.of(), new UserFunctions(schema, keyspace.name(), functions)),
+                                List.of(), new UserFunctions(schema, keyspace.name(), functions, callCheck)),
                         new Markers(List.of(), base.partitionKey().size()));
         RelationBinder binder = new RelationBinder(base, terms, List.of(), RelationBinder.Scope.CLAUSE);
         Restrictions all = new Restrictions();

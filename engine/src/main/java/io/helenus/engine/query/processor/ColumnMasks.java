@@ -20,6 +20,7 @@ import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.FunctionSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.MaskSchema;
 import io.helenus.engine.schema.Schema;
@@ -29,6 +30,7 @@ import io.helenus.engine.udf.FunctionRuntime;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Resolves and validates the masking function of a column. The error messages are Cassandra's. Any thread.
@@ -47,9 +49,10 @@ final class ColumnMasks {
             Schema schema,
             KeyspaceSchema keyspace,
             String table,
-            ColumnSchema of) {
+            ColumnSchema of,
+            Consumer<FunctionSchema> callCheck) {
         Functions functions =
-                new Functions(List.of(), new UserFunctions(schema, keyspace.name(), runtime));
+                new Functions(List.of(), new UserFunctions(schema, keyspace.name(), runtime, callCheck));
         List<Term> arguments = new ArrayList<>();
         arguments.add(new Term.Column(Identifier.of(of.name())));
         arguments.addAll(mask.arguments());

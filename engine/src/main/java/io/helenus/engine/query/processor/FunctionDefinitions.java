@@ -19,6 +19,7 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.udf.FunctionRuntime;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Validates the user-defined functions, initial aggregate states and column masks of a DDL statement by compiling or
@@ -27,12 +28,23 @@ public final class FunctionDefinitions implements FunctionSupport {
     private final FunctionRuntime runtime;
     private final ColumnMasks masks;
     private final boolean mayMask;
+    private final Consumer<FunctionSchema> callCheck;
 
     /// @param mayMask whether columns may have masks
     public FunctionDefinitions(FunctionRuntime runtime, TimeUuids timeUuids, boolean mayMask) {
+        this(runtime, new ColumnMasks(runtime, timeUuids), mayMask, _ -> {});
+    }
+
+    private FunctionDefinitions(FunctionRuntime runtime, ColumnMasks masks, boolean mayMask, Consumer<FunctionSchema> callCheck) {
         this.runtime = runtime;
-        masks = new ColumnMasks(runtime, timeUuids);
+        this.masks = masks;
         this.mayMask = mayMask;
+        this.callCheck = callCheck;
+    }
+
+    @Override
+    public FunctionSupport withCallCheck(Consumer<FunctionSchema> check) {
+        return new FunctionDefinitions(runtime, masks, mayMask, check);
     }
 
     @Override
@@ -68,6 +80,6 @@ public final class FunctionDefinitions implements FunctionSupport {
             throw CqlException.invalid(MASKS_DISABLED);
         }
         KeyspaceSchema owner = Objects.requireNonNull(schema.keyspace(keyspace), keyspace);
-        return masks.find(mask, schema, owner, table, column);
+        return masks.find(mask, schema, owner, table, column, callCheck);
     }
 }

@@ -3,6 +3,7 @@ package io.helenus.engine.query.selector;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Term;
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.function.ArgumentTypes;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.function.ScalarFunction;
@@ -121,7 +122,17 @@ public final class Masks {
                 arguments[1 + i] = new Slice();
                 arguments[1 + i].set(constants[i]);
             }
-            function.execute(evaluation, arguments, value);
+            try {
+                function.execute(evaluation, arguments, value);
+            } catch (CqlException.FunctionFailure e) {
+                // The function's own message may quote its argument, which is the real value.
+                throw new CqlException.FunctionFailure(
+                        e.keyspace(),
+                        e.function(),
+                        e.argumentTypes(),
+                        "Masking function %s failed; to see the cause, call it on the column as a role with the UNMASK permission"
+                                .formatted(function.qualifiedName()));
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.MaskSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.types.CqlType;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The services that function and aggregate DDL needs from the layers above the schema.
@@ -60,6 +61,11 @@ public interface FunctionSupport {
     }
 
     boolean isEnabled();
+
+    /// The same for one client. The check may reject each user-defined function in the arguments of a mask before it runs.
+    default FunctionSupport withCallCheck(Consumer<FunctionSchema> check) {
+        return this;
+    }
 
     /// Compiles the function and looks at what it does.
     ///

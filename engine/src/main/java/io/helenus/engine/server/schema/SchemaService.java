@@ -307,8 +307,8 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
                             wallMicros,
                             ids,
                             allowUnsafeExpiration,
-                            functions,
-                            views,
+                            functions.withCallCheck(author.callCheck()),
+                            views.withCallCheck(author.callCheck()),
                             state.featureLevel(),
                             state::readBy,
                             this::suitableFactor);

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,52 @@ class AuthorizationTest {
             assertThat(node.session().execute(READ).rows()).hasSize(2);
             assertThat(app.batch(allowed).lines()).containsExactly("done");
             assertThat(node.session().execute(READ).rows()).hasSize(3);
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void aFailingMaskDoesNotQuoteTheValue() throws IOException {
+        try (Helenus node = withTables(SecuredNodes.builder(directory));
+                PeerConnection app = logIn(node, "app")) {
+            administer(
+                    node,
+                    "CREATE FUNCTION ks.last4(x text) RETURNS NULL ON NULL INPUT RETURNS text LANGUAGE java AS 'return \"*\" + Long.parseLong(x) % 10000;'",
+                    "ALTER TABLE ks.t ADD card text MASKED WITH last4()",
+                    "UPDATE ks.t SET card = '4111 1111' WHERE k = 1",
+                    "GRANT SELECT, MODIFY ON ks.t TO app");
+            for (String statement : List.of("SELECT * FROM ks.t", "INSERT INTO ks.t (k) VALUES (1) IF NOT EXISTS")) {
+                assertThat(app.query(statement).lines().toString())
+                        .contains("Masking function ks.last4 failed")
+                        .doesNotContain("4111");
+            }
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void aFunctionCallInDdlNeedsExecute() throws IOException {
+        List<String> statements =
+                List.of(
+                        "CREATE TABLE ks.n (k int PRIMARY KEY, v int MASKED WITH mask_replace(ks.one()))",
+                        "ALTER TABLE ks.t ADD v int MASKED WITH mask_replace(ks.one())",
+                        "CREATE MATERIALIZED VIEW ks.v AS SELECT * FROM ks.other WHERE k = ks.one() PRIMARY KEY (k)");
+        try (Helenus node = withTables(SecuredNodes.builder(directory));
+                PeerConnection app = logIn(node, "app")) {
+            administer(
+                    node,
+                    "CREATE FUNCTION ks.one() CALLED ON NULL INPUT RETURNS int LANGUAGE java AS 'return 1;'",
+                    "GRANT ALL ON KEYSPACE ks TO app");
+            for (String statement : statements) {
+                assertThat(app.query(statement).lines().toString())
+                        .contains("no EXECUTE permission on <function ks.one()>");
+            }
+            administer(node, "GRANT EXECUTE ON FUNCTION ks.one() TO app");
+            for (String statement : statements) {
+                var _ = app.query(statement);
+            }
+            assertThat(node.session().execute("SELECT * FROM system_schema.column_masks").rows()).hasSize(2);
+            assertThat(node.session().execute("SELECT * FROM system_schema.views").rows()).hasSize(1);
         }
     }
 
