@@ -41,16 +41,19 @@ class DemoTest {
                     SELECT * FROM users WHERE name = 'ada';
                     STOP asia europe
                     STOP mars
-                    START america asia1
+                    START america, asia1
                     CONSISTENCY ALL
                     SELECT count(*) FROM inbox;
+                    DROP KEYSPACE messaging;
+                    STOP america1
+                    SELECT rack FROM system.local;
                     """);
             Program.Ended ended = demo.end();
 
             assertThat(ended.err())
                     .contains("Web console: http://" + address, "Cannot achieve consistency level QUORUM", "the shell needs one running node", "Unknown name 'mars'")
                     .doesNotContain(":9042", ":7199");
-            assertThat(ended.out()).containsSubsequence("TimeWindowCompactionStrategy", "4 of 6", "3 of 6", "6 of 6", " 501");
+            assertThat(ended.out()).containsSubsequence("TimeWindowCompactionStrategy", "4 of 6", "3 of 6", "6 of 6", " 501", "rack2");
         }
         assertThat(directory).isDirectoryNotContaining(DEMO_FILES);
     }

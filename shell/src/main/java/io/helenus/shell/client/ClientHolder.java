@@ -92,11 +92,22 @@ public final class ClientHolder implements AutoCloseable {
 
     private void reconnect(
             String host, int port, @Nullable String username, @Nullable String password) {
+        try {
+            reconnect(host, port, client.keyspace(), username, password);
+        } catch (CqlException e) {
+            if (!DriverErrors.isKeyspaceMissing(e)) {
+                throw e;
+            }
+            reconnect(host, port, null, username, password); // the keyspace in use was dropped
+        }
+    }
+
+    private void reconnect(String host, int port, @Nullable String keyspace, @Nullable String username, @Nullable String password) {
         Target next =
                 new Target(
                         host,
                         port,
-                        client.keyspace(),
+                        keyspace,
                         username,
                         password,
                         target.tls(),

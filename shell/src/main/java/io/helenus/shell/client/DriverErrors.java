@@ -75,6 +75,11 @@ public final class DriverErrors {
         };
     }
 
+    /// Whether a connection failed because its keyspace does not exist.
+    static boolean isKeyspaceMissing(Throwable error) {
+        return root(error) instanceof InvalidKeyspaceException;
+    }
+
     /// Whether the server accepted the connection and then closed it, as it does with plain text on a TLS port.
     public static boolean wasClosedByServer(Throwable error) {
         Throwable root = root(error);

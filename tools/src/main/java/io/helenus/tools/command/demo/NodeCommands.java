@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The shell commands `NODES`, `STOP` and `START`.
 final class NodeCommands {
@@ -78,7 +79,7 @@ final class NodeCommands {
     }
 
     private List<DemoNode> named(List<String> arguments) {
-        List<String> wanted = arguments.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
+        List<String> wanted = arguments.stream().flatMap(word -> Stream.of(word.toLowerCase(Locale.ROOT).split(","))).filter(name -> !name.isEmpty()).toList();
         String choices = "Name a data centre or a node: %s.".formatted(String.join(", ", names));
         if (wanted.isEmpty()) {
             throw new IllegalArgumentException(choices);
