@@ -112,7 +112,13 @@ public final class ShellCommand implements Callable<Integer> {
     private @Nullable String password;
 
     /// Hidden, because `-p` is the port in `nodetool` and `psql`.
-    @Option(names = "-p", hidden = true, parameterConsumer = PasswordArgument.class)
+    /// `nodetool`'s `-pw` would otherwise be read as `-p w`, and its password as the host.
+    @Option(names = {"-p", "-pw"}, hidden = true, parameterConsumer = PasswordArgument.class)
+    void setShortPassword(String given) {
+        password = given;
+        shortPassword = given;
+    }
+
     private @Nullable String shortPassword;
 
     @Option(
@@ -251,7 +257,6 @@ public final class ShellCommand implements Callable<Integer> {
         try {
             host = either(host, hostOption, "HOST and --host");
             port = either(port, portOption, "PORT and --port");
-            password = either(password, shortPassword, "--password and -p");
             Configuration configuration = new Configuration(environment, cqlshrc, credentials);
             options = options(configuration);
             configuration.warnings().forEach(warning -> warn(options.encoding(), "", warning, ""));

@@ -47,6 +47,16 @@ class ScriptOptionsTest {
     }
 
     @Test
+    void theLastPasswordCountsInAnySpelling() {
+        assertThat(shell.run("", "-u", "ada", "--password", "old", "-pw", "new")).isZero();
+        assertThat(shell.targets.getLast().password()).isEqualTo("new");
+        assertThat(shell.run("", "-u", "ada", "-p", "old", "--password", "newer")).isZero();
+        assertThat(shell.targets.getLast().password()).isEqualTo("newer");
+        assertThat(shell.run("", "-u", "ada", "-pwombat")).isZero();
+        assertThat(shell.targets.getLast().password()).isEqualTo("wombat");
+    }
+
+    @Test
     void aPortAfterDashPIsExplainedAndANumericPasswordStillWorks() {
         assertThat(shell.run("", "-p", "9142")).isEqualTo(2);
         assertThat(shell.err).contains("use --port");

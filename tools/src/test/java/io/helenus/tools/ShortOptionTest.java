@@ -18,6 +18,14 @@ class ShortOptionTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"node status -phunter2", "node status -pwhunter2", "node status --pasword=hunter2", "backup -p hunter2 list",
+        "migrate --from 127.0.0.1 --to 127.0.0.1 -p hunter2", "changes ks.t --passwd hunter2", "quickstart -phunter2"})
+    void aPasswordOfAnUnknownOptionIsNotEchoed(String line) {
+        assertThat(console.run(line.split(" "))).isEqualTo(2);
+        assertThat(console.err()).containsIgnoringCase("unknown option").doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"bench load -p 9043", "changes ks.t -p 9043"})
     void aPortInPlaceOfThePasswordIsExplained(String line) {
         assertThat(console.run(line.split(" "))).isEqualTo(2);

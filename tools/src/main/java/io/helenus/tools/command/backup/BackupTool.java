@@ -3,6 +3,7 @@ package io.helenus.tools.command.backup;
 import static io.helenus.tools.lib.cli.Command.WRONG_USAGE;
 
 import io.helenus.engine.backup.BackupException;
+import io.helenus.tools.lib.cli.UsageErrors;
 import io.helenus.tools.lib.output.EscapingWriter;
 import java.io.PrintWriter;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class BackupTool {
                         return FAILED;
                     })
                     .setParameterExceptionHandler((wrong, _) -> {
-                        escapedErr.println("helenus backup: " + wrong.getMessage());
+                        escapedErr.println("helenus backup: " + UsageErrors.text(wrong));
                         escapedErr.println("See 'helenus backup help COMMAND'.");
                         return WRONG_USAGE;
                     })

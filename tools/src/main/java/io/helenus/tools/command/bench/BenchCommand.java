@@ -19,6 +19,7 @@ import io.helenus.tools.command.bench.workload.BenchKeyspace;
 import io.helenus.tools.command.bench.workload.Workload;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.cli.Interruption;
+import io.helenus.tools.lib.cli.UsageErrors;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.output.ProgressReporter;
 import java.io.PrintWriter;
@@ -148,7 +149,7 @@ public final class BenchCommand {
             }
             return benchmark(line) ? 0 : FAILED;
         } catch (ParameterException | InvalidOptionException e) {
-            complain(e.getMessage());
+            complain(UsageErrors.text(e));
             err.println("Try '%s --help'.".formatted(line.getCommandName()));
             return WRONG_USAGE;
         } catch (CommandFailure e) {

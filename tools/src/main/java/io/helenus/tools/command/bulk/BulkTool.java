@@ -6,6 +6,7 @@ import static io.helenus.tools.lib.cli.Command.WRONG_USAGE;
 import io.helenus.engine.error.CqlException;
 import io.helenus.tools.lib.cli.ByteSize;
 import io.helenus.tools.lib.cli.Interruption;
+import io.helenus.tools.lib.cli.UsageErrors;
 import io.helenus.tools.lib.output.EscapingWriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -108,7 +109,7 @@ public final class BulkTool implements Runnable {
                                     + (isCommand
                                             ? "there is no command '%s'"
                                                     .formatted(arguments.getFirst())
-                                            : wrong.getMessage()));
+                                            : UsageErrors.text(wrong)));
                     err.println("See 'helenus bulk help' or 'helenus bulk help COMMAND'.");
                     err.flush();
                     return WRONG_USAGE;

@@ -10,6 +10,7 @@ import io.helenus.shell.format.ControlCharacters;
 import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.cli.Interruption;
+import io.helenus.tools.lib.cli.UsageErrors;
 import io.helenus.tools.lib.client.CqlContact;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.DriverSessions;
@@ -108,7 +109,7 @@ public final class ChangesCommand {
             }
             return 0;
         } catch (ParameterException | InvalidOptionException e) {
-            log.accept(String.valueOf(e.getMessage()));
+            log.accept(UsageErrors.text(e));
             err.println("Try 'helenus changes --help'.");
             return WRONG_USAGE;
         } catch (CommandFailure | FeedException e) {

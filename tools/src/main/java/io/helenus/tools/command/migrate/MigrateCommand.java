@@ -8,6 +8,7 @@ import io.helenus.cql.CqlWords;
 import io.helenus.shell.format.ControlCharacters;
 import io.helenus.tools.command.migrate.SchemaObject.Kind;
 import io.helenus.tools.lib.cli.CommandFailure;
+import io.helenus.tools.lib.cli.UsageErrors;
 import io.helenus.tools.lib.client.Cql;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.output.ProgressReporter;
@@ -126,7 +127,7 @@ public final class MigrateCommand {
                 return command.run(source, target, report);
             }
         } catch (ParameterException e) {
-            fail(err, e.getMessage());
+            fail(err, UsageErrors.text(e));
             err.println("Try 'helenus migrate --help'.");
             return WRONG_USAGE;
         } catch (CommandFailure e) {

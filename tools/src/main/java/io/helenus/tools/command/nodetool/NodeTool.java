@@ -9,6 +9,7 @@ import io.helenus.tools.command.nodetool.compat.CassandraCommands;
 import io.helenus.tools.lib.admin.AdminClient;
 import io.helenus.tools.lib.admin.AdminFailure;
 import io.helenus.tools.lib.admin.ConnectionOptions;
+import io.helenus.tools.lib.cli.UsageErrors;
 import io.helenus.tools.lib.output.EscapingWriter;
 import java.io.PrintWriter;
 import java.util.List;
@@ -103,6 +104,6 @@ public final class NodeTool implements Runnable {
                 && !unmatched.isUnknownOption()) {
             return "there is no command '%s'".formatted(unmatched.getUnmatched().getFirst());
         }
-        return String.valueOf(wrong.getMessage());
+        return UsageErrors.text(wrong);
     }
 }

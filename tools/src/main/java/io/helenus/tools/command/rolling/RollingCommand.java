@@ -8,6 +8,7 @@ import io.helenus.tools.lib.admin.AdminClient;
 import io.helenus.tools.lib.admin.AdminFailure;
 import io.helenus.tools.lib.admin.ConnectionOptions;
 import io.helenus.tools.lib.admin.SafeStopOptions;
+import io.helenus.tools.lib.cli.UsageErrors;
 import io.helenus.tools.lib.cli.UsageException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -65,7 +66,7 @@ public final class RollingCommand {
             }
             return 0;
         } catch (ParameterException e) {
-            throw new UsageException("helenus rolling: " + e.getMessage());
+            throw new UsageException("helenus rolling: " + UsageErrors.text(e));
         } catch (AdminFailure e) {
             err.println(
                     "helenus rolling: " + ControlCharacters.escape(String.valueOf(e.getMessage())));

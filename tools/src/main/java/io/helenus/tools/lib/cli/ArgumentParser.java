@@ -112,7 +112,7 @@ public final class ArgumentParser {
         }
         throw new UsageException(
                 argument.startsWith("-")
-                        ? "unknown option '%s'".formatted(name)
+                        ? "unknown option '%s'".formatted(UsageErrors.withoutPassword(name))
                         : "unexpected argument '%s'".formatted(argument));
     }
 

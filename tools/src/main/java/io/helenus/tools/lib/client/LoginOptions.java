@@ -2,7 +2,6 @@ package io.helenus.tools.lib.client;
 
 import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.PasswordArgument;
-import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +30,11 @@ public final class LoginOptions {
     /// Hidden because `-p` is the port in other commands. Their `-pw` would otherwise be read as `-p w`, and the error
     /// would quote the password that follows it.
     @Option(names = {"-p", "-pw"}, hidden = true, parameterConsumer = PasswordArgument.class)
+    void setShortPassword(String given) {
+        password = given;
+        shortPassword = given;
+    }
+
     private @Nullable String shortPassword;
 
     @Option(
@@ -59,15 +63,11 @@ public final class LoginOptions {
 
     /// Reads the configuration files, and may prompt for the password.
     public ClientSecurity security(InetSocketAddress node, Consumer<String> warnings) {
-        if (shortPassword != null && password != null) {
-            throw new InvalidOptionException("the password is given twice: " + NOT_THE_PORT);
-        }
         if (shortPassword != null && shortPassword.matches("[1-9][0-9]{3,4}")) {
             warnings.accept("Warning: " + NOT_THE_PORT);
         }
-        String given = password == null ? shortPassword : password;
         return ClientSecurity.forTool(
-                new ClientSecurity.Given(username, given, ssl, cqlshrc, credentials),
+                new ClientSecurity.Given(username, password, ssl, cqlshrc, credentials),
                 node.getHostString(),
                 warnings);
     }
