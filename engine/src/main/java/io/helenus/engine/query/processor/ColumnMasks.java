@@ -68,8 +68,7 @@ final class ColumnMasks {
                     "Aggregate function " + text + " cannot be used for masking table columns");
         }
         TypeResolver types = new TypeNames(keyspace)::resolveStored;
-        ScalarFunction function =
-                functions.resolve(call, of.type(), new MaskedTypes(types, functions, of.type()));
+        ScalarFunction function = resolve(call, of.type(), functions, new MaskedTypes(types, functions, of.type()));
         boolean isOfUser = function instanceof UserFunction;
         if (!isOfUser && !MaskFunctions.isMask(function)) {
             throw CqlException.invalid(
@@ -92,6 +91,20 @@ final class ColumnMasks {
         }
         TermBinder binder = new TermBinder(types, functions, Markers.none());
         return new MaskSchema(owner, function.name(), values(mask.arguments(), function, binder));
+    }
+
+    /// Prefers a built-in function. Otherwise any role that may create functions could define its own `mask_default`
+    /// in advance, and read the columns that are masked later.
+    private static ScalarFunction resolve(Term.FunctionCall call, CqlType column, Functions functions, MaskedTypes types) {
+        try {
+            ScalarFunction builtIn = new Functions(List.of()).resolve(call, column, types);
+            if (MaskFunctions.isMask(builtIn) && builtIn.returnType().equals(column)) {
+                return builtIn;
+            }
+        } catch (CqlException _) {
+            // No built-in function has this name and takes these arguments.
+        }
+        return functions.resolve(call, column, types);
     }
 
     private List<MaskSchema.Argument> values(

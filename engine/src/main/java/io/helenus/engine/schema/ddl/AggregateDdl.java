@@ -78,6 +78,8 @@ record AggregateDdl(Schema schema, FunctionSupport support) {
                                         returnType.cqlName(),
                                         existing.returnType().cqlName()));
             }
+        } else {
+            FunctionDdl.requireOverloadsNoMask(keyspace, signature);
         }
         return new SchemaTransformation.CreateAggregate(aggregate, existing != null);
     }

@@ -5,10 +5,12 @@ import io.helenus.cql.ast.SchemaStatement.DropFunction;
 import io.helenus.cql.ast.TypeName;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.AggregateSchema;
+import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.FunctionCatalog;
 import io.helenus.engine.schema.FunctionSchema;
 import io.helenus.engine.schema.FunctionSignature;
 import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.MaskSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableSchema;
@@ -18,6 +20,7 @@ import io.helenus.engine.types.NativeType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// CREATE and DROP FUNCTION, and what [AggregateDdl] has in common with them.
@@ -75,6 +78,8 @@ record FunctionDdl(Schema schema, FunctionSupport support) {
                 throw CqlException.invalid("Function '" + name + "' already exists");
             }
             requireReplaceable(existing, function);
+        } else {
+            requireOverloadsNoMask(keyspace, signature);
         }
         return new SchemaTransformation.CreateFunction(function, existing != null);
     }
@@ -130,7 +135,9 @@ record FunctionDdl(Schema schema, FunctionSupport support) {
             KeyspaceSchema keyspace, FunctionSchema function, String shown) {
         String tables =
                 keyspace.tables().values().stream()
-                        .filter(table -> table.isMaskedWith(function))
+                        .filter(table -> table.isMaskedWith(function)
+                                || inexactlyMasked(keyspace, table, function.signature())
+                                        .anyMatch(column -> isCompatible(function.returnType(), column.type())))
                         .map(TableSchema::name)
                         .collect(Collectors.joining(", "));
         if (!tables.isEmpty()) {
@@ -138,6 +145,32 @@ record FunctionDdl(Schema schema, FunctionSupport support) {
                     "Function '%s' is still referenced by column masks in tables %s"
                             .formatted(shown, tables));
         }
+    }
+
+    /// A new overload that fits a masked column better would become its mask, and could return the real values.
+    static void requireOverloadsNoMask(KeyspaceSchema keyspace, FunctionSignature added) {
+        for (TableSchema table : keyspace.tables().values()) {
+            ColumnSchema column = inexactlyMasked(keyspace, table, added).findFirst().orElse(null);
+            if (column != null) {
+                throw CqlException.invalid(
+                        "Cannot overload function '%s': the overload could replace the mask of column %s in table %s; use another name"
+                                .formatted(added.name(), column.name(), table));
+            }
+        }
+    }
+
+    /// The columns whose mask has this name and number of arguments, and takes a wider type than the column's. A mask
+    /// does not store that type, so its function depends on which overloads exist.
+    private static Stream<ColumnSchema> inexactlyMasked(KeyspaceSchema keyspace, TableSchema table, FunctionSignature signature) {
+        return table.columns().stream().filter(column -> {
+            MaskSchema mask = column.mask();
+            return mask != null
+                    && mask.keyspace().equals(keyspace.name())
+                    && mask.function().equals(signature.name())
+                    && mask.arguments().size() + 1 == signature.argumentTypes().size()
+                    && keyspace.functions().functionsNamed(signature.name()).stream()
+                            .noneMatch(function -> mask.uses(function, column.type()));
+        });
     }
 
     /// The one that a DROP means, be it there or not. Null if it names no types and there is none.

@@ -110,6 +110,35 @@ class AuthorizationTest {
         }
     }
 
+    @Test
+    @Tag("ci")
+    void anotherFunctionCannotReplaceAMask() throws IOException {
+        String create = "CREATE FUNCTION ks.%s CALLED ON NULL INPUT RETURNS %s LANGUAGE java AS 'return %s;'";
+        try (Helenus node = withTables(SecuredNodes.builder(directory));
+                PeerConnection app = logIn(node, "app")) {
+            administer(
+                    node,
+                    create.formatted("hide(x text)", "ascii", "\"hidden\""),
+                    create.formatted("mask_default(x text)", "text", "x"),
+                    create.formatted("mask_inner(x text, a int, b int)", "text", "x"),
+                    "ALTER TABLE ks.t ADD a ascii MASKED WITH hide()",
+                    "ALTER TABLE ks.t ADD b text MASKED WITH DEFAULT",
+                    "ALTER TABLE ks.t ADD c text MASKED WITH mask_inner(1, 1)",
+                    "ALTER TABLE ks.t ADD d text MASKED WITH ks.mask_default()",
+                    "UPDATE ks.t SET a = 'secret', b = 'secret', c = 'secret', d = 'public' WHERE k = 1",
+                    "GRANT SELECT ON ks.t TO app",
+                    "GRANT CREATE, DROP ON ALL FUNCTIONS IN KEYSPACE ks TO app");
+
+            assertThat(app.query(create.formatted("hide(x ascii)", "ascii", "x")).lines().toString())
+                    .contains("could replace the mask of column a");
+            assertThat(app.query("DROP FUNCTION ks.hide").lines().toString())
+                    .contains("still referenced by column masks");
+            assertThat(app.query("SELECT * FROM ks.t WHERE k = 1").lines().toString())
+                    .contains("hidden", "s****t", "public")
+                    .doesNotContain("secret");
+        }
+    }
+
     /// The stored form of each mask has to resolve to the same function as a call of it.
     @Test
     @Tag("ci")
