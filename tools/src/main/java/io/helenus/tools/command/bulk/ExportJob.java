@@ -7,6 +7,10 @@ import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.helenus.cql.CqlParser;
+import io.helenus.cql.CqlSyntaxException;
+import io.helenus.cql.ast.Relation;
+import io.helenus.cql.ast.Select;
 import io.helenus.engine.bulk.BulkSchema;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.ColumnSchema;
@@ -161,7 +165,20 @@ final class ExportJob {
                         RowPlan.quoted(table.name()),
                         key,
                         key,
-                        where.isEmpty() ? "" : " AND " + where);
+                        where.isEmpty() ? "" : " AND " + enclosed(where));
+    }
+
+    /// Makes the token range apply to every branch of an OR. Other conditions stay as they are, because Cassandra
+    /// rejects parentheses around an AND.
+    private static String enclosed(String where) {
+        try {
+            Select select = (Select) CqlParser.parse("SELECT * FROM t WHERE " + where);
+            return select.where().size() == 1 && select.where().getFirst() instanceof Relation.Or
+                    ? "(" + where + ")"
+                    : where;
+        } catch (CqlSyntaxException _) {
+            return where; // the server reports it
+        }
     }
 
     /// @param where further conditions, or an empty text

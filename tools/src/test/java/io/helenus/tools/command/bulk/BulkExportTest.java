@@ -332,6 +332,11 @@ class BulkExportTest extends BulkToolFixture {
         assertThat(run(arguments)).isEqualTo(1);
         assertThat(err).contains("all.csv");
         Files.delete(Path.of(all));
+        assertThat(run(with(arguments, "--where", "population = 3 OR population = 4")))
+                .as(err)
+                .isZero();
+        assertThat(Files.readAllLines(Path.of(all))).hasSize(3).contains("3", "4");
+        Files.delete(Path.of(all));
         assertThat(run(with(arguments, "--limit", "7"))).as(err).isZero();
         assertThat(Files.readAllLines(Path.of(all))).hasSize(8);
         String[] ambiguous = {
