@@ -34,6 +34,10 @@ class ExtendedSelectTest {
             CREATE INDEX ON names (b)
             INSERT INTO names (a, b, n) VALUES (1, 1, 'Ann')
             INSERT INTO names (a, b, n) VALUES (2, 2, 'Bob')
+            CREATE TABLE tags (k int, c int, d text, PRIMARY KEY (k, c, d))
+            CREATE CUSTOM INDEX ON tags (d) USING 'org.apache.cassandra.index.sasi.SASIIndex' WITH OPTIONS = {'case_sensitive': 'false', 'analyzer_class': 'org.apache.cassandra.index.sasi.analyzer.NonTokenizingAnalyzer'}
+            INSERT INTO tags (k, c, d) VALUES (1, 1, 'Ann')
+            INSERT INTO tags (k, c, d) VALUES (2, 2, 'ANN')
             CREATE TABLE counts (k int PRIMARY KEY, n counter)
             UPDATE counts SET n = n - 5 WHERE k = 1
             UPDATE counts SET n = n + 5 WHERE k = 2
@@ -105,6 +109,11 @@ class ExtendedSelectTest {
                     SELECT c FROM by_c WHERE c = 1 OR c = 3 ORDER BY k DESC | 3; 1
                     SELECT a FROM names WHERE n = 'ANN' OR n IS NULL ALLOW FILTERING | 1
                     SELECT a FROM names WHERE a = 1 AND b = 1 OR b = 2 OR n = 'bob' ORDER BY a LIMIT 9 | 1; 2
+                    SELECT k FROM tags WHERE d = 'ann' OR d = 'bob' | 1; 2
+                    SELECT k FROM tags WHERE d = 'ann' AND c IS NOT NULL ALLOW FILTERING | 1; 2
+                    SELECT k FROM tags WHERE d = 'ann' AND (c = 1 OR k = 2) ALLOW FILTERING | 2
+                    SELECT column_name FROM system_schema.columns WHERE keyspace_name = 'ks' AND table_name = 'tags' ORDER BY column_name DESC | 'k'; 'd'; 'c'
+                    SELECT table_name FROM system_schema.tables WHERE keyspace_name IN ('ks', 'own') ORDER BY table_name DESC PER PARTITION LIMIT 1 | 'versions'; 't'
                     SELECT n FROM counts ORDER BY n DESC LIMIT 2 ALLOW FILTERING | 5; -5
                     SELECT v FROM versions WHERE v = 1 OR v = 3 ORDER BY v DESC LIMIT 5 ALLOW FILTERING | 3; 1
                     SELECT k, c FROM tx WHERE k = 1 AND c > 1 OR k = 2 AND c < 3 ORDER BY c DESC | 1, 3; 1, 2; 2, 2; 2, 1
@@ -152,6 +161,8 @@ class ExtendedSelectTest {
         String select = "SELECT c FROM t WHERE k = 1" + " AND (c = 2 OR c = 3)".repeat(100);
         assertThat(client.query(select).lines().getFirst()).contains("more than 256 OR branches");
         assertThat(rows(select + " ALLOW FILTERING", 1)).isEqualTo("2");
+        String analyzed = select.replace("FROM t", "FROM tags") + " AND d = 'ann' ALLOW FILTERING";
+        assertThat(client.query(analyzed).lines().getFirst()).contains("index has an analyzer");
     }
 
     @Test

@@ -45,6 +45,7 @@ public final class ExtendedWhereAnalyzer {
     /// The relations that a key or an index might serve.
     private final IdentityHashMap<Relation, Restriction> restrictions = new IdentityHashMap<>();
 
+    private final IdentityHashMap<Relation, RowPredicate> predicates = new IdentityHashMap<>();
     private boolean hasResidual;
 
     public ExtendedWhereAnalyzer(TableSchema table, TermBinder binder, List<ColumnIndex> indexes) {
@@ -63,11 +64,19 @@ public final class ExtendedWhereAnalyzer {
         List<WhereClause> accesses = new ArrayList<>();
         boolean needsFiltering = hasResidual;
         if (countBranches(relations) <= BRANCHES_MAX) {
-            for (List<Restriction> branch : expand(relations)) {
-                WhereAnalyzer.Access access = access(branch);
+            List<List<Relation>> expanded = expand(relations);
+            for (List<Relation> branch : expanded) {
+                WhereAnalyzer.Access access = access(ownRestrictions(branch));
                 accesses.add(access.clause());
                 needsFiltering |= access.needsFiltering();
             }
+            if (restrictions.values().stream().anyMatch(this::isOnAnalyzedKey)) {
+                predicate = byBranch(expanded, accesses);
+            }
+        } else if (restrictions.values().stream().anyMatch(this::isOnAnalyzedKey)) {
+            throw CqlException.invalid(
+                    "The WHERE clause expands to more than %s OR branches, which is too many for a primary key column whose index has an analyzer: split the statement, or exclude the index"
+                            .formatted(BRANCHES_MAX));
         } else if (allowFiltering) {
             accesses.add(common);
             needsFiltering = true;
@@ -105,6 +114,7 @@ public final class ExtendedWhereAnalyzer {
             boolean isEnclosed = relation instanceof Relation.Or && relations.size() > 1;
             text.append(parts.isEmpty() ? "" : " AND ").append(isEnclosed ? "(" : "");
             parts.add(predicate(relation, isInOr));
+            predicates.put(relation, parts.getLast());
             text.append(isEnclosed ? ")" : "");
         }
         return parts.size() == 1 ? parts.getFirst() : new RowPredicate.Junction(false, parts);
@@ -147,6 +157,39 @@ public final class ExtendedWhereAnalyzer {
         return new RowPredicate.Comparison(
                 operand(filter.column(), null),
                 filter.column().isPrimaryKey() ? filter : IndexChoice.seen(indexes, filter));
+    }
+
+    private boolean isOnAnalyzedKey(Restriction restriction) {
+        ColumnSchema column = restriction.first();
+        return column.isPrimaryKey()
+                && restriction instanceof Restriction.Equal
+                && !restriction.isOnTuple()
+                && indexes.stream().anyMatch(one -> one.hasOwnTerms() && one.column().equals(column));
+    }
+
+    /// The predicate as an OR of ANDs. A key column is compared exactly in a branch that looks it up by key, and through
+    /// its index's analyzer in the others.
+    private RowPredicate byBranch(List<List<Relation>> branches, List<WhereClause> accesses) {
+        List<RowPredicate> any = new ArrayList<>();
+        for (int i = 0; i < branches.size(); i++) {
+            Charge.memory((long) RELATION_BYTES * branches.get(i).size(), "the WHERE clause");
+            WhereClause access = accesses.get(i);
+            List<RowPredicate> all = branches.get(i).stream().map(one -> inBranch(one, access)).toList();
+            any.add(new RowPredicate.Junction(false, all));
+        }
+        return new RowPredicate.Junction(true, any);
+    }
+
+    private RowPredicate inBranch(Relation relation, WhereClause access) {
+        Restriction restriction = restrictions.get(relation);
+        if (restriction != null && isOnAnalyzedKey(restriction) && access.indexes() != null) {
+            ColumnSchema column = restriction.first();
+            if (access.filters().stream().anyMatch(filter -> filter.column().equals(column))) {
+                RowFilter analyzed = IndexChoice.seen(indexes, restriction.filters().getFirst());
+                return new RowPredicate.Comparison(operand(column, null), analyzed);
+            }
+        }
+        return Objects.requireNonNull(predicates.get(relation));
     }
 
     private RowPredicate nullTest(Identifier name, boolean isNull) {
@@ -223,11 +266,12 @@ public final class ExtendedWhereAnalyzer {
     }
 
     /// In each branch the outer restrictions come first, so it names no keys beyond those of the whole clause.
-    private List<List<Restriction>> expand(List<Relation> conjunction) {
-        List<List<Restriction>> branches = List.of(ownRestrictions(conjunction));
+    private List<List<Relation>> expand(List<Relation> conjunction) {
+        List<List<Relation>> branches =
+                List.of(conjunction.stream().filter(one -> !(one instanceof Relation.Or)).toList());
         for (Relation relation : conjunction) {
             if (relation instanceof Relation.Or or) {
-                List<List<Restriction>> alternatives = new ArrayList<>();
+                List<List<Relation>> alternatives = new ArrayList<>();
                 for (List<Relation> branch : or.branches()) {
                     alternatives.addAll(expand(branch));
                 }
@@ -237,13 +281,13 @@ public final class ExtendedWhereAnalyzer {
         return branches;
     }
 
-    private static List<List<Restriction>> product(
-            List<List<Restriction>> heads, List<List<Restriction>> tails) {
-        List<List<Restriction>> product = new ArrayList<>();
-        for (List<Restriction> head : heads) {
-            for (List<Restriction> tail : tails) {
+    private static List<List<Relation>> product(
+            List<List<Relation>> heads, List<List<Relation>> tails) {
+        List<List<Relation>> product = new ArrayList<>();
+        for (List<Relation> head : heads) {
+            for (List<Relation> tail : tails) {
                 Charge.memory((long) Long.BYTES * (head.size() + tail.size()), "the WHERE clause");
-                List<Restriction> both = new ArrayList<>(head);
+                List<Relation> both = new ArrayList<>(head);
                 both.addAll(tail);
                 product.add(both);
             }

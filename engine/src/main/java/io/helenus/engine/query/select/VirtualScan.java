@@ -11,7 +11,9 @@ import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +61,8 @@ final class VirtualScan {
             partition = Arrays.copyOfRange(resumed.lastKey, start, resumed.partitionLength());
             page.startPartition(resumed.leftInPartition);
         }
-        rows.forEach(row -> {
+        VirtualRows ordered = plan.reversed() ? sink -> reverse(rows, max, sink) : rows;
+        ordered.forEach(row -> {
             seen++;
             if (seen > max) {
                 throw BlockNotCachedException.INSTANCE;
@@ -69,6 +72,30 @@ final class VirtualScan {
             }
             return !page.isDone();
         });
+    }
+
+    /// Passes on the rows of each partition in reverse clustering order.
+    private void reverse(VirtualRows rows, int max, VirtualRows.Sink sink) {
+        Deque<Row> held = new ArrayDeque<>();
+        rows.forEach(row -> {
+            if (!held.isEmpty() && !Arrays.equals(partitionKey(row), partitionKey(held.element().rowValues))) {
+                drain(held, sink);
+            }
+            if (seen + held.size() >= max) {
+                throw BlockNotCachedException.INSTANCE;
+            }
+            held.push(new Row(row.clone()));
+            return !page.isDone();
+        });
+        drain(held, sink);
+    }
+
+    private void drain(Deque<Row> held, VirtualRows.Sink sink) {
+        boolean wantsMore = !page.isDone();
+        while (wantsMore && !held.isEmpty()) {
+            wantsMore = sink.row(held.pop().rowValues);
+        }
+        held.clear();
     }
 
     private void offer(byte[] @Nullable [] rowValues) {
