@@ -75,6 +75,8 @@ public final class ReadView implements AutoCloseable {
     private final List<SSTableCursor> sstableCursors = new ArrayList<>();
     private final List<@Nullable TableFile> walked = new ArrayList<>();
     private int sstablesInWalk;
+    private int looksAtOpen;
+    private int mostLooksOfWalk;
     private @Nullable MergeCursor merge;
     private long scanBytes;
 
@@ -92,6 +94,8 @@ public final class ReadView implements AutoCloseable {
 
     ReadView open(TableStore of) {
         table = of;
+        looksAtOpen = context.looks();
+        mostLooksOfWalk = 0;
         projection = null;
         job = null;
         // Ranges become missing before their file leaves, and present after its replacements come.
@@ -315,8 +319,15 @@ public final class ReadView implements AutoCloseable {
         giveBackScanMemory();
     }
 
+    /// The most SSTables that one cursor has read, or else those of the row lookups. Call it after the last cursor.
+    public int sstablesRead() {
+        noteLooks();
+        return mostLooksOfWalk > 0 ? mostLooksOfWalk : context.looks() - looksAtOpen;
+    }
+
     /// Into how many files a walk has to look turns out on its way.
     private void noteLooks() {
+        int before = context.looks();
         for (int i = 0; i < walked.size(); i++) {
             TableFile sstable = walked.get(i);
             if (sstable != null && sstableCursors.get(i).hasLooked()) {
@@ -324,6 +335,7 @@ public final class ReadView implements AutoCloseable {
             }
         }
         walked.clear();
+        mostLooksOfWalk = Math.max(mostLooksOfWalk, context.looks() - before);
     }
 
     private void giveBackScanMemory() {

@@ -133,7 +133,6 @@ public final class ReadExecution {
         long evaluated = isSerialOnOnlyReplica ? clock.serialMicros(begun) : begun;
         worker.startEvaluation(request, values, evaluated);
         int start = body.length();
-        int looks = worker.reads.looks();
         ReadCommand command = worker.select.begin(plan, request, read.table(), ioAllowed);
         if (!request.isPartitionAdmitted) {
             partitions.admitRead(command, begun);
@@ -183,9 +182,10 @@ public final class ReadExecution {
                                         : worker.reads.open(
                                                 command, request.consistency, ioAllowed)) {
             if (worker.select.execute(rows, body)) {
-                meter.read(worker, bound, read, request, worker.reads.looks() - looks, begun);
+                int sstables = worker.reads.isLocal(rows) ? worker.reads.sstablesRead() : RequestMeter.NOT_LOCAL;
+                meter.read(worker, bound, read, request, sstables, begun);
                 if (ioAllowed) {
-                    trace(read, worker, worker.reads.looks() - looks);
+                    trace(read, worker, sstables);
                 }
                 return Outcome.DONE;
             }
@@ -264,15 +264,17 @@ public final class ReadExecution {
         } catch (CorruptSSTableException | SSTableVersionException | UncheckedIOException e) {
             throw coordinator.readFailed(e, request.consistency);
         }
-        meter.read(worker, bound, read, request, 0, request.begunMicros);
-        trace(read, worker, 0);
+        meter.read(worker, bound, read, request, RequestMeter.NOT_LOCAL, request.begunMicros);
+        trace(read, worker, RequestMeter.NOT_LOCAL);
         return Outcome.DONE;
     }
 
     private static void trace(Statement.Read read, Worker worker, int sstables) {
         Trace trace = Trace.current();
         if (trace != null) {
-            trace.add("Merged data from memtables and %s sstables".formatted(sstables));
+            if (sstables != RequestMeter.NOT_LOCAL) {
+                trace.add("Merged data from memtables and %s sstables".formatted(sstables));
+            }
             trace.add(
                     "Read %s live rows and %s tombstone cells of %s"
                             .formatted(
@@ -328,7 +330,7 @@ public final class ReadExecution {
                 request,
                 page -> feeds.fill(read.plan(), request, page),
                 body);
-        meter.read(worker, bound, read.asScan(), request, 0, begun);
+        meter.read(worker, bound, read.asScan(), request, RequestMeter.NOT_LOCAL, begun);
         return Outcome.DONE;
     }
 

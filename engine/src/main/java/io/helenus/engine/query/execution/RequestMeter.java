@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Records the metrics of finished requests: latencies, rows read, slow queries and top partitions. Any thread.
 public final class RequestMeter {
+    /// Instead of the SSTable count of a read whose replicas count their own.
+    static final int NOT_LOCAL = -1;
+
     /// More event loops than these share the counts of all other threads.
     private static final int SLOTS_MAX = 64;
 
@@ -130,7 +133,9 @@ public final class RequestMeter {
         request.elapsedMicros = micros;
         counts.add(Measure.ROWS_PER_READ, select.rowsRead());
         counts.add(Measure.TOMBSTONES_PER_READ, select.tombstonesRead());
-        counts.add(Measure.SSTABLES_PER_READ, sstables);
+        if (sstables != NOT_LOCAL) {
+            counts.add(Measure.SSTABLES_PER_READ, sstables);
+        }
         if (isSlow(micros, request.queuedNanos)) {
             slow.add(
                     read.table().keyspace(),

@@ -94,6 +94,11 @@ public final class ReadExecutor implements AutoCloseable {
         return local.open(command, true);
     }
 
+    /// Whether the rows come directly from this node's storage, so that [#sstablesRead] counts their SSTables.
+    public boolean isLocal(RowAccess rows) {
+        return rows instanceof Local;
+    }
+
     public boolean isProfiling() {
         return profile != null;
     }
@@ -178,9 +183,9 @@ public final class ReadExecutor implements AutoCloseable {
         context.filePrefetcher().run();
     }
 
-    /// How many files have been looked into.
-    public int looks() {
-        return context.looks();
+    /// [ReadView#sstablesRead] of the open local read.
+    public int sstablesRead() {
+        return local.view().sstablesRead();
     }
 
     /// Resolves additions to counters with what it reads.

@@ -18,6 +18,8 @@ import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.index.format.PositionCursor;
 import io.helenus.engine.storage.index.format.PositionIterator;
 import io.helenus.engine.storage.search.IndexReads;
+import io.helenus.engine.util.metrics.Counts;
+import io.helenus.engine.util.metrics.Measure;
 import io.helenus.engine.util.threads.ThreadStripes;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.sstable.file.ReadMode;
@@ -179,6 +181,7 @@ public final class ReplicaReader {
                     }
                 }
             }
+            recordSSTables(table, question, view.sstablesRead());
             Trace trace = Trace.current();
             if (trace != null) {
                 trace.add(
@@ -199,6 +202,20 @@ public final class ReplicaReader {
             out.writeByte(projection.omittedBytes() > 0 ? 1 : 0);
         }
         return true;
+    }
+
+    /// Index searches and the reads of anti-entropy repair do not count.
+    private static void recordSSTables(TableStore table, ReadRequest request, int sstables) {
+        if (request.ranges().isEmpty()
+                || request.ranges().getFirst().search != null
+                || request.grace().equals(GracePeriod.OF_SYNC)) {
+            return;
+        }
+        table.metrics().counts(Counts.SHARED_SLOT).add(Measure.SSTABLES_PER_READ, sstables);
+        Trace trace = Trace.current();
+        if (trace != null) {
+            trace.add("Merged data from memtables and %s sstables".formatted(sstables));
+        }
     }
 
     private Buffers takeBuffers(boolean mayWait) {

@@ -34,7 +34,7 @@ public record TableSource(
                 gauge(
                         out,
                         "helenus_table_sstables_per_read_p99",
-                        "SSTables per read that this node has coordinated in the last minutes; absent without reads.");
+                        "SSTables per read that this node has served as a replica in the last minutes; absent without reads.");
         MetricFamily tombstones =
                 gauge(
                         out,
