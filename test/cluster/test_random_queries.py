@@ -40,6 +40,15 @@ class Scenario:
             self.session.execute(f"CREATE TABLE {table.name} {DEFINITION}")
             for column in INDEXED:
                 self.session.execute(f"CREATE INDEX ON {table.name} ({column}) USING 'sai'")
+        self.session.execute("CREATE TABLE rf3.near (k int, c int, x vector<float, 1>, PRIMARY KEY (k, c))"
+                             " WITH read_repair = 'NONE'")
+        self.session.execute("CREATE INDEX ON rf3.near (x) USING 'sai'"
+                             " WITH OPTIONS = {'similarity_function': 'euclidean'}")
+        for c in range(12):
+            self.execute(f"INSERT INTO rf3.near (k, c, x) VALUES (0, {c}, [{c}])", ALL)
+
+    def execute(self, statement: str, level: int) -> Any:
+        return self.session.execute(SimpleStatement(statement, consistency_level=level))
 
     def run_without(self, node: str) -> None:
         self.nodes.admin(node, "flush", {})
@@ -48,6 +57,9 @@ class Scenario:
         self.write(self.two, 70, ONE)
         self.write(self.three, 70, QUORUM)
         self.write(self.wide, 800, QUORUM)
+        c = NODES.index(node)
+        self.execute(f"UPDATE rf3.near SET x = [99] WHERE k = 0 AND c IN ({c}, {c + 3})", QUORUM)
+        self.execute(f"DELETE FROM rf3.near WHERE k = 0 AND c = {c + 6}", QUORUM)
         self.check([(self.three, QUORUM)] * 30)
         self.nodes.command("restart", node)
         self.await_live(NODES)
@@ -62,7 +74,7 @@ class Scenario:
 
     def write(self, table: Table, count: int, level: int) -> None:
         for _ in range(count):
-            self.session.execute(SimpleStatement(table.write(), consistency_level=level))
+            self.execute(table.write(), level)
 
     def check(self, targets: list[tuple[Table, int]]) -> None:
         """Checks one query for each table and consistency level."""
@@ -109,6 +121,36 @@ def scenario() -> Iterator[Scenario]:
 def test_a_serial_read_of_no_partitions_is_empty(scenario: Scenario, where: str) -> None:
     query = Query(f"SELECT count(*) FROM {scenario.equal.name} WHERE {where}", [], [(0,)])
     scenario.check_query(query, ConsistencyLevel.SERIAL, 2, False)
+
+
+@pytest.mark.parametrize("level", [QUORUM, ALL])
+def test_stale_vectors_do_not_displace_the_nearest_rows(scenario: Scenario, level: int) -> None:
+    for limit in (1, 3):
+        rows = scenario.execute(f"SELECT c FROM rf3.near ORDER BY x ANN OF [0] LIMIT {limit}", level)
+        assert [c for c, in rows] == [9, 10, 11][:limit]
+
+
+def test_each_replica_reports_its_sstables(scenario: Scenario) -> None:
+    scenario.session.execute("CREATE TABLE rf3.flushed (k int PRIMARY KEY)")
+    scenario.execute("INSERT INTO rf3.flushed (k) VALUES (1)", ALL)
+    for node in NODES:
+        scenario.nodes.admin(node, "flush", {})
+    select = SimpleStatement("SELECT * FROM rf3.flushed WHERE k = 1", consistency_level=ALL)
+    trace = scenario.session.execute(select, trace=True).get_query_trace(60)
+
+    def merges() -> list[str]:
+        events = f"SELECT activity FROM system_traces.events WHERE session_id = {trace.trace_id}"
+        return [text for text, in scenario.execute(events, ALL) if text.startswith("Merged")]
+
+    wait_until("every replica has stored its events", lambda: len(merges()) >= len(NODES))
+    assert merges() == ["Merged data from memtables and 1 sstables"] * len(NODES)
+    for node in NODES:
+        histograms = scenario.nodes.admin(node, "tables/histograms?keyspace=rf3&table=flushed")
+        assert histograms["sstables_per_read"]["max"] == 1
+    local = SimpleStatement("SELECT * FROM rf3.flushed", consistency_level=ONE)
+    trace = scenario.session.execute(local, trace=True).get_query_trace(60)
+    wait_until("the local scan is traced", merges)
+    assert "Merged data from memtables and 1 sstables" in merges()
 
 
 @pytest.mark.parametrize("count", [500, pytest.param(20_000, marks=pytest.mark.extended)])

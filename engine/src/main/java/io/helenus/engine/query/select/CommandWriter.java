@@ -12,6 +12,7 @@ import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.SearchUnion;
+import io.helenus.engine.replication.read.StaleVectors;
 import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.gossip.ring.Murmur3Token;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -204,15 +206,20 @@ final class CommandWriter {
         trace(plan);
     }
 
-    /// Has an index on vectors name the rows that are nearest, if that is asked.
+    /// Has an index on vectors name the rows that are nearest.
     ///
     /// @param count how many; more than [#NEAREST_MAX] for all rows
-    void seekNearest(SelectPlan plan, float[] wanted, int count) {
-        AnnOrdering nearest = plan.nearest();
-        command.seekNearest(
-                nearest == null || count > NEAREST_MAX
-                        ? null
-                        : nearest.search(wanted, count, workspace.evaluation.nowSeconds()));
+    /// @return is filled during the read
+    StaleVectors seekNearest(SelectPlan plan, float[] wanted, int count) {
+        AnnOrdering nearest = Objects.requireNonNull(plan.nearest());
+        long now = workspace.evaluation.nowSeconds();
+        StaleVectors stale =
+                new StaleVectors(plan.fetched().get(nearest.column()).id(), now, vector -> {
+                    slice.set(vector);
+                    return nearest.rank(slice, wanted);
+                });
+        command.seekNearest(count > NEAREST_MAX ? null : nearest.search(wanted, count, now), stale);
+        return stale;
     }
 
     /// In Cassandra's words, which people look for to see whether an index is used.

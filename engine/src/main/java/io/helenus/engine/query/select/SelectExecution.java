@@ -11,6 +11,7 @@ import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.RowAccess;
+import io.helenus.engine.replication.read.StaleVectors;
 import io.helenus.engine.replication.replica.protocol.IndexNotBuiltException;
 import io.helenus.engine.replication.siblings.SiblingLimit;
 import io.helenus.engine.schema.ColumnKind;
@@ -21,6 +22,7 @@ import io.helenus.sstable.model.ReadLimitException;
 import io.helenus.sstable.model.RowReader;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,7 @@ public final class SelectExecution {
     private final PartitionsRead partitions;
     private final TokensRead tokens;
     private int nearestAsked; // rows
+    private @Nullable StaleVectors stale; // among those
     private @Nullable SelectPlan plan;
     private @Nullable Request request;
 
@@ -138,7 +141,7 @@ public final class SelectExecution {
         }
         if (selectPlan.nearest() != null) {
             nearestAsked = values.limit(selectPlan.limit());
-            commands.seekNearest(selectPlan, values.wantedVector(), nearestAsked);
+            stale = commands.seekNearest(selectPlan, values.wantedVector(), nearestAsked);
         }
         return command;
     }
@@ -246,7 +249,7 @@ public final class SelectExecution {
         return true;
     }
 
-    /// If too few of the nearest rows meet the conditions, goes for more of them.
+    /// If too few of the nearest rows are current and meet the conditions, requests more of them.
     ///
     /// @return whether all has to be read again
     private boolean seekFarther(SelectPlan selectPlan, Request asked, RowAccess access) {
@@ -254,13 +257,19 @@ public final class SelectExecution {
             return false;
         }
         int limit = values.limit(selectPlan.limit());
-        if (page.rowCount() >= limit) {
+        if (page.rowCount() >= limit && nearestAsked - staleWithinResult() >= limit) {
             return false;
         }
         nearestAsked *= NEAREST_GROWTH;
-        commands.seekNearest(selectPlan, values.wantedVector(), nearestAsked);
+        stale = commands.seekNearest(selectPlan, values.wantedVector(), nearestAsked);
         page.start(selectPlan, asked, limit);
         return true;
+    }
+
+    /// How many outdated candidates are nearer than the last row of the result.
+    private long staleWithinResult() {
+        page.sorted().trim();
+        return Objects.requireNonNull(stale).countNearerThan(page.sorted().lastKey());
     }
 
     /// Executes a plan over computed rows. All of them are made, also for an answer of one: of a large schema
@@ -326,6 +335,7 @@ public final class SelectExecution {
         }
         plan = null;
         request = null;
+        stale = null;
         rows.end();
     }
 

@@ -160,6 +160,7 @@ final class SortedRows {
 
     /// Adds the row that was written last, with the current key.
     void add(int start) {
+        assert !isBeforePage() && !isAfterPage() : "The row belongs to another page";
         entries.add(new Entry(key.toArray(), start, rows.length() - start));
         keyBytes += key.length() + ENTRY_BYTES;
         if (entries.size() >= 2L * rowsMax + SLACK_ROWS
@@ -206,6 +207,11 @@ final class SortedRows {
 
     long retainedBytes() {
         return key.array().length;
+    }
+
+    /// After [#trim], if there are rows.
+    byte[] lastKey() {
+        return entries.getLast().key;
     }
 
     /// After [#trim]: the key after which the next page begins, or null if there are no more rows.

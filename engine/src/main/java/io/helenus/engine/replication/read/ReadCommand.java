@@ -50,6 +50,7 @@ public final class ReadCommand {
     private int rowsMax;
     private List<IndexSearch> searches = List.of();
     private @Nullable IndexSearch nearest;
+    private @Nullable StaleVectors stale; // of `nearest`
 
     private static byte[] ringEnd() {
         byte[] end = new byte[RowKeys.PARTITION_KEY_OFFSET + RowKeys.PARTITION_KEY_BYTES_MAX + 1];
@@ -73,6 +74,7 @@ public final class ReadCommand {
         rowsMax = ROWS_MAX;
         searches = List.of();
         nearest = null;
+        stale = null;
         key.clear();
         endKey.clear();
     }
@@ -121,8 +123,14 @@ public final class ReadCommand {
     /// too few, with more of them.
     ///
     /// @param search null for all rows
-    public void seekNearest(@Nullable IndexSearch search) {
+    /// @param staleVectors receives the outdated candidates of a replicated read
+    public void seekNearest(@Nullable IndexSearch search, StaleVectors staleVectors) {
         nearest = search;
+        stale = staleVectors;
+    }
+
+    @Nullable StaleVectors staleVectors() {
+        return stale;
     }
 
     /// Whether indexes say where to look.
@@ -305,6 +313,7 @@ public final class ReadCommand {
         copy.rowsMax = rowsMax;
         copy.searches = searches;
         copy.nearest = nearest;
+        copy.stale = stale;
         copy.key.writeBytes(key.array(), 0, key.length());
         copy.endKey.writeBytes(endKey.array(), 0, endKey.length());
         return copy;
@@ -349,6 +358,7 @@ public final class ReadCommand {
         union = null;
         searches = List.of();
         nearest = null;
+        stale = null;
     }
 
     /// False for scans and vector searches.

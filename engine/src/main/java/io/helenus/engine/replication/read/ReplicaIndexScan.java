@@ -88,6 +88,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
     private int restRowBytes; // see KeyRange.rowBytes
     private Kind kind = Kind.END;
     private boolean hasFarther;
+    private @Nullable StaleVectors stale;
 
     /// @param segments ranges of the scan, each with the same replicas
     /// @param ahead decides how many segments are searched at once, after the first request
@@ -149,6 +150,11 @@ final class ReplicaIndexScan extends ForwardingCursor {
         }
     }
 
+    /// Has no effect unless a vector index supplies the positions.
+    void reportStaleTo(@Nullable StaleVectors vectors) {
+        stale = nearest > 0 ? vectors : null;
+    }
+
     /// Whether a replica may know more than it was asked for.
     boolean hasFarther() {
         return hasFarther;
@@ -188,6 +194,9 @@ final class ReplicaIndexScan extends ForwardingCursor {
         section = which;
         restAt = null;
         List<ReadResponse> answers = answered.answers();
+        if (stale != null && answers.size() > 1) {
+            stale.compare(answers, firstSection + which);
+        }
         RowCursor[] sources = new RowCursor[answers.size()];
         for (int i = 0; i < sources.length; i++) {
             sources[i] = answers.get(i).open(firstSection + which, false);

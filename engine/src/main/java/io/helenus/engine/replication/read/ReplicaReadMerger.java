@@ -293,6 +293,7 @@ public final class ReplicaReadMerger implements RowAccess {
         ReplicaIndexScan places =
                 new ReplicaIndexScan(
                         reads, searches, command.union(), command.table().hasStatic(), ranges, sets, scanned, ahead);
+        places.reportStaleTo(command.staleVectors());
         narrowed = places;
         return places;
     }

@@ -14,6 +14,7 @@
 /// | `RangeReadAhead` | how many token ranges a scan requests at a time |
 /// | `ReplicaIndexScan`, `GroupedReads` | an index query across replicas, with one request per replica set |
 /// | `SearchUnion`, `UnitedPositions` | the branches of an OR; replicas see only ordinary searches |
+/// | `StaleVectors` | outdated candidates of a vector search, which make the coordinator request more |
 /// | `ReadProfile` | what each replica did, for `EXPLAIN ANALYZE` |
 /// | `ReplicaDiff` | computes the mutations that each replica is missing |
 /// | `BlockingReadRepair`, `RepairRound` | send those mutations and wait for the acknowledgements |
