@@ -112,8 +112,7 @@ public final class ShellCommand implements Callable<Integer> {
     private @Nullable String password;
 
     /// Hidden, because `-p` is the port in `nodetool` and `psql`.
-    /// `nodetool`'s `-pw` would otherwise be read as `-p w`, and its password as the host.
-    @Option(names = {"-p", "-pw"}, hidden = true, parameterConsumer = PasswordArgument.class)
+    @Option(names = "-p", hidden = true, parameterConsumer = PasswordArgument.class)
     void setShortPassword(String given) {
         password = given;
         shortPassword = given;
@@ -261,7 +260,7 @@ public final class ShellCommand implements Callable<Integer> {
             options = options(configuration);
             configuration.warnings().forEach(warning -> warn(options.encoding(), "", warning, ""));
         } catch (InvalidOptionException e) {
-            throw wrong(e.getMessage());
+            throw wrong(isNodetoolPassword() ? PasswordArgument.NODETOOL_MIX_UP : e.getMessage());
         }
         if (password != null && !passwordWithoutWarning) {
             warn(
@@ -286,7 +285,14 @@ public final class ShellCommand implements Callable<Integer> {
         if (code == Shell.FAILED && mayMeanPort()) {
             warn(options.encoding(), "Note: " + PORT_MIX_UP + ".");
         }
+        if (code == Shell.FAILED && isNodetoolPassword()) {
+            warn(options.encoding(), "Note: " + PasswordArgument.NODETOOL_MIX_UP + ".");
+        }
         return code;
+    }
+
+    private boolean isNodetoolPassword() {
+        return "w".equals(shortPassword);
     }
 
     private boolean mayMeanPort() {

@@ -48,12 +48,20 @@ class ScriptOptionsTest {
 
     @Test
     void theLastPasswordCountsInAnySpelling() {
-        assertThat(shell.run("", "-u", "ada", "--password", "old", "-pw", "new")).isZero();
+        assertThat(shell.run("", "-u", "ada", "--password", "old", "-p", "new")).isZero();
         assertThat(shell.targets.getLast().password()).isEqualTo("new");
         assertThat(shell.run("", "-u", "ada", "-p", "old", "--password", "newer")).isZero();
         assertThat(shell.targets.getLast().password()).isEqualTo("newer");
         assertThat(shell.run("", "-u", "ada", "-pwombat")).isZero();
         assertThat(shell.targets.getLast().password()).isEqualTo("wombat");
+        assertThat(shell.run("", "-u", "ada", "-pw")).isZero();
+        assertThat(shell.targets.getLast().password()).isEqualTo("w");
+    }
+
+    @Test
+    void nodetoolsPasswordOptionIsExplained() {
+        assertThat(shell.run("", "127.0.0.1", "-u", "ada", "-pw", "hunter2")).isEqualTo(2);
+        assertThat(shell.err).contains("use --password").doesNotContain("hunter2");
     }
 
     @Test

@@ -11,7 +11,7 @@ class ShortOptionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"node -p hunter2 status", "node status -p -hunter2", "node -phunter2 status", "node -p 777777 status",
-        "node --port 1 -p 7777 status", "node -p 7777 --port 1 status", "backup list -p hunter2", "rolling restart -p=hunter2", "bulk sstableloader -p hunter2"})
+        "node --port 1 -p 7777 status", "node -p 7777 --port 1 status", "backup list -p hunter2", "rolling restart -p=hunter2", "bulk sstableloader -p hunter2", "changes ks.t -u ada -pw hunter2"})
     void aPasswordInPlaceOfThePortIsNotEchoed(String line) {
         assertThat(console.run(line.split(" "))).isEqualTo(2);
         assertThat(console.err()).contains("use --password").doesNotContain("hunter2", "7777");

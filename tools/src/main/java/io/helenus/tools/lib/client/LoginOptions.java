@@ -27,9 +27,8 @@ public final class LoginOptions {
                     "Its password (default: $HELENUS_PASSWORD, the credentials file, or a prompt).")
     private @Nullable String password;
 
-    /// Hidden because `-p` is the port in other commands. Their `-pw` would otherwise be read as `-p w`, and the error
-    /// would quote the password that follows it.
-    @Option(names = {"-p", "-pw"}, hidden = true, parameterConsumer = PasswordArgument.class)
+    /// Hidden because `-p` is the port in other commands.
+    @Option(names = "-p", hidden = true, parameterConsumer = PasswordArgument.class)
     void setShortPassword(String given) {
         password = given;
         shortPassword = given;
