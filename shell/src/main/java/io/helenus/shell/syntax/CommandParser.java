@@ -77,7 +77,7 @@ public final class CommandParser {
             case "CLEAR", "CLS" -> none(first, words(text), new Clear());
             case "EXIT", "QUIT" -> none(first, words(text), new Exit());
             case "HISTORY" -> history(words(text));
-            case "LOGIN" -> login(words(text));
+            case "LOGIN" -> login(allWords(text)); // a password may look like a comment
             case "COPY" -> CopyParser.parse(text);
             case "UNICODE" -> none(first, words(text), new Unicode());
             case "DEBUG" ->
@@ -93,7 +93,12 @@ public final class CommandParser {
         return matcher.find() ? matcher.group().toUpperCase(Locale.ROOT) : "";
     }
 
+    /// The arguments before a line comment.
     private static List<String> words(String text) {
+        return allWords(text).stream().takeWhile(word -> !word.startsWith("--") && !word.startsWith("//")).toList();
+    }
+
+    private static List<String> allWords(String text) {
         List<String> words = new ArrayList<>();
         Matcher matcher = WORD.matcher(text);
         while (matcher.find()) {
