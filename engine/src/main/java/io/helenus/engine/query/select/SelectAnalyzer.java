@@ -184,8 +184,10 @@ public final class SelectAnalyzer {
                 continue;
             }
             List<Term> arguments = List.of(new Term.Column(Identifier.of(operand.column().name())));
+            // A user's function of the same name could reveal the real value in its error.
+            Identifier keyspace = operand.column().mask() == null ? null : Identifier.of("system");
             Selector call =
-                    unmasked.bind(new Term.FunctionCall(new QualifiedName(null, function), arguments));
+                    unmasked.bind(new Term.FunctionCall(new QualifiedName(keyspace, function), arguments));
             if (!unmasked.aggregates().isEmpty()
                     || call.type() != NativeType.TEXT && call.type() != NativeType.ASCII) {
                 throw CqlException.invalid(

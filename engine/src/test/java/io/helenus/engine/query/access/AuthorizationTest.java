@@ -66,6 +66,24 @@ class AuthorizationTest {
 
     @Test
     @Tag("ci")
+    void aFilterDoesNotPassAMaskedValueToAUserFunction() throws IOException {
+        try (Helenus node = withTables(SecuredNodes.builder(directory));
+                PeerConnection app = logIn(node, "app")) {
+            administer(
+                    node,
+                    "CREATE FUNCTION ks.lower(x text) RETURNS NULL ON NULL INPUT RETURNS text LANGUAGE java AS 'return \"\" + Long.parseLong(x);'",
+                    "ALTER TABLE ks.t ADD card text MASKED WITH DEFAULT",
+                    "UPDATE ks.t SET card = 'VISA 4111' WHERE k = 1",
+                    "GRANT EXECUTE ON ALL FUNCTIONS TO app",
+                    "GRANT SELECT, SELECT_MASKED ON ks.t TO app");
+
+            assertThat(app.query("SELECT card FROM ks.t WHERE lower(card) LIKE 'visa%' ALLOW FILTERING").lines())
+                    .containsExactly("card text", ": '****'");
+        }
+    }
+
+    @Test
+    @Tag("ci")
     void aFailingMaskDoesNotQuoteTheValue() throws IOException {
         try (Helenus node = withTables(SecuredNodes.builder(directory));
                 PeerConnection app = logIn(node, "app")) {
