@@ -1,6 +1,5 @@
 package io.helenus.commitlog;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class QueuedAppendTest {
@@ -57,7 +57,8 @@ class QueuedAppendTest {
     }
 
     private LogHarness openLarge(SegmentKind kind) throws IOException {
-        return new LogHarness(LogHarness.options(directory, kind).withSegmentBytes(1 << 20), new NioLogFiles());
+        return new LogHarness(
+                LogHarness.options(directory, kind).withSegmentBytes(1 << 20), new NioLogFiles());
     }
 
     private List<List<Long>> storedTables() throws IOException {
@@ -126,7 +127,8 @@ class QueuedAppendTest {
     @ParameterizedTest
     @CsvSource({"MAPPED, 1", "MAPPED, 10", "MEMORY_SEGMENT, 1", "MEMORY_SEGMENT, 10"})
     @EnabledOnOs(OS.LINUX)
-    void aMappingThatLostItsFileFailsTheLogAndNotTheProcess(SegmentKind kind, int parts) throws IOException {
+    void aMappingThatLostItsFileFailsTheLogAndNotTheProcess(SegmentKind kind, int parts)
+            throws IOException {
         try (LogHarness harness = openLarge(kind)) {
             try (var file = new RandomAccessFile(harness.log.active().path.toFile(), "rw")) {
                 file.setLength(0);

@@ -28,7 +28,8 @@ public final class PasswordRedaction {
 
     /// Except in the definition of a column.
     private static final Pattern PASSWORD_WORD =
-            Pattern.compile("(?i)passw\\w{0,20}+(?!`? (?:text|varchar|char|blob))(`?\\s*=)?|identified");
+            Pattern.compile(
+                    "(?i)passw\\w{0,20}+(?!`? (?:text|varchar|char|blob))(`?\\s*=)?|identified");
 
     private PasswordRedaction() {}
 
@@ -36,7 +37,10 @@ public final class PasswordRedaction {
     /// and applications' own password columns.
     public static boolean mayHavePassword(String text) {
         int lastQuote = "'\"$‘“".chars().map(text::lastIndexOf).max().orElseThrow();
-        return PASSWORD_WORD.matcher(text).results().anyMatch(word -> word.end() <= lastQuote || word.group(1) != null)
+        return PASSWORD_WORD
+                        .matcher(text)
+                        .results()
+                        .anyMatch(word -> word.end() <= lastQuote || word.group(1) != null)
                 || !redact(text).equals(text);
     }
 

@@ -223,7 +223,8 @@ final class SchemaBuilder {
             case CqlGrammar.AddColumnsContext add ->
                     new SchemaStatement.AddColumns(
                             add.ifNotExists() != null,
-                            Syntax.each(add.columnDefinition(), one -> columnDefinition(one, false)));
+                            Syntax.each(
+                                    add.columnDefinition(), one -> columnDefinition(one, false)));
             case CqlGrammar.DropColumnsContext drop ->
                     new SchemaStatement.DropColumns(
                             drop.ifExists() != null,

@@ -104,7 +104,8 @@ public final class Shell {
         try (ClientHolder holder = connect(options.password())) {
             Interpreter interpreter =
                     interpreter(
-                            new CommandRunner(holder, output, Dialog.NOBODY, environment, options, extension),
+                            new CommandRunner(
+                                    holder, output, Dialog.NOBODY, environment, options, extension),
                             output);
             boolean isRead = runBatch(interpreter, output);
             output.stopCapture();
@@ -212,9 +213,9 @@ public final class Shell {
             }
         }
         try (ClientHolder holder = connect(password)) {
-            CommandRunner commands = new CommandRunner(holder, output, input, environment, options, extension);
-            completion.accept(
-                    new CqlCompleter(holder, commands.names(), environment, extension));
+            CommandRunner commands =
+                    new CommandRunner(holder, output, input, environment, options, extension);
+            completion.accept(new CqlCompleter(holder, commands.names(), environment, extension));
             commands.greet();
             input.run(interpreter(commands, output), holder, output);
             return DONE;

@@ -57,7 +57,10 @@ class CountShellTest {
 
     private Page respond(Request request) {
         if (request.pageSize() > pageSizeMax) {
-            throw new CqlException("InvalidRequest", "Guardrail page_size violated", new InvalidQueryException(null, ""));
+            throw new CqlException(
+                    "InvalidRequest",
+                    "Guardrail page_size violated",
+                    new InvalidQueryException(null, ""));
         }
         Matcher range = RANGE.matcher(request.cql());
         boolean isBounded = range.find();

@@ -51,9 +51,20 @@ class DemoTest {
             Program.Ended ended = demo.end();
 
             assertThat(ended.err())
-                    .contains("Web console: http://" + address, "Cannot achieve consistency level QUORUM", "the shell needs one running node", "Unknown name 'mars'")
+                    .contains(
+                            "Web console: http://" + address,
+                            "Cannot achieve consistency level QUORUM",
+                            "the shell needs one running node",
+                            "Unknown name 'mars'")
                     .doesNotContain(":9042", ":7199");
-            assertThat(ended.out()).containsSubsequence("TimeWindowCompactionStrategy", "4 of 6", "3 of 6", "6 of 6", " 501", "rack2");
+            assertThat(ended.out())
+                    .containsSubsequence(
+                            "TimeWindowCompactionStrategy",
+                            "4 of 6",
+                            "3 of 6",
+                            "6 of 6",
+                            " 501",
+                            "rack2");
         }
         assertThat(directory).isDirectoryNotContaining(DEMO_FILES);
     }

@@ -139,7 +139,12 @@ class NodeProcessTest {
                         """)) {
             Program.Ended ended = first.end();
             assertThat(ended.exitCode()).as(ended.err()).isZero();
-            assertThat(ended.err().lines()).satisfiesExactly(line -> assertThat(line).matches(READY), line -> assertThat(line).matches("Web console: http://127.0.0.1:[1-9][0-9]+/"));
+            assertThat(ended.err().lines())
+                    .satisfiesExactly(
+                            line -> assertThat(line).matches(READY),
+                            line ->
+                                    assertThat(line)
+                                            .matches("Web console: http://127.0.0.1:[1-9][0-9]+/"));
         }
         try (Program second = quickstart("SELECT v FROM ks.t;\n")) {
             Program.Ended ended = second.end();
@@ -169,7 +174,12 @@ class NodeProcessTest {
                         .isEqualTo(
                                 ("A node is already running on the data in %s: opening a shell on it at"
                                                 + " 127.0.0.1:%s.\nWeb console: http://%s/\n")
-                                        .formatted(data, port, Files.readString(Path.of(data, "admin-address")).strip().replace(' ', ':')));
+                                        .formatted(
+                                                data,
+                                                port,
+                                                Files.readString(Path.of(data, "admin-address"))
+                                                        .strip()
+                                                        .replace(' ', ':')));
                 assertThat(ended.out()).contains("Helenus");
             }
         }

@@ -26,9 +26,26 @@ public final class Advisor {
     private static final int RECHECKED_TOKENS_MAX = 10_000;
 
     private static final Rule SYNTAX =
-            Rule.firstOf(SyntaxRules::quotes, SqlStatementRules.ALL, AnalyticRules::syntax, SqlInsertRules.ALL, SqlTableRules.ALL, SqlClauseRules.ALL, SyntaxRules.ALL, AnalyticRules::expression);
+            Rule.firstOf(
+                    SyntaxRules::quotes,
+                    SqlStatementRules.ALL,
+                    AnalyticRules::syntax,
+                    SqlInsertRules.ALL,
+                    SqlTableRules.ALL,
+                    SqlClauseRules.ALL,
+                    SyntaxRules.ALL,
+                    AnalyticRules::expression);
     private static final Rule MEANING =
-            Rule.firstOf(NameRules.OBJECTS, SqlTableRules.ALL, OptionRules.ALL, ValueRules::check, FunctionRules::check, NameRules::column, WriteRules.ALL, AnalyticRules::grouping, ReadRules.ALL);
+            Rule.firstOf(
+                    NameRules.OBJECTS,
+                    SqlTableRules.ALL,
+                    OptionRules.ALL,
+                    ValueRules::check,
+                    FunctionRules::check,
+                    NameRules::column,
+                    WriteRules.ALL,
+                    AnalyticRules::grouping,
+                    ReadRules.ALL);
 
     private final String keyspace;
     private final Catalog catalog;
@@ -44,7 +61,12 @@ public final class Advisor {
     }
 
     /// For a caller that does not know how the user's command-line tools reach the cluster.
-    public static Advice advise(String statement, int code, String message, @Nullable String keyspace, SchemaQuery schema) {
+    public static Advice advise(
+            String statement,
+            int code,
+            String message,
+            @Nullable String keyspace,
+            SchemaQuery schema) {
         return advise(statement, code, message, keyspace, schema, List.of());
     }
 
@@ -54,11 +76,20 @@ public final class Advisor {
     /// @param code the native protocol's error code
     /// @param keyspace the connection's current keyspace
     /// @param connection the unquoted arguments with which `helenus bulk` connects to the same cluster
-    public static Advice advise(String statement, int code, String message, @Nullable String keyspace, SchemaQuery schema, List<String> connection) {
-        if (!MISTAKES.contains(code) || statement.length() > MARKED_CHARS_MAX || PasswordRedaction.mayHavePassword(statement)) {
+    public static Advice advise(
+            String statement,
+            int code,
+            String message,
+            @Nullable String keyspace,
+            SchemaQuery schema,
+            List<String> connection) {
+        if (!MISTAKES.contains(code)
+                || statement.length() > MARKED_CHARS_MAX
+                || PasswordRedaction.mayHavePassword(statement)) {
             return Advice.NONE;
         }
-        Advisor advisor = new Advisor(keyspace == null ? "" : keyspace, new Catalog(schema), connection);
+        Advisor advisor =
+                new Advisor(keyspace == null ? "" : keyspace, new Catalog(schema), connection);
         Finding first = isSmall(statement) ? advisor.check(statement, message) : null;
         List<Suggestion> suggestions = first == null ? List.of() : advisor.follow(statement, first);
         if (advisor.hasPassword) {
@@ -66,11 +97,14 @@ public final class Advisor {
         }
         return first == null || advisor.catalog.isIncomplete()
                 ? new Advice(Excerpts.of(statement, message), List.of())
-                : new Advice(Excerpts.of(statement, first.start(), Math.max(first.start(), first.end())), suggestions);
+                : new Advice(
+                        Excerpts.of(statement, first.start(), Math.max(first.start(), first.end())),
+                        suggestions);
     }
 
     private static boolean isSmall(String statement) {
-        return statement.length() <= CORRECTED_CHARS_MAX && Tokens.of(statement).size() <= CORRECTED_TOKENS_MAX;
+        return statement.length() <= CORRECTED_CHARS_MAX
+                && Tokens.of(statement).size() <= CORRECTED_TOKENS_MAX;
     }
 
     /// Checks each correction in turn, until one has no mistake or a rule ends the advice.
@@ -85,11 +119,15 @@ public final class Advisor {
             isGuess |= finding.kind() == Finding.Kind.GUESS;
             String corrected = finding.corrected();
             if (corrected == null) {
-                if (laterNotes.isEmpty() || finding.suggestions().stream().allMatch(each -> each.commands().isEmpty())) {
+                if (laterNotes.isEmpty()
+                        || finding.suggestions().stream()
+                                .allMatch(each -> each.commands().isEmpty())) {
                     return finish(finding.suggestions());
                 }
                 laterNotes.forEach(notes::remove);
-                return finish(AnalyticRules.export(new Attempt(Tokens.of(sql), null, -1, keyspace, catalog)));
+                return finish(
+                        AnalyticRules.export(
+                                new Attempt(Tokens.of(sql), null, -1, keyspace, catalog)));
             }
             if (laterNotes.isEmpty() && finding.kind() != Finding.Kind.TRANSLATION) {
                 sql = corrected;
@@ -100,7 +138,9 @@ public final class Advisor {
                 return finish(List.of());
             }
             tokens += Tokens.of(corrected).size();
-            hasPassword = PasswordRedaction.mayHavePassword(corrected); // a correction can add the column's name
+            hasPassword =
+                    PasswordRedaction.mayHavePassword(
+                            corrected); // a correction can add the column's name
             if (hasPassword || tokens > RECHECKED_TOKENS_MAX) {
                 return finish(List.of());
             }
@@ -118,13 +158,15 @@ public final class Advisor {
             return SYNTAX.check(new Attempt(t, message, t.at(offset), keyspace, catalog), t);
         }
         if (message != null && message.startsWith("line ") || !catalog.isHelenus()) {
-            Finding finding = SyntaxRules.extension(new Attempt(t, message, -1, keyspace, catalog), t);
+            Finding finding =
+                    SyntaxRules.extension(new Attempt(t, message, -1, keyspace, catalog), t);
             if (finding != null) {
                 return finding;
             }
         }
         for (Tokens part : statements(t)) {
-            Finding finding = MEANING.check(new Attempt(part, message, -1, keyspace, catalog), part);
+            Finding finding =
+                    MEANING.check(new Attempt(part, message, -1, keyspace, catalog), part);
             if (finding != null) {
                 return finding;
             }
@@ -153,12 +195,21 @@ public final class Advisor {
             if (statements.stream().allMatch(Advisor::isRunnable)) {
                 notes.add(draft.text());
                 if (!draft.commands().isEmpty()) {
-                    notes.add("In your system's shell" + (connection.isEmpty() ? " (add --host for a remote cluster):" : ":"));
+                    notes.add(
+                            "In your system's shell"
+                                    + (connection.isEmpty()
+                                            ? " (add --host for a remote cluster):"
+                                            : ":"));
                 }
                 if (isGuess && statements.stream().anyMatch(Advisor::isDestructive)) {
-                    notes.add("This is a guess, and it can delete or overwrite data: check it before you run it.");
+                    notes.add(
+                            "This is a guess, and it can delete or overwrite data: check it before you run it.");
                 }
-                finished.add(new Suggestion(takeNotes(), statements.stream().map(each -> each.text() + ";").toList(), draft.commands().stream().map(this::connected).toList()));
+                finished.add(
+                        new Suggestion(
+                                takeNotes(),
+                                statements.stream().map(each -> each.text() + ";").toList(),
+                                draft.commands().stream().map(this::connected).toList()));
             }
         }
         String rest = takeNotes();
@@ -167,12 +218,16 @@ public final class Advisor {
 
     private static boolean isRunnable(Tokens t) {
         return SyntaxRules.errorOffset(t.text()) < 0
-                && IntStream.range(0, t.size()).allMatch(i -> !t.isName(i) || Spelling.isPrintable(t.text(i)));
+                && IntStream.range(0, t.size())
+                        .allMatch(i -> !t.isName(i) || Spelling.isPrintable(t.text(i)));
     }
 
     private String connected(String command) {
         return command.startsWith("helenus ")
-                ? command + connection.stream().map(each -> " " + AnalyticRules.argument(each)).collect(Collectors.joining())
+                ? command
+                        + connection.stream()
+                                .map(each -> " " + AnalyticRules.argument(each))
+                                .collect(Collectors.joining())
                 : command;
     }
 

@@ -35,7 +35,11 @@ final class AnalyticRules {
     static @Nullable Finding syntax(Attempt attempt, Tokens t) {
         int inner = t.anywhere("( SELECT");
         if (t.is(0, "UPDATE|DELETE|INSERT") && inner >= 0) {
-            return attempt.rewrite(inner, t.next(inner), t.text(inner + 1, t.next(inner) - 1), "CQL has no subqueries. Run the inner query first, and put its results into the statement.");
+            return attempt.rewrite(
+                    inner,
+                    t.next(inner),
+                    t.text(inner + 1, t.next(inner) - 1),
+                    "CQL has no subqueries. Run the inner query first, and put its results into the statement.");
         }
         if (!t.is(0, "SELECT|WITH")) {
             return null;
@@ -61,9 +65,17 @@ final class AnalyticRules {
     /// For the expressions of SQL that no other rule can translate.
     static @Nullable Finding expression(Attempt attempt, Tokens t) {
         int at = attempt.errorAt();
-        boolean isComputed = at > t.until(0, "WHERE") && t.isName(at - 1) && t.is(at, "+|-|*|/|%|(");
-        boolean isSql = isComputed || t.text(at, at + 2).matches("\\|\\||::") || t.is(at - 2, "IS NOT TRUE|FALSE") || t.is(at - 1, "* ,") || t.is(at - 1, "WHERE|AND|OR NOT");
-        return isSql && t.is(0, "SELECT") ? export(attempt, at, at + 1, "CQL does not support this expression.") : null;
+        boolean isComputed =
+                at > t.until(0, "WHERE") && t.isName(at - 1) && t.is(at, "+|-|*|/|%|(");
+        boolean isSql =
+                isComputed
+                        || t.text(at, at + 2).matches("\\|\\||::")
+                        || t.is(at - 2, "IS NOT TRUE|FALSE")
+                        || t.is(at - 1, "* ,")
+                        || t.is(at - 1, "WHERE|AND|OR NOT");
+        return isSql && t.is(0, "SELECT")
+                ? export(attempt, at, at + 1, "CQL does not support this expression.")
+                : null;
     }
 
     static @Nullable Finding grouping(Attempt attempt, Tokens t) {
@@ -72,10 +84,18 @@ final class AnalyticRules {
             return null;
         }
         int group = t.find("GROUP BY");
-        if (group >= 0 && (attempt.says("group by", "order by") || attempt.maySay() && isRegular(table, t, group + 2))) {
-            return export(attempt, group, group + 3, "Rows are grouped only by the leading columns of the primary key, and groups come in its order. " + table.describeKey());
+        if (group >= 0
+                && (attempt.says("group by", "order by")
+                        || attempt.maySay() && isRegular(table, t, group + 2))) {
+            return export(
+                    attempt,
+                    group,
+                    group + 3,
+                    "Rows are grouped only by the leading columns of the primary key, and groups come in its order. "
+                            + table.describeKey());
         }
-        return t.is(1, "DISTINCT") && (attempt.says("distinct") || attempt.maySay() && isRegular(table, t, 2))
+        return t.is(1, "DISTINCT")
+                        && (attempt.says("distinct") || attempt.maySay() && isRegular(table, t, 2))
                 ? export(attempt, 1, 2, "DISTINCT lists only partitions. " + table.describeKey())
                 : null;
     }
@@ -94,7 +114,10 @@ final class AnalyticRules {
                 defined.add(t.name(i));
             } else if (t.is(i, "FROM|JOIN") && !t.is(i - 2, "(")) { // not EXTRACT(year FROM day)
                 int end = t.until(i + 1, "JOIN|WHERE|GROUP|HAVING|ORDER|LIMIT|SELECT");
-                t.split(i + 1, end).stream().map(Range::from).filter(at -> t.isName(at) && !defined.contains(t.name(at))).forEach(tables::add);
+                t.split(i + 1, end).stream()
+                        .map(Range::from)
+                        .filter(at -> t.isName(at) && !defined.contains(t.name(at)))
+                        .forEach(tables::add);
             }
         }
         return tables;
@@ -105,10 +128,16 @@ final class AnalyticRules {
             Finding unknown = NameRules.table(attempt, at);
             if (unknown != null) {
                 String corrected = unknown.corrected();
-                return corrected == null ? attempt.explain(from, to, reason, unknown.suggestions()) : attempt.rewrite(from, to, corrected, unknown.note());
+                return corrected == null
+                        ? attempt.explain(from, to, reason, unknown.suggestions())
+                        : attempt.rewrite(from, to, corrected, unknown.note());
             }
         }
-        return attempt.explain(from, to, reason + " In an application, store the result in a table of its own.", export(attempt));
+        return attempt.explain(
+                from,
+                to,
+                reason + " In an application, store the result in a table of its own.",
+                export(attempt));
     }
 
     /// The commands that run the query in DuckDB; empty if a table is unknown.
@@ -124,31 +153,52 @@ final class AnalyticRules {
             }
             table.columns().forEach(column -> columns.add(column.name().toUpperCase(Locale.ROOT)));
             String file = table.keyspace() + "." + table.name() + ".parquet";
-            commands.add("helenus bulk export --table %s --output %s".formatted(argument(table.cql()), argument(file)));
+            commands.add(
+                    "helenus bulk export --table %s --output %s"
+                            .formatted(argument(table.cql()), argument(file)));
             if (t.is(at + 1, ".")) {
                 views.add("CREATE SCHEMA %s;".formatted(CqlWords.identifier(table.keyspace())));
             }
-            views.add("CREATE VIEW %s AS %sFROM %s;".formatted(t.is(at + 1, ".") ? table.cql() : CqlWords.identifier(table.name()), casts(table), CqlWords.string(file)));
+            views.add(
+                    "CREATE VIEW %s AS %sFROM %s;"
+                            .formatted(
+                                    t.is(at + 1, ".")
+                                            ? table.cql()
+                                            : CqlWords.identifier(table.name()),
+                                    casts(table),
+                                    CqlWords.string(file)));
         }
         if (commands.isEmpty()) {
             return List.of();
         }
-        commands.add("duckdb -c " + argument(String.join("\n    ", views) + "\n    " + forDuckDb(t, columns)));
-        return List.of(new Suggestion("For analysis, export to Parquet and query with DuckDB.", List.of(), List.copyOf(commands)));
+        commands.add(
+                "duckdb -c "
+                        + argument(
+                                String.join("\n    ", views) + "\n    " + forDuckDb(t, columns)));
+        return List.of(
+                new Suggestion(
+                        "For analysis, export to Parquet and query with DuckDB.",
+                        List.of(),
+                        List.copyOf(commands)));
     }
 
     /// Translates MySQL's double-quoted strings and `rand()`.
     ///
     /// @param columns in upper case, because DuckDB ignores the case of names
     private static String forDuckDb(Tokens t, Set<String> columns) {
-        Tokens sql = Tokens.of(t.map(i -> {
-            boolean isString = t.kind(i) == Kind.QUOTED_NAME
-                    && t.is(i - 1, Restriction.COMPARISONS + "|LIKE")
-                    && !t.is(i + 1, ".")
-                    && !columns.contains(t.name(i).toUpperCase(Locale.ROOT))
-                    && !NameRules.isAlias(t, i);
-            return isString ? CqlWords.string(t.name(i)) : t.is(i, "RAND ( )") ? "random" : null;
-        }));
+        Tokens sql =
+                Tokens.of(
+                        t.map(i -> {
+                            boolean isString =
+                                    t.kind(i) == Kind.QUOTED_NAME
+                                            && t.is(i - 1, Restriction.COMPARISONS + "|LIKE")
+                                            && !t.is(i + 1, ".")
+                                            && !columns.contains(t.name(i).toUpperCase(Locale.ROOT))
+                                            && !NameRules.isAlias(t, i);
+                            return isString
+                                    ? CqlWords.string(t.name(i))
+                                    : t.is(i, "RAND ( )") ? "random" : null;
+                        }));
         return sql.text(0, sql.until(0, "ALLOW FILTERING"));
     }
 
@@ -156,8 +206,16 @@ final class AnalyticRules {
     private static String casts(Table table) {
         String casts =
                 table.columns().stream()
-                        .filter(column -> column.type().matches("decimal|varint") && Spelling.isPrintable(column.name()))
-                        .map(column -> "%1$s::%2$s AS %1$s".formatted(CqlWords.quoted(column.name()), column.type().equals("decimal") ? "DECIMAL(38, 9)" : "HUGEINT"))
+                        .filter(column ->
+                                column.type().matches("decimal|varint")
+                                        && Spelling.isPrintable(column.name()))
+                        .map(column ->
+                                "%1$s::%2$s AS %1$s"
+                                        .formatted(
+                                                CqlWords.quoted(column.name()),
+                                                column.type().equals("decimal")
+                                                        ? "DECIMAL(38, 9)"
+                                                        : "HUGEINT"))
                         .collect(Collectors.joining(", "));
         return casts.isEmpty() ? "" : "SELECT * REPLACE (" + casts + ") ";
     }
@@ -167,6 +225,8 @@ final class AnalyticRules {
         if (text.matches("[\\w.:/=-]+")) {
             return text;
         }
-        return text.contains("!") ? "'" + text.replace("'", "'\\''") + "'" : '"' + text.replaceAll("[\"$`\\\\]", "\\\\$0") + '"';
+        return text.contains("!")
+                ? "'" + text.replace("'", "'\\''") + "'"
+                : '"' + text.replaceAll("[\"$`\\\\]", "\\\\$0") + '"';
     }
 }

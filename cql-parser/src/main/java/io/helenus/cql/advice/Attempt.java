@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
 /// @param message the server's error; null for a correction, which the rules judge by the schema alone
 /// @param errorAt the token of the syntax error, or -1
 /// @param keyspace the current one, or empty
-record Attempt(Tokens tokens, @Nullable String message, int errorAt, String keyspace, Catalog catalog) {
+record Attempt(
+        Tokens tokens, @Nullable String message, int errorAt, String keyspace, Catalog catalog) {
     /// Whether the server's error contains one of these lower-case phrases.
     boolean says(String... phrases) {
-        return message != null && Stream.of(phrases).anyMatch(message.toLowerCase(Locale.ROOT)::contains);
+        return message != null
+                && Stream.of(phrases).anyMatch(message.toLowerCase(Locale.ROOT)::contains);
     }
 
     /// As [#says], but true for a correction. It keeps a rule from explaining an error that the server did not report.
@@ -24,7 +26,10 @@ record Attempt(Tokens tokens, @Nullable String message, int errorAt, String keys
 
     /// Whether the error can be about the name or value at a token.
     boolean mayConcern(int i) {
-        return errorAt >= 0 || maySay(tokens.name(i).toLowerCase(Locale.ROOT), tokens.text(i).toLowerCase(Locale.ROOT));
+        return errorAt >= 0
+                || maySay(
+                        tokens.name(i).toLowerCase(Locale.ROOT),
+                        tokens.text(i).toLowerCase(Locale.ROOT));
     }
 
     /// The token that names the existing table of the statement, or -1.
@@ -37,10 +42,15 @@ record Attempt(Tokens tokens, @Nullable String message, int errorAt, String keys
                     case "TRUNCATE" -> tokens.is(1, "TABLE") ? 1 : 0;
                     case "CREATE" -> tokens.find(tokens.is(1, "TABLE") ? "LIKE" : "ON|FROM");
                     case "ALTER", "DROP" -> tokens.is(1, "TABLE") ? 1 : tokens.find("VIEW");
-                    case "DESCRIBE", "DESC" -> says("not found") && tokens.afterName(1) == tokens.size() ? 0 : tokens.find("TABLE|VIEW");
+                    case "DESCRIBE", "DESC" ->
+                            says("not found") && tokens.afterName(1) == tokens.size()
+                                    ? 0
+                                    : tokens.find("TABLE|VIEW");
                     default -> -1;
                 };
-        return before < 0 ? -1 : skipCondition(before + (tokens.is(before + 1, "CHANGES OF") ? 3 : 1));
+        return before < 0
+                ? -1
+                : skipCondition(before + (tokens.is(before + 1, "CHANGES OF") ? 3 : 1));
     }
 
     /// Skips `IF EXISTS` or `IF NOT EXISTS`.
@@ -58,7 +68,9 @@ record Attempt(Tokens tokens, @Nullable String message, int errorAt, String keys
     }
 
     @Nullable Table table(int at) {
-        return tokens.isName(at) ? catalog.table(keyspaceAt(at), tokens.name(tokens.afterName(at) - 1)) : null;
+        return tokens.isName(at)
+                ? catalog.table(keyspaceAt(at), tokens.name(tokens.afterName(at) - 1))
+                : null;
     }
 
     /// Marks some tokens and replaces them.
@@ -68,7 +80,13 @@ record Attempt(Tokens tokens, @Nullable String message, int errorAt, String keys
 
     /// Marks some tokens and replaces the whole statement.
     Finding rewrite(int from, int to, String statement, String note) {
-        return new Finding(tokens.start(from), tokens.end(to - 1), note, statement, Finding.Kind.PLAIN, List.of());
+        return new Finding(
+                tokens.start(from),
+                tokens.end(to - 1),
+                note,
+                statement,
+                Finding.Kind.PLAIN,
+                List.of());
     }
 
     Finding didYouMean(int from, int to, String replacement) {
@@ -81,6 +99,12 @@ record Attempt(Tokens tokens, @Nullable String message, int errorAt, String keys
     }
 
     Finding explain(int from, int to, String note, List<Suggestion> suggestions) {
-        return new Finding(tokens.start(from), tokens.end(to - 1), note, null, Finding.Kind.PLAIN, suggestions);
+        return new Finding(
+                tokens.start(from),
+                tokens.end(to - 1),
+                note,
+                null,
+                Finding.Kind.PLAIN,
+                suggestions);
     }
 }

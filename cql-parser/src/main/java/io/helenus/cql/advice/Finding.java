@@ -8,7 +8,13 @@ import org.jspecify.annotations.Nullable;
 /// suggestions.
 ///
 /// @param start the offset of the text at fault
-record Finding(int start, int end, String note, @Nullable String corrected, Kind kind, List<Suggestion> suggestions) {
+record Finding(
+        int start,
+        int end,
+        String note,
+        @Nullable String corrected,
+        Kind kind,
+        List<Suggestion> suggestions) {
     enum Kind {
         PLAIN,
         /// The correction may not be what the user meant.

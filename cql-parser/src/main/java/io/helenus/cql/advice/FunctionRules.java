@@ -19,7 +19,8 @@ final class FunctionRules {
                     format_time map_keys map_values collection_count collection_min collection_max collection_sum
                     collection_avg mask_default mask_hash mask_inner mask_null mask_outer mask_replace similarity_cosine
                     similarity_dot_product similarity_euclidean applied context operation position\
-                    """.split("\\s+"));
+                    """
+                            .split("\\s+"));
 
     /// Built-in functions, with their names in SQL databases.
     private static final Map<String, String> SYNONYMS =
@@ -45,8 +46,15 @@ final class FunctionRules {
             return null;
         }
         for (int i = 1; i < t.size(); i++) {
-            boolean isCall = t.isName(i) && t.is(i + 1, "(") && !t.is(i - 1, "INTO|.") && (t.kind(i) != Kind.KEYWORD || t.is(i, "REPLACE"));
-            Finding finding = isCall && attempt.mayConcern(i) && !isBuiltIn(t.name(i)) ? unknown(attempt, t, i) : null;
+            boolean isCall =
+                    t.isName(i)
+                            && t.is(i + 1, "(")
+                            && !t.is(i - 1, "INTO|.")
+                            && (t.kind(i) != Kind.KEYWORD || t.is(i, "REPLACE"));
+            Finding finding =
+                    isCall && attempt.mayConcern(i) && !isBuiltIn(t.name(i))
+                            ? unknown(attempt, t, i)
+                            : null;
             if (finding != null) {
                 return finding;
             }
@@ -55,7 +63,9 @@ final class FunctionRules {
     }
 
     private static boolean isBuiltIn(String name) {
-        return name.matches("(blob|cast)_?as.*|.*as_?blob") || BUILT_IN.stream().anyMatch(each -> each.equals(name) || each.replace("_", "").equals(name));
+        return name.matches("(blob|cast)_?as.*|.*as_?blob")
+                || BUILT_IN.stream()
+                        .anyMatch(each -> each.equals(name) || each.replace("_", "").equals(name));
     }
 
     private static @Nullable Finding unknown(Attempt attempt, Tokens t, int at) {
@@ -67,17 +77,26 @@ final class FunctionRules {
             return null;
         }
         if (t.is(at, "VERSION ( ) FROM SYSTEM . LOCAL")) {
-            return attempt.replace(at, at + 3, "release_version", "The version is one of its columns.");
+            return attempt.replace(
+                    at, at + 3, "release_version", "The version is one of its columns.");
         }
         if (t.is(at, IN_DUCKDB) && t.is(0, "SELECT")) {
-            return AnalyticRules.export(attempt, at, at + 1, "CQL has no function " + t.name(at) + ".");
+            return AnalyticRules.export(
+                    attempt, at, at + 1, "CQL has no function " + t.name(at) + ".");
         }
         String meant = Spelling.nearest(t.name(at), known);
         for (Map.Entry<String, String> synonyms : SYNONYMS.entrySet()) {
             meant = t.is(at, synonyms.getValue()) ? synonyms.getKey() : meant;
         }
         return meant == null
-                ? attempt.explain(at, at + 1, "No function has a name like " + t.text(at) + ". This lists the user-defined ones:", "DESCRIBE FUNCTIONS")
-                : attempt.didYouMean(at, at + 1, BUILT_IN.contains(meant) ? meant : CqlWords.identifier(meant));
+                ? attempt.explain(
+                        at,
+                        at + 1,
+                        "No function has a name like "
+                                + t.text(at)
+                                + ". This lists the user-defined ones:",
+                        "DESCRIBE FUNCTIONS")
+                : attempt.didYouMean(
+                        at, at + 1, BUILT_IN.contains(meant) ? meant : CqlWords.identifier(meant));
     }
 }

@@ -16,9 +16,12 @@ record Restriction(int at, Column column, String operator) {
     static List<Restriction> of(Tokens t, Table table) {
         List<Restriction> all = new ArrayList<>();
         for (int i = t.until(0, "WHERE"), end = clauseEnd(t); i < end; i++) {
-            Column column = t.isName(i) && t.is(i - 1, "WHERE|AND|OR|(") ? table.column(t.name(i)) : null;
+            Column column =
+                    t.isName(i) && t.is(i - 1, "WHERE|AND|OR|(") ? table.column(t.name(i)) : null;
             if (column != null && !t.is(i - 2, "TOKEN") && !t.is(i + 1, ",|(")) {
-                all.add(new Restriction(i, column, t.word(t.is(i + 1, "CONTAINS KEY") ? i + 2 : i + 1)));
+                all.add(
+                        new Restriction(
+                                i, column, t.word(t.is(i + 1, "CONTAINS KEY") ? i + 2 : i + 1)));
             }
         }
         return all;
@@ -27,7 +30,8 @@ record Restriction(int at, Column column, String operator) {
     /// The token after the WHERE clause.
     static int clauseEnd(Tokens t) {
         int where = t.until(0, "WHERE");
-        return Math.min(t.until(where, "GROUP BY"), t.until(where, "ORDER|LIMIT|ALLOW|IF|WITH|USING"));
+        return Math.min(
+                t.until(where, "GROUP BY"), t.until(where, "ORDER|LIMIT|ALLOW|IF|WITH|USING"));
     }
 
     /// The conditions that a table's primary key does not serve, if AND joins them.
@@ -47,7 +51,9 @@ record Restriction(int at, Column column, String operator) {
 
     /// Whether each of the columns is restricted with = or IN.
     static boolean fix(List<Restriction> all, List<Column> columns) {
-        return columns.stream().allMatch(column -> all.stream().anyMatch(each -> each.isOn(column) && each.isEquality()));
+        return columns.stream()
+                .allMatch(column ->
+                        all.stream().anyMatch(each -> each.isOn(column) && each.isEquality()));
     }
 
     boolean isOn(Column other) {
@@ -70,10 +76,15 @@ record Restriction(int at, Column column, String operator) {
         }
         if (type.matches("(list|set|map)<.*")) {
             String part = Map.of("CONTAINS", "values", "KEY", "keys", "[", "entries").get(operator);
-            return part == null || !part.equals("values") && !type.startsWith("map") ? "" : part + "(" + column.cql() + ")";
+            return part == null || !part.equals("values") && !type.startsWith("map")
+                    ? ""
+                    : part + "(" + column.cql() + ")";
         }
         boolean isOrdered = column.isNumber() || type.matches("date|time|timestamp|timeuuid|inet");
-        boolean serves = operator.equals("=") ? isOrdered || column.isText() || type.matches("uuid|boolean") : isRange() && isOrdered;
+        boolean serves =
+                operator.equals("=")
+                        ? isOrdered || column.isText() || type.matches("uuid|boolean")
+                        : isRange() && isOrdered;
         return serves ? column.cql() : "";
     }
 }

@@ -17,11 +17,15 @@ final class Spelling {
     /// The first candidate with the fewest edits, at most one per three letters. Case and underscores do not count.
     static @Nullable String nearest(String written, Collection<String> candidates) {
         String wanted = folded(written);
-        int fewest = wanted.length() > LENGTH_MAX ? 0 : Math.min(EDITS_MAX, wanted.length() / 3) + 1;
+        int fewest =
+                wanted.length() > LENGTH_MAX ? 0 : Math.min(EDITS_MAX, wanted.length() / 3) + 1;
         String best = null;
         for (String candidate : candidates) {
             String other = folded(candidate);
-            int edits = Math.abs(other.length() - wanted.length()) < fewest ? edits(wanted, other) : fewest;
+            int edits =
+                    Math.abs(other.length() - wanted.length()) < fewest
+                            ? edits(wanted, other)
+                            : fewest;
             if (edits < fewest) {
                 fewest = edits;
                 best = candidate;
@@ -38,8 +42,13 @@ final class Spelling {
 
     /// The first few names, for a sentence.
     static String list(Collection<String> names) {
-        return names.stream().limit(LISTED_MAX).map(CqlWords::identifier).collect(Collectors.joining(", "))
-                + (names.size() > LISTED_MAX ? " and " + (names.size() - LISTED_MAX) + " more" : "");
+        return names.stream()
+                        .limit(LISTED_MAX)
+                        .map(CqlWords::identifier)
+                        .collect(Collectors.joining(", "))
+                + (names.size() > LISTED_MAX
+                        ? " and " + (names.size() - LISTED_MAX) + " more"
+                        : "");
     }
 
     private static String folded(String name) {
@@ -57,7 +66,10 @@ final class Spelling {
                 }
                 int substitution = d[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
                 d[i][j] = Math.min(substitution, Math.min(d[i - 1][j], d[i][j - 1]) + 1);
-                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
+                if (i > 1
+                        && j > 1
+                        && a.charAt(i - 1) == b.charAt(j - 2)
+                        && a.charAt(i - 2) == b.charAt(j - 1)) {
                     d[i][j] = Math.min(d[i][j], d[i - 2][j - 2] + 1);
                 }
             }

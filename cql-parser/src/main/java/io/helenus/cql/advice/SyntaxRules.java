@@ -12,9 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Corrects typing mistakes: quotes, punctuation, misspelt keywords and reserved words as names.
 final class SyntaxRules {
-    static final Rule ALL = Rule.firstOf(SyntaxRules::unquotedDate, ValueRules::nameAsValue, SyntaxRules::keyword, SyntaxRules::punctuation, SyntaxRules::reserved);
+    static final Rule ALL =
+            Rule.firstOf(
+                    SyntaxRules::unquotedDate,
+                    ValueRules::nameAsValue,
+                    SyntaxRules::keyword,
+                    SyntaxRules::punctuation,
+                    SyntaxRules::reserved);
 
-    private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d([ T]\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?Z?)?");
+    private static final Pattern DATE =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d([ T]\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?Z?)?");
 
     private SyntaxRules() {}
 
@@ -49,8 +56,16 @@ final class SyntaxRules {
         String quoted = t.text(open, close + 1);
         String content = quoted.substring(1, quoted.length() - 1);
         return t.is(open, "`")
-                ? attempt.replace(open, close + 1, CqlWords.identifier(content.toLowerCase(Locale.ROOT)), "CQL has no backticks; a name that needs quoting takes double quotes.")
-                : attempt.replace(open, close + 1, CqlWords.string(content), "A string takes plain single quotes, not typographic ones.");
+                ? attempt.replace(
+                        open,
+                        close + 1,
+                        CqlWords.identifier(content.toLowerCase(Locale.ROOT)),
+                        "CQL has no backticks; a name that needs quoting takes double quotes.")
+                : attempt.replace(
+                        open,
+                        close + 1,
+                        CqlWords.string(content),
+                        "A string takes plain single quotes, not typographic ones.");
     }
 
     /// A date alone parses, as two subtractions; one with a time does not.
@@ -58,7 +73,11 @@ final class SyntaxRules {
         for (int i = 0; i < t.size(); i++) {
             Matcher date = DATE.matcher(t.is(i + 1, "-") ? t.text(i, t.size()) : "");
             if (date.lookingAt()) {
-                return attempt.replace(i, t.at(t.start(i) + date.end()), CqlWords.string(date.group()), "A date takes single quotes.");
+                return attempt.replace(
+                        i,
+                        t.at(t.start(i) + date.end()),
+                        CqlWords.string(date.group()),
+                        "A date takes single quotes.");
             }
         }
         return null;
@@ -71,7 +90,11 @@ final class SyntaxRules {
             return attempt.didYouMean(call, call + 1, "count");
         }
         for (int i = attempt.errorAt(); i >= Math.max(0, attempt.errorAt() - 2); i--) {
-            String meant = t.isName(i) ? Spelling.nearest(t.text(i), CqlParser.expectedAfter(t.text(0, i)).words()) : null;
+            String meant =
+                    t.isName(i)
+                            ? Spelling.nearest(
+                                    t.text(i), CqlParser.expectedAfter(t.text(0, i)).words())
+                            : null;
             if (meant != null && parsesBeyond(t.replace(i, i + 1, meant), attempt.errorAt())) {
                 return attempt.didYouMean(i, i + 1, meant);
             }
@@ -85,26 +108,54 @@ final class SyntaxRules {
             return attempt.replace(at - 1, at + 1, "=", "Equality is a single =.");
         }
         if (t.is(at, "& &")) {
-            return attempt.replace(at, at + 2, t.end(at - 1) == t.start(at) ? " AND " : "AND", "Conditions are joined with AND.");
+            return attempt.replace(
+                    at,
+                    at + 2,
+                    t.end(at - 1) == t.start(at) ? " AND " : "AND",
+                    "Conditions are joined with AND.");
         }
-        if (t.text(at, at + 2).equals("||") && t.is(at - 2, Restriction.COMPARISONS) && t.is(at + 3, Restriction.COMPARISONS)) {
-            return attempt.replace(at, at + 2, t.end(at + 1) == t.start(at + 2) ? " OR " : "OR", "Alternatives are joined with OR.");
+        if (t.text(at, at + 2).equals("||")
+                && t.is(at - 2, Restriction.COMPARISONS)
+                && t.is(at + 3, Restriction.COMPARISONS)) {
+            return attempt.replace(
+                    at,
+                    at + 2,
+                    t.end(at + 1) == t.start(at + 2) ? " OR " : "OR",
+                    "Alternatives are joined with OR.");
         }
         if (t.is(at, "AND") && t.is(0, "UPDATE") && at < t.find("WHERE")) {
-            return attempt.rewrite(at, at + 1, t.replace(at - 1, at + 1, t.text(at - 1) + ","), "Assignments are separated by commas.");
+            return attempt.rewrite(
+                    at,
+                    at + 1,
+                    t.replace(at - 1, at + 1, t.text(at - 1) + ","),
+                    "Assignments are separated by commas.");
         }
         if (t.is(at - 1, ",") && parsesBeyond(t.replace(at - 1, at, ""), at)) {
             return attempt.replace(at - 1, at, "", "Remove the extra comma.");
         }
         if (t.is(at, ",") && errorOffset(t.replace(at, at + 1, " AND ")) < 0) {
-            return attempt.replace(at, at + 1, t.end(at) == t.start(at + 1) ? " AND " : " AND", "Conditions and options are joined with AND.").asGuess();
+            return attempt.replace(
+                            at,
+                            at + 1,
+                            t.end(at) == t.start(at + 1) ? " AND " : " AND",
+                            "Conditions and options are joined with AND.")
+                    .asGuess();
         }
         if (t.kind(at) == Kind.STRING && t.is(at - 1, "USE|FROM|INTO|UPDATE|TABLE|KEYSPACE|AS")) {
-            return attempt.replace(at, at + 1, CqlWords.identifier(t.name(at)), "Single quotes are for strings, not for names.");
+            return attempt.replace(
+                    at,
+                    at + 1,
+                    CqlWords.identifier(t.name(at)),
+                    "Single quotes are for strings, not for names.");
         }
         for (String missing : List.of(")", "}", "]", ",", " BY", " FROM", " FILTERING")) {
             if (errorOffset(t.insert(at, missing)) < 0) {
-                return attempt.rewrite(at, at + 1, t.insert(at, missing), "Is '" + missing.strip() + "' missing?").asGuess();
+                return attempt.rewrite(
+                                at,
+                                at + 1,
+                                t.insert(at, missing),
+                                "Is '" + missing.strip() + "' missing?")
+                        .asGuess();
             }
         }
         return null;
@@ -113,8 +164,17 @@ final class SyntaxRules {
     private static @Nullable Finding reserved(Attempt attempt, Tokens t) {
         for (int at : new int[] {attempt.errorAt(), attempt.errorAt() - 1}) {
             String quoted = CqlWords.quoted(t.name(at));
-            if (t.isWord(at) && !t.isName(at) && at > 0 && parsesBeyond(t.replace(at, at + 1, quoted), at + 1)) {
-                return attempt.replace(at, at + 1, quoted, t.word(at) + " is a reserved word, so as a name it needs double quotes.").asGuess();
+            if (t.isWord(at)
+                    && !t.isName(at)
+                    && at > 0
+                    && parsesBeyond(t.replace(at, at + 1, quoted), at + 1)) {
+                return attempt.replace(
+                                at,
+                                at + 1,
+                                quoted,
+                                t.word(at)
+                                        + " is a reserved word, so as a name it needs double quotes.")
+                        .asGuess();
             }
         }
         return null;
@@ -124,24 +184,39 @@ final class SyntaxRules {
     static @Nullable Finding extension(Attempt attempt, Tokens t) {
         int column = t.find("ADD|DROP COLUMN") + 1;
         if (column > 0 && attempt.maySay("line ")) {
-            return attempt.replace(column, column + 1, "", "This server does not accept the word COLUMN.");
+            return attempt.replace(
+                    column, column + 1, "", "This server does not accept the word COLUMN.");
         }
         if (t.is(0, "CREATE KEYSPACE|SCHEMA") && t.find("WITH") < 0) {
             return OptionRules.addReplication(attempt, t);
         }
-        for (String phrase : t.is(0, "SELECT") ? List.of("OR", "IS NULL", "IS NOT NULL", "LOWER (", "UPPER (") : List.<String>of()) {
+        for (String phrase :
+                t.is(0, "SELECT")
+                        ? List.of("OR", "IS NULL", "IS NOT NULL", "LOWER (", "UPPER (")
+                        : List.<String>of()) {
             int at = t.anywhere(phrase);
             if (at >= 0 && attempt.maySay("line ", "unsupported", "unknown function")) {
-                return AnalyticRules.export(attempt, at, at + 1, "This server does not support " + phrase.replace(" (", "()") + ".");
+                return AnalyticRules.export(
+                        attempt,
+                        at,
+                        at + 1,
+                        "This server does not support " + phrase.replace(" (", "()") + ".");
             }
         }
-        int at = attempt.says("line ", "unsupported", "properly indexed") ? t.anywhere("BETWEEN|LIKE|!=|<>") : -1;
+        int at =
+                attempt.says("line ", "unsupported", "properly indexed")
+                        ? t.anywhere("BETWEEN|LIKE|!=|<>")
+                        : -1;
         if (at >= 0 && t.is(0, "SELECT")) {
-            return AnalyticRules.export(attempt, at, at + 1, "This server does not support " + t.word(at) + " here.");
+            return AnalyticRules.export(
+                    attempt, at, at + 1, "This server does not support " + t.word(at) + " here.");
         }
         at = attempt.says("line ") ? Math.max(t.anywhere("NOT NULL"), t.anywhere("CHECK (")) : -1;
         if (at >= 0 && t.is(0, "CREATE|ALTER TABLE")) {
-            return attempt.explain(at, t.next(at + 1), "This server does not accept the constraint. Cassandra 5 has neither NOT NULL nor CHECK.");
+            return attempt.explain(
+                    at,
+                    t.next(at + 1),
+                    "This server does not accept the constraint. Cassandra 5 has neither NOT NULL nor CHECK.");
         }
         return null;
     }

@@ -61,7 +61,12 @@ record Table(String keyspace, String name, List<Column> columns) {
     /// A sentence that names the primary key.
     String describeKey() {
         return "%s has the partition key (%s)%s."
-                .formatted(cql(), list(partitionKey()), clustering().isEmpty() ? "" : " and is clustered by (" + list(clustering()) + ")");
+                .formatted(
+                        cql(),
+                        list(partitionKey()),
+                        clustering().isEmpty()
+                                ? ""
+                                : " and is clustered by (" + list(clustering()) + ")");
     }
 
     static String list(Collection<Column> columns) {

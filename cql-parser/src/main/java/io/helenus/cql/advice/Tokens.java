@@ -28,7 +28,11 @@ final class Tokens {
     private Tokens(String source, List<Span> spans) {
         this.source = source;
         this.spans = spans;
-        words = spans.stream().map(span -> source.substring(span.start(), span.end()).toUpperCase(Locale.ROOT)).toList();
+        words =
+                spans.stream()
+                        .map(span ->
+                                source.substring(span.start(), span.end()).toUpperCase(Locale.ROOT))
+                        .toList();
     }
 
     static Tokens of(String text) {

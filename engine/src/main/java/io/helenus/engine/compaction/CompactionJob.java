@@ -471,7 +471,9 @@ final class CompactionJob {
                                 .mapToLong(Subcompaction::earliestUnverifiedSeconds)
                                 .min()
                                 .orElse(Long.MAX_VALUE));
-        assert plan.files().stream().noneMatch(file -> file.arrivals().hasAnyAfter(inherited.entries().getLast().number()))
+        assert plan.files().stream()
+                        .noneMatch(file ->
+                                file.arrivals().hasAnyAfter(inherited.entries().getLast().number()))
                 : "a compaction must not make unverified data verified";
         outputs.forEach(file -> file.setArrivals(inherited));
         boolean staysCold = staysCold();

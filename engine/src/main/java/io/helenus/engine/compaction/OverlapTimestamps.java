@@ -105,7 +105,11 @@ public final class OverlapTimestamps implements AutoCloseable {
             List<TableFile> others = new ArrayList<>(List.of(view.sstables));
             others.removeAll(Set.copyOf(inside));
             outside = FileRuns.of(others);
-            oldestOutside = others.stream().mapToLong(file -> file.file().minTimestamp()).min().orElse(Long.MAX_VALUE);
+            oldestOutside =
+                    others.stream()
+                            .mapToLong(file -> file.file().minTimestamp())
+                            .min()
+                            .orElse(Long.MAX_VALUE);
             seen = new WeakReference<>(view);
         }
         return outside;

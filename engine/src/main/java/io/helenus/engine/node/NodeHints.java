@@ -94,7 +94,11 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
         Hints hints =
                 Hints.open(
                         configured.in(directory),
-                        new HintsEnvironment(environment.files().storage(), owner, opened.timing(), opened.stored().engine().blockMemory()::tryReserveHint),
+                        new HintsEnvironment(
+                                environment.files().storage(),
+                                owner,
+                                opened.timing(),
+                                opened.stored().engine().blockMemory()::tryReserveHint),
                         new Members(cluster));
         NodeHints made =
                 new NodeHints(owner, hints, cluster, wallMicros, options.commitLog().syncMode());

@@ -40,7 +40,10 @@ public interface SchemaAuthority {
     /// @param role gets all permissions on what the statement creates; null if the client has no role
     /// @param authorization throws if the client may not run the statement on a schema
     /// @param callCheck throws if the client may not call a function
-    record Author(@Nullable String role, Consumer<Schema> authorization, Consumer<FunctionSchema> callCheck) {
+    record Author(
+            @Nullable String role,
+            Consumer<Schema> authorization,
+            Consumer<FunctionSchema> callCheck) {
         /// For a change that evaluates no terms of a client.
         public Author(@Nullable String role, Consumer<Schema> authorization) {
             this(role, authorization, _ -> {});

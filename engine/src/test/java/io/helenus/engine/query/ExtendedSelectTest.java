@@ -153,7 +153,9 @@ class ExtendedSelectTest {
                     CREATE MATERIALIZED VIEW w AS SELECT k, c FROM t WHERE k = 1 OR c = 1 PRIMARY KEY (c, k) | OR is not supported
                     """)
     void rejects(String statement, String reason) {
-        assertThat(client.query(statement).lines().getFirst()).startsWith("! 2200").contains(reason);
+        assertThat(client.query(statement).lines().getFirst())
+                .startsWith("! 2200")
+                .contains(reason);
     }
 
     @Test
@@ -182,7 +184,8 @@ class ExtendedSelectTest {
 
     @Test
     void readsOnlyTheRowsOfTheBranches() {
-        for (String where : List.of("i = 3 OR i = 1", "k = 1 AND c = 1 OR k = 2", "i = 3 OR k = 2")) {
+        for (String where :
+                List.of("i = 3 OR i = 1", "k = 1 AND c = 1 OR k = 2", "i = 3 OR k = 2")) {
             assertThat(rows("EXPLAIN ANALYZE SELECT * FROM t WHERE " + where, 0))
                     .contains("'total', '1 page', 2, 2,");
         }
@@ -199,20 +202,26 @@ class ExtendedSelectTest {
     void aSortedPageOfLargeRowsEndsEarly() {
         client.run("CREATE TABLE large (k int PRIMARY KEY, v text)");
         for (int k = 0; k < 40; k++) {
-            node.session().execute("INSERT INTO ks.large (k, v) VALUES (?, ?)", k, "x".repeat(1 << 18));
+            node.session()
+                    .execute("INSERT INTO ks.large (k, v) VALUES (?, ?)", k, "x".repeat(1 << 18));
         }
         String select = "SELECT k FROM large ORDER BY v, k LIMIT 100 ALLOW FILTERING";
         assertThat(client.query(select, 100, null).pagingState()).isNotNull();
         assertThat(rows(select, 100))
-                .isEqualTo(String.join("; ", IntStream.range(0, 40).mapToObj(k -> "" + k).toList()));
+                .isEqualTo(
+                        String.join("; ", IntStream.range(0, 40).mapToObj(k -> "" + k).toList()));
     }
 
     @ParameterizedTest
     @CsvSource({"red%shoes, 1", "%running%shoes%, 1", "r_d%, 1", "Ä_%, 0", "blue%, 0"})
     void warnsOfAWildcardThatIsMatchedLiterally(String pattern, int warnings) {
         for (String other : List.of("", "OR k = 9")) {
-            client.run("SELECT v FROM t WHERE v LIKE '%s' %s ALLOW FILTERING".formatted(pattern, other));
-            assertThat(client.warnings()).hasSize(warnings).allMatch(text -> text.contains(pattern));
+            client.run(
+                    "SELECT v FROM t WHERE v LIKE '%s' %s ALLOW FILTERING"
+                            .formatted(pattern, other));
+            assertThat(client.warnings())
+                    .hasSize(warnings)
+                    .allMatch(text -> text.contains(pattern));
         }
     }
 }

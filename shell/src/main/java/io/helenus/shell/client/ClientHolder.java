@@ -102,7 +102,12 @@ public final class ClientHolder implements AutoCloseable {
         }
     }
 
-    private void reconnect(String host, int port, @Nullable String keyspace, @Nullable String username, @Nullable String password) {
+    private void reconnect(
+            String host,
+            int port,
+            @Nullable String keyspace,
+            @Nullable String username,
+            @Nullable String password) {
         Target next =
                 new Target(
                         host,

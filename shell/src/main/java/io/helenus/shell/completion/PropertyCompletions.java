@@ -89,7 +89,9 @@ final class PropertyCompletions {
             return List.of("restore_timestamp");
         }
         if (COPY.matcher(before).lookingAt()) {
-            return Stream.concat(Stream.of("COMMENTS", "INDEXES", "SECURITY"), OptionNames.TABLE.stream())
+            return Stream.concat(
+                            Stream.of("COMMENTS", "INDEXES", "SECURITY"),
+                            OptionNames.TABLE.stream())
                     .toList();
         }
         String kind = name.group(1).toUpperCase(Locale.ROOT);
@@ -115,7 +117,8 @@ final class PropertyCompletions {
         if (chosen.find()) {
             String name = chosen.group(1);
             keys.addAll(
-                    OptionNames.CLASS_KEYS.getOrDefault(name.substring(name.lastIndexOf('.') + 1), List.of()));
+                    OptionNames.CLASS_KEYS.getOrDefault(
+                            name.substring(name.lastIndexOf('.') + 1), List.of()));
         } else if (OptionNames.CLASSES.containsKey(option)) {
             keys.add("class");
         }

@@ -81,12 +81,15 @@ public record CountQuery(Select select, Column column, List<Identifier> partitio
     /// Whether the statement already selects partitions, by token or by the whole key. Other conditions on the key scan.
     boolean restrictsPartitions() {
         return select.where().stream().anyMatch(Relation.CompareToken.class::isInstance)
-                || partitionKey.stream().allMatch(key -> select.where().stream().anyMatch(each -> isEquality(each, key)));
+                || partitionKey.stream()
+                        .allMatch(key ->
+                                select.where().stream().anyMatch(each -> isEquality(each, key)));
     }
 
     private static boolean isEquality(Relation relation, Identifier key) {
         return switch (relation) {
-            case Relation.Compare compare -> compare.operator() == ComparisonOperator.EQ && key.equals(compare.column());
+            case Relation.Compare compare ->
+                    compare.operator() == ComparisonOperator.EQ && key.equals(compare.column());
             case Relation.In in -> !in.negated() && key.equals(in.column());
             default -> false;
         };

@@ -171,10 +171,19 @@ public final class RangeCounter {
     }
 
     /// A guardrail may reject a large page. The session's page size is then used, which the server has accepted.
-    private Page execute(String cql, int wanted, @Nullable Duration timeout) throws InterruptedException {
+    private Page execute(String cql, int wanted, @Nullable Duration timeout)
+            throws InterruptedException {
         int pageSize = Math.min(wanted, pageSizeMax);
         try {
-            return holder.client().execute(new Request(cql, original.consistency(), original.serialConsistency(), pageSize, false, timeout));
+            return holder.client()
+                    .execute(
+                            new Request(
+                                    cql,
+                                    original.consistency(),
+                                    original.serialConsistency(),
+                                    pageSize,
+                                    false,
+                                    timeout));
         } catch (CqlException e) {
             int smaller = original.pageSize() > 0 ? original.pageSize() : PAGE_SIZES.getLast();
             if (!e.serverMessage().contains("Guardrail page_size") || pageSize <= smaller) {

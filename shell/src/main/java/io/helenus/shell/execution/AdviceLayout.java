@@ -52,10 +52,16 @@ record AdviceLayout(int width, boolean color) {
         String marked = head(shown(excerpt.marked()), available / 2);
         String after = shown(excerpt.after());
         available -= widthOf(marked);
-        String before = tail(shown(excerpt.before()), available - Math.min(widthOf(after), available / 3));
+        String before =
+                tail(shown(excerpt.before()), available - Math.min(widthOf(after), available / 3));
         return List.of(
-                INDENT + before + paint(marked, Paint.ERROR) + head(after, available - widthOf(before)),
-                INDENT + " ".repeat(widthOf(before)) + paint("^".repeat(Math.max(1, widthOf(marked))), Paint.ERROR));
+                INDENT
+                        + before
+                        + paint(marked, Paint.ERROR)
+                        + head(after, available - widthOf(before)),
+                INDENT
+                        + " ".repeat(widthOf(before))
+                        + paint("^".repeat(Math.max(1, widthOf(marked))), Paint.ERROR));
     }
 
     private static String head(String text, int columns) {

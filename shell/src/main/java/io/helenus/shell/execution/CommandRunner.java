@@ -76,7 +76,14 @@ public final class CommandRunner {
                         options.traceWait());
         this.statements =
                 new StatementRunner(
-                        holder, settings, output, names, traces, dialog, failures, environment.nanoTime());
+                        holder,
+                        settings,
+                        output,
+                        names,
+                        traces,
+                        dialog,
+                        failures,
+                        environment.nanoTime());
         this.describer = new Describer(holder, output, failures);
         this.copies = new CopyRunner(holder, settings, output, this::path, options.configuration());
         this.environment = environment;

@@ -39,14 +39,16 @@ final class ErrorAdvice {
 
     /// For a command that the shell has rejected. It is not CQL, so only a translation is of use.
     void showTranslation(String command) {
-        Advice advice = output.marksPlaces() ? advise(command, ErrorCode.SYNTAX_ERROR, "") : Advice.NONE;
+        Advice advice =
+                output.marksPlaces() ? advise(command, ErrorCode.SYNTAX_ERROR, "") : Advice.NONE;
         if (advice.suggestions().stream().anyMatch(each -> !each.statements().isEmpty())) {
             print(advice);
         }
     }
 
     private Advice advise(String cql, int code, String message) {
-        return Advisor.advise(cql, code, message, holder.client().keyspace(), this::rows, connection());
+        return Advisor.advise(
+                cql, code, message, holder.client().keyspace(), this::rows, connection());
     }
 
     /// The arguments with which `helenus bulk` connects as this session does. It finds the password, or prompts for it.
@@ -54,7 +56,11 @@ final class ErrorAdvice {
         Target target = holder.target();
         String host = target.host();
         boolean needsBrackets = host.contains(":") && !host.startsWith("[");
-        List<String> arguments = new ArrayList<>(List.of("--host", (needsBrackets ? "[" + host + "]" : host) + ":" + target.port()));
+        List<String> arguments =
+                new ArrayList<>(
+                        List.of(
+                                "--host",
+                                (needsBrackets ? "[" + host + "]" : host) + ":" + target.port()));
         if (target.username() != null) {
             arguments.add("--username=" + target.username());
         }
@@ -69,7 +75,9 @@ final class ErrorAdvice {
 
     private void print(Advice advice) {
         if (!isAbandoned) {
-            new AdviceLayout(output.columns(), output.color()).lines(advice).forEach(output::errorPainted);
+            new AdviceLayout(output.columns(), output.color())
+                    .lines(advice)
+                    .forEach(output::errorPainted);
         }
     }
 
@@ -84,7 +92,8 @@ final class ErrorAdvice {
     }
 
     private List<List<@Nullable ByteBuffer>> rows(String select) {
-        // system_views needs a permission, and a refusal would be audited as the user's own attempt.
+        // system_views needs a permission, and a refusal would be audited as the user's own
+        // attempt.
         boolean mayBeLoggedIn = holder.target().username() != null || holder.target().tls() != null;
         if (isAbandoned || (mayBeLoggedIn && select.contains(" FROM system_views."))) {
             return List.of();

@@ -71,7 +71,8 @@ final class TableListing {
         return new Page(columns, rows, warnings, null, true, null);
     }
 
-    private static List<@Nullable ByteBuffer> row(TableKey key, @Nullable Long size, boolean exact) {
+    private static List<@Nullable ByteBuffer> row(
+            TableKey key, @Nullable Long size, boolean exact) {
         List<@Nullable ByteBuffer> row = new ArrayList<>();
         for (String text : List.of(key.keyspace(), key.table(), key.definition())) {
             row.add(StandardCharsets.UTF_8.encode(text));
@@ -130,7 +131,8 @@ final class TableListing {
         try {
             Page roles = holder.query("LIST ROLES" + of);
             ByteBuffer yes = ByteBuffer.wrap(new byte[] {1});
-            return roles.rows().stream().noneMatch(row -> yes.equals(row.get(roles.indexOf("super"))))
+            return roles.rows().stream()
+                            .noneMatch(row -> yes.equals(row.get(roles.indexOf("super"))))
                     && holder.query("LIST SELECT ON " + table + of).rows().isEmpty();
         } catch (CqlException _) {
             return false; // such as on a server without authorization

@@ -61,7 +61,8 @@ public final class FittedTable {
     /// Whether the page can be shown as a table, possibly with wrapped values.
     public static boolean fits(Content page, int width) {
         return width <= 0
-                || total(narrow(page, TableFormatter.widths(page.names, page.rows), width)) <= width;
+                || total(narrow(page, TableFormatter.widths(page.names, page.rows), width))
+                        <= width;
     }
 
     private static long total(int[] widths) {

@@ -212,7 +212,10 @@ public final class InteractiveInput implements Conversation, DataLines {
         toEdit =
                 lastStatement != null
                         ? lastStatement
-                        : history().reversed().stream().filter(InteractiveInput::isStatement).findFirst().orElse("");
+                        : history().reversed().stream()
+                                .filter(InteractiveInput::isStatement)
+                                .findFirst()
+                                .orElse("");
         return true;
     }
 

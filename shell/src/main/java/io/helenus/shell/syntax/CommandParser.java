@@ -95,7 +95,9 @@ public final class CommandParser {
 
     /// The arguments before a line comment.
     private static List<String> words(String text) {
-        return allWords(text).stream().takeWhile(word -> !word.startsWith("--") && !word.startsWith("//")).toList();
+        return allWords(text).stream()
+                .takeWhile(word -> !word.startsWith("--") && !word.startsWith("//"))
+                .toList();
     }
 
     private static List<String> allWords(String text) {

@@ -12,7 +12,8 @@ public record Editor(ShellEnvironment environment) {
     /// @throws IOException also if the editor exits with an error, which is how a user cancels
     public String edit(String text) throws IOException {
         if (PasswordRedaction.mayHavePassword(text)) {
-            throw new IOException("it may contain a password, which the editor would write to a file");
+            throw new IOException(
+                    "it may contain a password, which the editor would write to a file");
         }
         String command =
                 Stream.of("VISUAL", "EDITOR")

@@ -15,7 +15,8 @@ class AdviceLayoutTest {
 
     @Test
     void theMarkerAllowsForWideAndEscapedCharacters() {
-        assertThat(marked("'日\u001b'\t", "FORM", " t")).containsExactly("  '日\\x1b' FORM t", " ".repeat(11) + "^^^^");
+        assertThat(marked("'日\u001b'\t", "FORM", " t"))
+                .containsExactly("  '日\\x1b' FORM t", " ".repeat(11) + "^^^^");
         assertThat(marked("SELECT", "", "")).containsExactly("  SELECT", "        ^");
     }
 
@@ -29,8 +30,16 @@ class AdviceLayoutTest {
     @Test
     void explanationsAreWrappedButStatementsAreNot() {
         String cql = "SELECT a_long_name, another_long_name FROM t WHERE a = 'x";
-        var suggestion = new Advice.Suggestion("An index serves this query, once it is built:", List.of(cql + "\ny\u001b';"), List.of());
+        var suggestion =
+                new Advice.Suggestion(
+                        "An index serves this query, once it is built:",
+                        List.of(cql + "\ny\u001b';"),
+                        List.of());
         assertThat(layout.lines(new Advice(null, List.of(suggestion))))
-                .containsExactly("Hint: An index serves this query, once", "it is built:", "  " + cql, "y\\x1b';");
+                .containsExactly(
+                        "Hint: An index serves this query, once",
+                        "it is built:",
+                        "  " + cql,
+                        "y\\x1b';");
     }
 }

@@ -96,8 +96,10 @@ class CommandParserTest {
     @Test
     void aCommentMayFollowACommand() throws CommandException {
         for (String command : List.of("PAGING 5", "EXIT", "SOURCE '-- a // b'")) {
-            assertThat(CommandParser.parse(command + " -- it's so")).isEqualTo(CommandParser.parse(command));
-            assertThat(CommandParser.parse(command + " //x")).isEqualTo(CommandParser.parse(command));
+            assertThat(CommandParser.parse(command + " -- it's so"))
+                    .isEqualTo(CommandParser.parse(command));
+            assertThat(CommandParser.parse(command + " //x"))
+                    .isEqualTo(CommandParser.parse(command));
         }
     }
 

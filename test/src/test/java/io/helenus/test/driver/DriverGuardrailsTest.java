@@ -156,15 +156,29 @@ final class DriverGuardrailsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"maximum, -1 -1, 3", "maximum, 2 -1, 2", "maximum, 2 1, 1", "minimum, 2 5, 3", "minimum, 4 4, 4"})
+    @CsvSource({
+        "maximum, -1 -1, 3",
+        "maximum, 2 -1, 2",
+        "maximum, 2 1, 1",
+        "minimum, 2 5, 3",
+        "minimum, 4 4, 4"
+    })
     void aKeyspaceWithoutOptionsGetsAnAllowedFactor(String bound, String thresholds, int factor) {
         set(bound + "_replication_factor_threshold", thresholds);
         String name = bound + factor;
         assertThat(session.execute("CREATE KEYSPACE " + name).getExecutionInfo().getWarnings())
                 .anyMatch(warning -> warning.contains("'datacenter1': " + factor + "}"));
-        assertThat(session.execute("DESCRIBE KEYSPACE " + name).all().getFirst().getString("create_statement"))
+        assertThat(
+                        session.execute("DESCRIBE KEYSPACE " + name)
+                                .all()
+                                .getFirst()
+                                .getString("create_statement"))
                 .contains("'datacenter1': '" + factor + "'");
-        assertThat(session.execute("CREATE KEYSPACE IF NOT EXISTS " + name).getExecutionInfo().getWarnings()).isEmpty();
+        assertThat(
+                        session.execute("CREATE KEYSPACE IF NOT EXISTS " + name)
+                                .getExecutionInfo()
+                                .getWarnings())
+                .isEmpty();
     }
 
     @ParameterizedTest

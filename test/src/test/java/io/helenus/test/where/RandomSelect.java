@@ -118,7 +118,11 @@ final class RandomSelect {
 
     /// Whether it has a LIMIT on another order than the clustering order, which Cassandra rejects.
     private boolean selectsTopRows() {
-        if (orderings.isEmpty() || limit == null || distinct || counts || perPartitionLimit != null) {
+        if (orderings.isEmpty()
+                || limit == null
+                || distinct
+                || counts
+                || perPartitionLimit != null) {
             return false;
         }
         int omitted = table.clustering.indexOf(orderings.getFirst().column);

@@ -49,7 +49,9 @@ final class Trial {
         List<String> otherwise = new ArrayList<>();
         for (int i = 0; i < others.length(); i++) {
             char verdict = others.charAt(i);
-            if (verdict != UNKNOWN && verdicts.charAt(i) != UNKNOWN && verdict != verdicts.charAt(i)) {
+            if (verdict != UNKNOWN
+                    && verdicts.charAt(i) != UNKNOWN
+                    && verdict != verdicts.charAt(i)) {
                 otherwise.add(questions.get(i).toString());
             }
         }

@@ -167,8 +167,12 @@ final class RepairJob {
         String error = failure.get();
         State state =
                 isCancelled ? State.CANCELLED : error == null ? State.COMPLETED : State.FAILED;
-        String note = skipped.isEmpty() ? "" : "It will be repeated with the replicas that were down: " + skipped;
-        return progress(state, environment.nowMillis(), error == null || isCancelled ? note : error);
+        String note =
+                skipped.isEmpty()
+                        ? ""
+                        : "It will be repeated with the replicas that were down: " + skipped;
+        return progress(
+                state, environment.nowMillis(), error == null || isCancelled ? note : error);
     }
 
     private boolean hasViews(Segment segment) {

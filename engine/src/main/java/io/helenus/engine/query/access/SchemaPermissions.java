@@ -62,7 +62,10 @@ public final class SchemaPermissions {
                 },
                 function -> {
                     if (!client.isInternal()) {
-                        authorizer.require(role, EXECUTE, Resource.function(function.keyspace(), function.signature()));
+                        authorizer.require(
+                                role,
+                                EXECUTE,
+                                Resource.function(function.keyspace(), function.signature()));
                     }
                 });
     }

@@ -182,7 +182,10 @@ public final class ReadExecution {
                                         : worker.reads.open(
                                                 command, request.consistency, ioAllowed)) {
             if (worker.select.execute(rows, body)) {
-                int sstables = worker.reads.isLocal(rows) ? worker.reads.sstablesRead() : RequestMeter.NOT_LOCAL;
+                int sstables =
+                        worker.reads.isLocal(rows)
+                                ? worker.reads.sstablesRead()
+                                : RequestMeter.NOT_LOCAL;
                 meter.read(worker, bound, read, request, sstables, begun);
                 if (ioAllowed) {
                     trace(read, worker, sstables);

@@ -54,8 +54,7 @@ final class ReadAdvisor {
     }
 
     private void adviseOnScan(boolean usesIndex) {
-        boolean isRestricted =
-                !where.filters().isEmpty() || !where.clustering().isEmpty();
+        boolean isRestricted = !where.filters().isEmpty() || !where.clustering().isEmpty();
         if (!isRestricted) {
             return;
         }

@@ -180,7 +180,8 @@ public final class ReadExplainer {
         ExtendedWhere extended = where.extended();
         if (extended != null
                 && extended.branches().size() > 1
-                && extended.branches().stream().anyMatch(one -> !one.access().clustering().isEmpty())) {
+                && extended.branches().stream()
+                        .anyMatch(one -> !one.access().clustering().isEmpty())) {
             long slices = 0;
             for (int i = 0; i < command.partitions(); i++) {
                 slices += command.positions(i).size();

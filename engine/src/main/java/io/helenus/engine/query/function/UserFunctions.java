@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param keyspace of the statement's table
 /// @param callCheck authorizes a call when it is bound, for DDL, which evaluates its terms at once
-public record UserFunctions(Schema schema, @Nullable String keyspace, FunctionRuntime runtime, Consumer<FunctionSchema> callCheck) {
+public record UserFunctions(
+        Schema schema,
+        @Nullable String keyspace,
+        FunctionRuntime runtime,
+        Consumer<FunctionSchema> callCheck) {
     /// For a statement that is authorized at each execution.
     public UserFunctions(Schema schema, @Nullable String keyspace, FunctionRuntime runtime) {
         this(schema, keyspace, runtime, _ -> {});

@@ -54,7 +54,8 @@ public final class ExtendedWhereAnalyzer {
         this.indexes = List.copyOf(indexes);
         outsideOr = new RelationBinder(table, binder, this.indexes, RelationBinder.Scope.CLAUSE);
         insideOr = new RelationBinder(table, binder, this.indexes, RelationBinder.Scope.BRANCH);
-        ofFunctions = new RelationBinder(table, binder, List.of(), RelationBinder.Scope.TEXT_FUNCTION);
+        ofFunctions =
+                new RelationBinder(table, binder, List.of(), RelationBinder.Scope.TEXT_FUNCTION);
         tokens = new TokenBounds(table, binder);
     }
 
@@ -164,7 +165,8 @@ public final class ExtendedWhereAnalyzer {
         return column.isPrimaryKey()
                 && restriction instanceof Restriction.Equal
                 && !restriction.isOnTuple()
-                && indexes.stream().anyMatch(one -> one.hasOwnTerms() && one.column().equals(column));
+                && indexes.stream()
+                        .anyMatch(one -> one.hasOwnTerms() && one.column().equals(column));
     }
 
     /// The predicate as an OR of ANDs. A key column is compared exactly in a branch that looks it up by key, and through
@@ -174,7 +176,8 @@ public final class ExtendedWhereAnalyzer {
         for (int i = 0; i < branches.size(); i++) {
             Charge.memory((long) RELATION_BYTES * branches.get(i).size(), "the WHERE clause");
             WhereClause access = accesses.get(i);
-            List<RowPredicate> all = branches.get(i).stream().map(one -> inBranch(one, access)).toList();
+            List<RowPredicate> all =
+                    branches.get(i).stream().map(one -> inBranch(one, access)).toList();
             any.add(new RowPredicate.Junction(false, all));
         }
         return new RowPredicate.Junction(true, any);
@@ -215,7 +218,9 @@ public final class ExtendedWhereAnalyzer {
         hasResidual |= isInOr;
         TokenBounds bounds = isInOr ? new TokenBounds(table, binder) : tokens;
         bounds.add(relation);
-        text.append("token%s %s ?".formatted(names(table.partitionKey()), relation.operator().symbol()));
+        text.append(
+                "token%s %s ?"
+                        .formatted(names(table.partitionKey()), relation.operator().symbol()));
         return new RowPredicate.Token(
                 operands(table.partitionKey()),
                 new PartitionRestrictions(table, List.of(), bounds));
@@ -296,7 +301,8 @@ public final class ExtendedWhereAnalyzer {
     }
 
     private WhereAnalyzer.Access access(List<Restriction> conjunction) {
-        Charge.memory(BRANCH_BYTES + (long) RELATION_BYTES * conjunction.size(), "the WHERE clause");
+        Charge.memory(
+                BRANCH_BYTES + (long) RELATION_BYTES * conjunction.size(), "the WHERE clause");
         Charge.work((long) RELATION_WORK * conjunction.size());
         return new WhereAnalyzer(table, binder, indexes, tokens).access(conjunction);
     }

@@ -40,8 +40,7 @@ public final class RelationBinder {
     private final Scope scope;
 
     /// @param indexes that may be asked
-    RelationBinder(
-            TableSchema table, TermBinder binder, List<ColumnIndex> indexes, Scope scope) {
+    RelationBinder(TableSchema table, TermBinder binder, List<ColumnIndex> indexes, Scope scope) {
         this.scope = scope;
         this.table = table;
         this.binder = binder;

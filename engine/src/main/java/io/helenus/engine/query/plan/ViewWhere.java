@@ -52,7 +52,12 @@ public final class ViewWhere implements ViewSupport {
         this(isEnabled, wallMicros, timeUuids, functions, _ -> {});
     }
 
-    private ViewWhere(boolean isEnabled, WallClock wallMicros, TimeUuids timeUuids, FunctionRuntime functions, Consumer<FunctionSchema> callCheck) {
+    private ViewWhere(
+            boolean isEnabled,
+            WallClock wallMicros,
+            TimeUuids timeUuids,
+            FunctionRuntime functions,
+            Consumer<FunctionSchema> callCheck) {
         this.callCheck = callCheck;
         this.functions = functions;
         this.isEnabled = isEnabled;
@@ -77,9 +82,11 @@ public final class ViewWhere implements ViewSupport {
                 new TermBinder(
                         new TypeNames(keyspace)::resolveStored,
                         new Functions(
-                                List.of(), new UserFunctions(schema, keyspace.name(), functions, callCheck)),
+                                List.of(),
+                                new UserFunctions(schema, keyspace.name(), functions, callCheck)),
                         new Markers(List.of(), base.partitionKey().size()));
-        RelationBinder binder = new RelationBinder(base, terms, List.of(), RelationBinder.Scope.CLAUSE);
+        RelationBinder binder =
+                new RelationBinder(base, terms, List.of(), RelationBinder.Scope.CLAUSE);
         Restrictions all = new Restrictions();
         List<ViewCondition> conditions = new ArrayList<>();
         for (Relation relation : where) {

@@ -41,7 +41,8 @@ public final class WhereAnalyzer {
             TableSchema table, TermBinder binder, List<ColumnIndex> indexes, TokenBounds tokens) {
         this.table = table;
         this.indexes = List.copyOf(indexes);
-        relationBinder = new RelationBinder(table, binder, this.indexes, RelationBinder.Scope.CLAUSE);
+        relationBinder =
+                new RelationBinder(table, binder, this.indexes, RelationBinder.Scope.CLAUSE);
         this.tokens = tokens;
     }
 

@@ -52,7 +52,8 @@ final class ColumnMasks {
             ColumnSchema of,
             Consumer<FunctionSchema> callCheck) {
         Functions functions =
-                new Functions(List.of(), new UserFunctions(schema, keyspace.name(), runtime, callCheck));
+                new Functions(
+                        List.of(), new UserFunctions(schema, keyspace.name(), runtime, callCheck));
         List<Term> arguments = new ArrayList<>();
         arguments.add(new Term.Column(Identifier.of(of.name())));
         arguments.addAll(mask.arguments());
@@ -68,7 +69,8 @@ final class ColumnMasks {
                     "Aggregate function " + text + " cannot be used for masking table columns");
         }
         TypeResolver types = new TypeNames(keyspace)::resolveStored;
-        ScalarFunction function = resolve(call, of.type(), functions, new MaskedTypes(types, functions, of.type()));
+        ScalarFunction function =
+                resolve(call, of.type(), functions, new MaskedTypes(types, functions, of.type()));
         boolean isOfUser = function instanceof UserFunction;
         if (!isOfUser && !MaskFunctions.isMask(function)) {
             throw CqlException.invalid(
@@ -95,7 +97,8 @@ final class ColumnMasks {
 
     /// Prefers a built-in function. Otherwise any role that may create functions could define its own `mask_default`
     /// in advance, and read the columns that are masked later.
-    private static ScalarFunction resolve(Term.FunctionCall call, CqlType column, Functions functions, MaskedTypes types) {
+    private static ScalarFunction resolve(
+            Term.FunctionCall call, CqlType column, Functions functions, MaskedTypes types) {
         try {
             ScalarFunction builtIn = new Functions(List.of()).resolve(call, column, types);
             if (MaskFunctions.isMask(builtIn) && builtIn.returnType().equals(column)) {

@@ -35,7 +35,11 @@ public final class FunctionDefinitions implements FunctionSupport {
         this(runtime, new ColumnMasks(runtime, timeUuids), mayMask, _ -> {});
     }
 
-    private FunctionDefinitions(FunctionRuntime runtime, ColumnMasks masks, boolean mayMask, Consumer<FunctionSchema> callCheck) {
+    private FunctionDefinitions(
+            FunctionRuntime runtime,
+            ColumnMasks masks,
+            boolean mayMask,
+            Consumer<FunctionSchema> callCheck) {
         this.runtime = runtime;
         this.masks = masks;
         this.mayMask = mayMask;

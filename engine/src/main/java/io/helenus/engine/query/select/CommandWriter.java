@@ -82,7 +82,9 @@ final class CommandWriter {
         firstKey = 0;
         positions = null;
         ExtendedWhere extended = plan.where().extended();
-        if (extended != null && extended.branches().size() > 1 && plan.where().partitions().isKeys()) {
+        if (extended != null
+                && extended.branches().size() > 1
+                && plan.where().partitions().isKeys()) {
             writeBranches(plan, extended, table, resumed);
         } else if (plan.where().partitions().isKeys()) {
             writePartitions(plan, table, resumed);
@@ -214,10 +216,13 @@ final class CommandWriter {
         AnnOrdering nearest = Objects.requireNonNull(plan.nearest());
         long now = workspace.evaluation.nowSeconds();
         StaleVectors stale =
-                new StaleVectors(plan.fetched().get(nearest.column()).id(), now, vector -> {
-                    slice.set(vector);
-                    return nearest.rank(slice, wanted);
-                });
+                new StaleVectors(
+                        plan.fetched().get(nearest.column()).id(),
+                        now,
+                        vector -> {
+                            slice.set(vector);
+                            return nearest.rank(slice, wanted);
+                        });
         command.seekNearest(count > NEAREST_MAX ? null : nearest.search(wanted, count, now), stale);
         return stale;
     }

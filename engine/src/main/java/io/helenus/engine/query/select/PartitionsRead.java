@@ -115,7 +115,8 @@ final class PartitionsRead {
             return TOO_MANY;
         }
         int found = 0;
-        byte[] resumeAt = plan.sortedColumns() > 0 ? page.sorted().resumePosition(plan, index) : null;
+        byte[] resumeAt =
+                plan.sortedColumns() > 0 ? page.sorted().resumePosition(plan, index) : null;
         try (RowCursor cursor = access.range(index, range)) {
             rows.open(cursor, plan.reversed());
             while (true) {

@@ -187,7 +187,9 @@ public final class SelectAnalyzer {
             // A user's function of the same name could reveal the real value in its error.
             Identifier keyspace = operand.column().mask() == null ? null : Identifier.of("system");
             Selector call =
-                    unmasked.bind(new Term.FunctionCall(new QualifiedName(keyspace, function), arguments));
+                    unmasked.bind(
+                            new Term.FunctionCall(
+                                    new QualifiedName(keyspace, function), arguments));
             if (!unmasked.aggregates().isEmpty()
                     || call.type() != NativeType.TEXT && call.type() != NativeType.ASCII) {
                 throw CqlException.invalid(
@@ -293,7 +295,8 @@ public final class SelectAnalyzer {
         boolean restrictsRows =
                 extended == null
                         ? where.clusteringRestricted() || where.regularRestricted()
-                        : !extended.operands().stream().allMatch(one -> isOfPartition(one.column()));
+                        : !extended.operands().stream()
+                                .allMatch(one -> isOfPartition(one.column()));
         if (restrictsRows || isByNearest) {
             throw CqlException.invalid(
                     "SELECT DISTINCT with WHERE clause only supports restriction by partition key and/or static columns.");

@@ -15,7 +15,6 @@ import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +80,8 @@ final class SelectValues {
             notePattern(checks.getLast());
         }
         ExtendedWhere extended = plan.where().extended();
-        matcher = extended == null ? null : extended.predicate().bind(evaluation, this::notePattern);
+        matcher =
+                extended == null ? null : extended.predicate().bind(evaluation, this::notePattern);
         operands.selectors = plan.operands();
         AnnOrdering nearest = plan.nearest();
         if (nearest != null) {

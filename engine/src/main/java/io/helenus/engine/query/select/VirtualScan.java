@@ -78,7 +78,8 @@ final class VirtualScan {
     private void reverse(VirtualRows rows, int max, VirtualRows.Sink sink) {
         Deque<Row> held = new ArrayDeque<>();
         rows.forEach(row -> {
-            if (!held.isEmpty() && !Arrays.equals(partitionKey(row), partitionKey(held.element().rowValues))) {
+            if (!held.isEmpty()
+                    && !Arrays.equals(partitionKey(row), partitionKey(held.element().rowValues))) {
                 drain(held, sink);
             }
             if (seen + held.size() >= max) {

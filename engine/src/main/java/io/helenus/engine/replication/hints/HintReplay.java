@@ -180,7 +180,8 @@ final class HintReplay {
             }
             long expected = from.position();
             HintReader.Hint hint = from.next();
-            boolean hasSkippedDamage = (hint == null ? from.position() : hint.position()) > expected;
+            boolean hasSkippedDamage =
+                    (hint == null ? from.position() : hint.position()) > expected;
             if (hasSkippedDamage) {
                 context.counts().reportLoss(host.host);
             }

@@ -1,9 +1,9 @@
 package io.helenus.engine.replication.hints;
 
-import org.jspecify.annotations.Nullable;
 import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.storage.files.StorageFiles;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /// The dependencies of [Hints].
 ///

@@ -292,7 +292,14 @@ public final class ReplicaReadMerger implements RowAccess {
         }
         ReplicaIndexScan places =
                 new ReplicaIndexScan(
-                        reads, searches, command.union(), command.table().hasStatic(), ranges, sets, scanned, ahead);
+                        reads,
+                        searches,
+                        command.union(),
+                        command.table().hasStatic(),
+                        ranges,
+                        sets,
+                        scanned,
+                        ahead);
         places.reportStaleTo(command.staleVectors());
         narrowed = places;
         return places;

@@ -47,10 +47,13 @@ public final class StaleVectors {
                     return null;
                 }
             }
-            RowView cells = row.wrap(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength());
+            RowView cells =
+                    row.wrap(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength());
             while (cells.nextCell()) {
                 CellView cell = cells.cell();
-                if (cell.columnId() == columnId && cell.isLive(nowSeconds) && cell.valueLength() > 0) {
+                if (cell.columnId() == columnId
+                        && cell.isLive(nowSeconds)
+                        && cell.valueLength() > 0) {
                     int at = cell.valueOffset();
                     return Arrays.copyOfRange(cells.array(), at, at + cell.valueLength());
                 }

@@ -50,7 +50,10 @@ final class UnitedPositions {
 
     /// Some of the searches that have not been added.
     List<IndexSearch> missing(int max) {
-        return union.searches().stream().filter(one -> !matches.containsKey(one)).limit(max).toList();
+        return union.searches().stream()
+                .filter(one -> !matches.containsKey(one))
+                .limit(max)
+                .toList();
     }
 
     /// The positions of all branches, in order. The first may be the partition in which the range begins.

@@ -48,7 +48,8 @@ record ConstraintDdl(TableSchema table, ColumnSchema column) {
     ColumnSchema created(List<Constraint> written) {
         return constrained(
                 written.stream()
-                        .filter(each -> !(column.isPrimaryKey() && each instanceof Constraint.NotNull))
+                        .filter(each ->
+                                !(column.isPrimaryKey() && each instanceof Constraint.NotNull))
                         .toList());
     }
 

@@ -135,9 +135,13 @@ record FunctionDdl(Schema schema, FunctionSupport support) {
             KeyspaceSchema keyspace, FunctionSchema function, String shown) {
         String tables =
                 keyspace.tables().values().stream()
-                        .filter(table -> table.isMaskedWith(function)
-                                || inexactlyMasked(keyspace, table, function.signature())
-                                        .anyMatch(column -> isCompatible(function.returnType(), column.type())))
+                        .filter(table ->
+                                table.isMaskedWith(function)
+                                        || inexactlyMasked(keyspace, table, function.signature())
+                                                .anyMatch(column ->
+                                                        isCompatible(
+                                                                function.returnType(),
+                                                                column.type())))
                         .map(TableSchema::name)
                         .collect(Collectors.joining(", "));
         if (!tables.isEmpty()) {
@@ -161,16 +165,18 @@ record FunctionDdl(Schema schema, FunctionSupport support) {
 
     /// The columns whose mask has this name and number of arguments, and takes a wider type than the column's. A mask
     /// does not store that type, so its function depends on which overloads exist.
-    private static Stream<ColumnSchema> inexactlyMasked(KeyspaceSchema keyspace, TableSchema table, FunctionSignature signature) {
-        return table.columns().stream().filter(column -> {
-            MaskSchema mask = column.mask();
-            return mask != null
-                    && mask.keyspace().equals(keyspace.name())
-                    && mask.function().equals(signature.name())
-                    && mask.arguments().size() + 1 == signature.argumentTypes().size()
-                    && keyspace.functions().functionsNamed(signature.name()).stream()
-                            .noneMatch(function -> mask.uses(function, column.type()));
-        });
+    private static Stream<ColumnSchema> inexactlyMasked(
+            KeyspaceSchema keyspace, TableSchema table, FunctionSignature signature) {
+        return table.columns().stream()
+                .filter(column -> {
+                    MaskSchema mask = column.mask();
+                    return mask != null
+                            && mask.keyspace().equals(keyspace.name())
+                            && mask.function().equals(signature.name())
+                            && mask.arguments().size() + 1 == signature.argumentTypes().size()
+                            && keyspace.functions().functionsNamed(signature.name()).stream()
+                                    .noneMatch(function -> mask.uses(function, column.type()));
+                });
     }
 
     /// The one that a DROP means, be it there or not. Null if it names no types and there is none.

@@ -63,7 +63,8 @@ record KeyspaceDdl(Schema schema, DdlContext context, Consumer<String> warnings)
         SortedMap<String, Integer> factors = new TreeMap<>(context.nodesByDatacenter());
         factors.replaceAll((_, nodes) -> context.suitableFactor().applyAsInt(nodes));
         StringJoiner shown = new StringJoiner(", ", "{'class': 'NetworkTopologyStrategy', ", "}");
-        factors.forEach((datacenter, factor) -> shown.add(CqlWords.string(datacenter) + ": " + factor));
+        factors.forEach(
+                (datacenter, factor) -> shown.add(CqlWords.string(datacenter) + ": " + factor));
         warnings.accept(
                 "Keyspace %s was created with replication = %s. Adding nodes does not change this; ALTER KEYSPACE does."
                         .formatted(name, shown));

@@ -196,7 +196,9 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
 
     /// By a worker.
     private void serve(Received received, Login login, RequestAccount account) {
-        String text = AdminRequest.withoutKeys("%s %s %s".formatted(received.method(), received.uri(), received.body()));
+        String text =
+                AdminRequest.withoutKeys(
+                        "%s %s %s".formatted(received.method(), received.uri(), received.body()));
         String operation = LogText.line(text, LOGGED_CHARS_MAX);
         Work work;
         try {

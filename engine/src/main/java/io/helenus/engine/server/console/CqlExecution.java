@@ -159,7 +159,8 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
 
     @Override
     public void failed(CqlException error) {
-        Json.Members body = Json.object().put("error", error.getMessage()).put("code", error.code().name());
+        Json.Members body =
+                Json.object().put("error", error.getMessage()).put("code", error.code().name());
         if (ErrorAdvice.appliesTo(statement, error)) {
             try {
                 // The caller may be an event loop, and the advice reads the schema tables.

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Produces the position and the hints of a failed statement. It reads the schema with SELECTs as the console's user, so
 /// a hint reveals nothing that the user could not query. Runs on a request thread.
-record ErrorAdvice(RequestHandler handler, ClientState client, boolean isLoggedIn, RequestBudget budget) {
+record ErrorAdvice(
+        RequestHandler handler, ClientState client, boolean isLoggedIn, RequestBudget budget) {
     static boolean appliesTo(String statement, CqlException error) {
         return statement.length() <= WebConsole.ASSISTED_LENGTH_MAX
                 && error.code() != ErrorCode.OVERLOADED
@@ -28,11 +29,20 @@ record ErrorAdvice(RequestHandler handler, ClientState client, boolean isLoggedI
     }
 
     Json of(String statement, CqlException error) {
-        Advice advice = Advisor.advise(statement, error.code().value(), String.valueOf(error.getMessage()), client.keyspace(), this::select);
+        Advice advice =
+                Advisor.advise(
+                        statement,
+                        error.code().value(),
+                        String.valueOf(error.getMessage()),
+                        client.keyspace(),
+                        this::select);
         Advice.Excerpt excerpt = advice.excerpt();
         return Json.object()
                 .put("excerpt", excerpt == null ? new Json.Nothing() : json(excerpt))
-                .put("suggestions", new Json.Items(advice.suggestions().stream().map(ErrorAdvice::json).toList()));
+                .put(
+                        "suggestions",
+                        new Json.Items(
+                                advice.suggestions().stream().map(ErrorAdvice::json).toList()));
     }
 
     private static Json json(Advice.Excerpt excerpt) {
@@ -52,7 +62,9 @@ record ErrorAdvice(RequestHandler handler, ClientState client, boolean isLoggedI
 
     private List<List<@Nullable ByteBuffer>> select(String cql) {
         if (isLoggedIn && cql.contains(" FROM system_views.")) {
-            return List.of(); // these need a permission, and a refusal would be audited as the user's own attempt
+            return List
+                    .of(); // these need a permission, and a refusal would be audited as the user's
+                           // own attempt
         }
         Request request = new Request();
         request.reset(CqlExecution.PROTOCOL_VERSION, client);
@@ -62,7 +74,8 @@ record ErrorAdvice(RequestHandler handler, ClientState client, boolean isLoggedI
         try (RequestAccount account = request.openAccount();
                 RequestAccount.Scope _ = account.enter()) {
             ByteWriter body = new ByteWriter(1024);
-            return handler.query(cql, request, body, true, new IgnoredResult()) == RequestHandler.Outcome.DONE
+            return handler.query(cql, request, body, true, new IgnoredResult())
+                            == RequestHandler.Outcome.DONE
                     ? rows(body.toArray())
                     : List.of();
         } catch (CqlException _) {

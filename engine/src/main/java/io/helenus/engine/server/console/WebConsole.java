@@ -110,20 +110,28 @@ public final class WebConsole implements WebApplication {
     /// What the grammar allows after the beginning of a statement. The editor adds the names from the schema.
     private static Json complete(Request request) {
         String text = AdminRequest.ofBody(request.body(), Set.of("text")).text("text").orElse("");
-        Expected expected = text.length() > ASSISTED_LENGTH_MAX ? Expected.NOTHING : CqlParser.expectedAfter(text);
+        Expected expected =
+                text.length() > ASSISTED_LENGTH_MAX
+                        ? Expected.NOTHING
+                        : CqlParser.expectedAfter(text);
         return Json.object()
                 .putTexts("words", expected.words())
                 .put("name", expected.name())
-                .putTexts("quoted_words", CqlWords.all().stream()
-                        .map(word -> word.toLowerCase(Locale.ROOT))
-                        .filter(word -> !CqlWords.identifier(word).equals(word))
-                        .toList());
+                .putTexts(
+                        "quoted_words",
+                        CqlWords.all().stream()
+                                .map(word -> word.toLowerCase(Locale.ROOT))
+                                .filter(word -> !CqlWords.identifier(word).equals(word))
+                                .toList());
     }
 
     private static Json statement(String text, int start) {
         return Json.object()
                 .put("text", text)
-                .put("is_storable", text.length() <= ASSISTED_LENGTH_MAX && PasswordRedaction.redact(text).equals(text))
+                .put(
+                        "is_storable",
+                        text.length() <= ASSISTED_LENGTH_MAX
+                                && PasswordRedaction.redact(text).equals(text))
                 .put("start", start)
                 .put("end", start + text.length());
     }

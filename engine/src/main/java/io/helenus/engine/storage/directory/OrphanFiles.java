@@ -131,7 +131,8 @@ public final class OrphanFiles {
                     manifest.announced().contains(generation) && !generations.isShared(generation);
             if (missing.isEmpty() && isAnnounced && manifest.wasTorn()) {
                 keepUnconfirmed(path);
-            } else if (missing.isEmpty() && (isAnnounced || isRetired(manifest, path, generation))) {
+            } else if (missing.isEmpty()
+                    && (isAnnounced || isRetired(manifest, path, generation))) {
                 files.delete(path);
             } else {
                 manifest.skipGeneration(generation);

@@ -48,11 +48,13 @@ public final class PositionUnion implements PositionIterator {
 
     private boolean isCovered(PositionIterator source) {
         return compare(source, array(), 0, length()) <= 0
-                || isPartition() && RowKeys.samePartition(source.array(), source.offset(), array(), 0);
+                || isPartition()
+                        && RowKeys.samePartition(source.array(), source.offset(), array(), 0);
     }
 
     private static int compare(PositionIterator source, byte[] key, int offset, int length) {
-        return RowKeys.compare(source.array(), source.offset(), source.length(), key, offset, length);
+        return RowKeys.compare(
+                source.array(), source.offset(), source.length(), key, offset, length);
     }
 
     @Override

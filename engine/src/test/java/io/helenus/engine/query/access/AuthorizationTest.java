@@ -77,7 +77,10 @@ class AuthorizationTest {
                     "GRANT EXECUTE ON ALL FUNCTIONS TO app",
                     "GRANT SELECT, SELECT_MASKED ON ks.t TO app");
 
-            assertThat(app.query("SELECT card FROM ks.t WHERE lower(card) LIKE 'visa%' ALLOW FILTERING").lines())
+            assertThat(
+                            app.query(
+                                            "SELECT card FROM ks.t WHERE lower(card) LIKE 'visa%' ALLOW FILTERING")
+                                    .lines())
                     .containsExactly("card text", ": '****'");
         }
     }
@@ -93,7 +96,10 @@ class AuthorizationTest {
                     "ALTER TABLE ks.t ADD card text MASKED WITH last4()",
                     "UPDATE ks.t SET card = '4111 1111' WHERE k = 1",
                     "GRANT SELECT, MODIFY ON ks.t TO app");
-            for (String statement : List.of("SELECT * FROM ks.t", "INSERT INTO ks.t (k) VALUES (1) IF NOT EXISTS")) {
+            for (String statement :
+                    List.of(
+                            "SELECT * FROM ks.t",
+                            "INSERT INTO ks.t (k) VALUES (1) IF NOT EXISTS")) {
                 assertThat(app.query(statement).lines().toString())
                         .contains("Masking function ks.last4 failed")
                         .doesNotContain("4111");
@@ -123,15 +129,18 @@ class AuthorizationTest {
             for (String statement : statements) {
                 var _ = app.query(statement);
             }
-            assertThat(node.session().execute("SELECT * FROM system_schema.column_masks").rows()).hasSize(2);
-            assertThat(node.session().execute("SELECT * FROM system_schema.views").rows()).hasSize(1);
+            assertThat(node.session().execute("SELECT * FROM system_schema.column_masks").rows())
+                    .hasSize(2);
+            assertThat(node.session().execute("SELECT * FROM system_schema.views").rows())
+                    .hasSize(1);
         }
     }
 
     @Test
     @Tag("ci")
     void anotherFunctionCannotReplaceAMask() throws IOException {
-        String create = "CREATE FUNCTION ks.%s CALLED ON NULL INPUT RETURNS %s LANGUAGE java AS 'return %s;'";
+        String create =
+                "CREATE FUNCTION ks.%s CALLED ON NULL INPUT RETURNS %s LANGUAGE java AS 'return %s;'";
         try (Helenus node = withTables(SecuredNodes.builder(directory));
                 PeerConnection app = logIn(node, "app")) {
             administer(
@@ -147,7 +156,10 @@ class AuthorizationTest {
                     "GRANT SELECT ON ks.t TO app",
                     "GRANT CREATE, DROP ON ALL FUNCTIONS IN KEYSPACE ks TO app");
 
-            assertThat(app.query(create.formatted("hide(x ascii)", "ascii", "x")).lines().toString())
+            assertThat(
+                            app.query(create.formatted("hide(x ascii)", "ascii", "x"))
+                                    .lines()
+                                    .toString())
                     .contains("could replace the mask of column a");
             assertThat(app.query("DROP FUNCTION ks.hide").lines().toString())
                     .contains("still referenced by column masks");

@@ -1,11 +1,11 @@
 package io.helenus.engine.replication.hints;
 
-import io.helenus.engine.storage.budget.BlockMemory;
-import io.helenus.engine.storage.budget.JobAttempts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.storage.SimulatedDisk;
+import io.helenus.engine.storage.budget.BlockMemory;
+import io.helenus.engine.storage.budget.JobAttempts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -122,7 +122,10 @@ final class HintWorld implements Hints.Members {
                                         () -> TimeUnit.NANOSECONDS.toMicros(nowNanos),
                                         (delay, action) -> at(delay, mine, action),
                                         random),
-                                new BlockMemory(HEAP_BYTES, new JobAttempts(disk, DIRECTORY, 0, () -> nowNanos))::tryReserveHint),
+                                new BlockMemory(
+                                                HEAP_BYTES,
+                                                new JobAttempts(disk, DIRECTORY, 0, () -> nowNanos))
+                                        ::tryReserveHint),
                         this);
         made.deliverWith(this::deliver);
         up.forEach(host -> made.isUp(host, true));

@@ -1,8 +1,5 @@
 package io.helenus.engine.replication.hints;
 
-import java.util.UUID;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static io.helenus.engine.replication.hints.HintWorld.ADA;
 import static io.helenus.engine.replication.hints.HintWorld.BOB;
 import static io.helenus.engine.replication.hints.HintWorld.EVE;
@@ -11,8 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HintsTest {
     private final HintWorld world;

@@ -59,7 +59,10 @@ final class ConsoleRolesTest {
     @Test
     void auditsAllParametersOfALongAdminRequest(@TempDir Path directory) throws IOException {
         String request = "/v1/tables?tables=" + "local,".repeat(60) + "peers&keyspace=system";
-        try (Helenus node = ConsoleClient.node(directory).set("audit_logging_options.enabled", "true").start()) {
+        try (Helenus node =
+                ConsoleClient.node(directory)
+                        .set("audit_logging_options.enabled", "true")
+                        .start()) {
             var _ = ConsoleClient.of(node).get(request);
         }
         assertThat(directory.resolve("audit/audit.jsonl")).content().contains(request);

@@ -68,7 +68,8 @@ final class DemoCluster {
     }
 
     /// Not interruptible: Ctrl-C in the shell must not leave a node half started.
-    private static void inParallel(List<DemoNode> chosen, Consumer<DemoNode> action) throws IOException {
+    private static void inParallel(List<DemoNode> chosen, Consumer<DemoNode> action)
+            throws IOException {
         Executor threads = Thread.ofPlatform().daemon().name("helenus-demo")::start;
         CompletableFuture<?>[] tasks =
                 chosen.stream()
@@ -87,7 +88,8 @@ final class DemoCluster {
     }
 
     private void awaitAgreement() throws IOException, InterruptedException {
-        Set<Integer> expected = running().stream().map(DemoNode::internodePort).collect(Collectors.toSet());
+        Set<Integer> expected =
+                running().stream().map(DemoNode::internodePort).collect(Collectors.toSet());
         long begun = System.nanoTime();
         for (DemoNode node : running()) {
             try {

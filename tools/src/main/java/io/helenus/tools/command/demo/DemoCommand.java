@@ -34,8 +34,13 @@ public final class DemoCommand implements Command {
                     Starts a temporary cluster of six nodes in three data centres, with sample data, and opens the shell.
                     There, NODES lists the nodes, and STOP and START take the name of a node or a data centre.
                     The first node uses the default ports if they are free. The data is in $TMPDIR, and is deleted on exit.
-                    Statements can also be read from standard input.""",
-                    List.of(new ArgumentParser.Option("--address", "IP", "The loopback address of all nodes (default: 127.0.0.1).")));
+                    Statements can also be read from standard input.\
+                    """,
+                    List.of(
+                            new ArgumentParser.Option(
+                                    "--address",
+                                    "IP",
+                                    "The loopback address of all nodes (default: 127.0.0.1).")));
 
     private static final List<String> SUGGESTIONS =
             List.of(
@@ -47,7 +52,8 @@ public final class DemoCommand implements Command {
                     "START europe");
 
     @Override
-    public int run(List<String> arguments, Context context) throws UsageException, InterruptedException {
+    public int run(List<String> arguments, Context context)
+            throws UsageException, InterruptedException {
         ArgumentParser.Parsed parsed = PARSER.parse(arguments);
         if (parsed.help()) {
             context.out().print(PARSER.help());
@@ -61,7 +67,8 @@ public final class DemoCommand implements Command {
             start(cluster, context);
             int code = shell(cluster, directory.path(), context);
             cluster.stop(cluster.running());
-            // After a failure, nodes may still be writing, so the deletion waits for the end of the process.
+            // After a failure, nodes may still be writing, so the deletion waits for the end of the
+            // process.
             directory.delete();
             return code;
         } catch (AdminFailure | IOException | RuntimeException e) {
@@ -74,7 +81,8 @@ public final class DemoCommand implements Command {
         String named = context.variables().getOrDefault("TMPDIR", "");
         Path path = Path.of(named.isEmpty() ? System.getProperty("java.io.tmpdir") : named);
         if (!Files.isDirectory(path) || !Files.isWritable(path)) {
-            throw new IOException("%s is not a writable directory; set TMPDIR to one".formatted(path));
+            throw new IOException(
+                    "%s is not a writable directory; set TMPDIR to one".formatted(path));
         }
         return path;
     }
@@ -89,36 +97,50 @@ public final class DemoCommand implements Command {
         } catch (IllegalArgumentException _) {
             // reported below
         }
-        throw new UsageException("--address is '%s', must be an IPv4 loopback address, such as 127.0.0.1".formatted(text));
+        throw new UsageException(
+                "--address is '%s', must be an IPv4 loopback address, such as 127.0.0.1"
+                        .formatted(text));
     }
 
-    private static void start(DemoCluster cluster, Context context) throws AdminFailure, IOException, InterruptedException {
-        context.err().println(
-                "Starting %s nodes in the data centres %s..."
-                        .formatted(cluster.nodes().size(), String.join(", ", DemoCluster.DATA_CENTERS)));
+    private static void start(DemoCluster cluster, Context context)
+            throws AdminFailure, IOException, InterruptedException {
+        context.err()
+                .println(
+                        "Starting %s nodes in the data centres %s..."
+                                .formatted(
+                                        cluster.nodes().size(),
+                                        String.join(", ", DemoCluster.DATA_CENTERS)));
         cluster.startAll();
         DemoNode first = cluster.coordinator();
         SampleData.load(first.engine().session(), Instant.now());
         for (DemoNode node : cluster.nodes()) {
             node.flush(SampleData.KEYSPACE); // so that the tables have a size on disk
         }
-        context.err().println(
-                "The demo is ready: CQL on %s, %s rows in messaging.inbox".formatted(first.cqlAddressText(), SampleData.MESSAGES));
+        context.err()
+                .println(
+                        "The demo is ready: CQL on %s, %s rows in messaging.inbox"
+                                .formatted(first.cqlAddressText(), SampleData.MESSAGES));
         context.err().println("Web console: " + first.consoleUrl());
     }
 
-    private static int shell(DemoCluster cluster, Path directory, Context context) throws IOException {
+    private static int shell(DemoCluster cluster, Path directory, Context context)
+            throws IOException {
         List<String> banner = new ArrayList<>(List.of("", "Try these; the Up key recalls them:"));
         SUGGESTIONS.forEach(statement -> banner.add("  " + statement));
         banner.addAll(List.of("EXIT or Ctrl-D ends the demo and deletes its data.", ""));
         ShellExtension extension =
-                new ShellExtension(banner, SUGGESTIONS, new NodeCommands(cluster).all(), () -> Optional.of(cluster.coordinator().cqlAddress()));
+                new ShellExtension(
+                        banner,
+                        SUGGESTIONS,
+                        new NodeCommands(cluster).all(),
+                        () -> Optional.of(cluster.coordinator().cqlAddress()));
         // The user's own cqlshrc, credentials and history belong to other clusters.
         String emptyFile = Files.createTempFile(directory, "cqlshrc", "").toString();
         Map<String, String> variables = new HashMap<>(context.variables());
         variables.keySet().removeAll(Set.of("HELENUS_USERNAME", "HELENUS_PASSWORD"));
         variables.put("CQL_HISTORY", directory.resolve("history").toString());
-        ShellCommand shell = new ShellCommand(ShellEnvironment.ofProcess().withVariables(variables));
+        ShellCommand shell =
+                new ShellCommand(ShellEnvironment.ofProcess().withVariables(variables));
         InetSocketAddress node = cluster.coordinator().cqlAddress();
         return new CommandLine(shell.extendedBy(extension))
                 .execute(

@@ -19,7 +19,8 @@ final class DemoDirectory {
     private static final long DELETE_SECONDS = 30;
 
     /// Ignores the signals that a terminal sends to the whole process group.
-    private static final String CLEANER = "trap '' HUP INT QUIT TERM TSTP; read -r line; exec rm -rf -- \"$1\"";
+    private static final String CLEANER =
+            "trap '' HUP INT QUIT TERM TSTP; read -r line; exec rm -rf -- \"$1\"";
 
     private final Path path;
     private final Process cleaner;
@@ -33,7 +34,8 @@ final class DemoDirectory {
         lock = FileChannel.open(pending, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         var _ = lock.lock();
         Path _ = Files.move(pending, path.resolve(LOCK));
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(parent.toAbsolutePath(), PREFIX + "*")) {
+        try (DirectoryStream<Path> all =
+                Files.newDirectoryStream(parent.toAbsolutePath(), PREFIX + "*")) {
             for (Path other : all) {
                 if (!other.equals(path) && isAbandoned(other)) {
                     delete(startCleaner(other));
@@ -51,7 +53,8 @@ final class DemoDirectory {
             if (!Files.getOwner(other, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(path))) {
                 return false;
             }
-            try (FileChannel file = FileChannel.open(other.resolve(LOCK), StandardOpenOption.WRITE)) {
+            try (FileChannel file =
+                    FileChannel.open(other.resolve(LOCK), StandardOpenOption.WRITE)) {
                 return file.tryLock() != null;
             }
         } catch (IOException _) {

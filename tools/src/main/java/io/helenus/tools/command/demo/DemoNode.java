@@ -140,7 +140,9 @@ final class DemoNode {
                         .set("seeds", host + ":" + seed.internodePort())
                         .start();
         running = node;
-        preferPorts(node.nativeAddress().orElseThrow().getPort(), node.adminAddress().orElseThrow().getPort());
+        preferPorts(
+                node.nativeAddress().orElseThrow().getPort(),
+                node.adminAddress().orElseThrow().getPort());
     }
 
     void stop() {

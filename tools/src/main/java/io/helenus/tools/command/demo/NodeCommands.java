@@ -17,7 +17,8 @@ final class NodeCommands {
             """
             NODES            list the demo's nodes and their addresses
             STOP name...     shut down nodes or data centres: STOP asia1, STOP europe
-            START name...    restart them with their data""";
+            START name...    restart them with their data\
+            """;
 
     private final DemoCluster cluster;
     private final List<String> names = new ArrayList<>(DemoCluster.DATA_CENTERS);
@@ -30,8 +31,10 @@ final class NodeCommands {
     List<ExtraCommand> all() {
         return List.of(
                 new ExtraCommand("NODES", HELP, List.of(), this::list),
-                new ExtraCommand("STOP", HELP, names, (given, print) -> change(given, false, print)),
-                new ExtraCommand("START", HELP, names, (given, print) -> change(given, true, print)));
+                new ExtraCommand(
+                        "STOP", HELP, names, (given, print) -> change(given, false, print)),
+                new ExtraCommand(
+                        "START", HELP, names, (given, print) -> change(given, true, print)));
     }
 
     private void list(List<String> arguments, Consumer<String> print) {
@@ -42,12 +45,19 @@ final class NodeCommands {
         for (DemoNode node : cluster.nodes()) {
             print.accept(
                     node.isRunning()
-                            ? ROW.formatted(node.name(), node.dataCenter(), "up", node.cqlAddressText(), node.consoleUrl())
-                            : ROW.formatted(node.name(), node.dataCenter(), "down", "", "").strip());
+                            ? ROW.formatted(
+                                    node.name(),
+                                    node.dataCenter(),
+                                    "up",
+                                    node.cqlAddressText(),
+                                    node.consoleUrl())
+                            : ROW.formatted(node.name(), node.dataCenter(), "down", "", "")
+                                    .strip());
         }
     }
 
-    private void change(List<String> arguments, boolean starts, Consumer<String> print) throws InterruptedException {
+    private void change(List<String> arguments, boolean starts, Consumer<String> print)
+            throws InterruptedException {
         List<DemoNode> named = named(arguments);
         List<DemoNode> chosen = named.stream().filter(node -> node.isRunning() != starts).toList();
         if (chosen.isEmpty()) {
@@ -56,7 +66,8 @@ final class NodeCommands {
         }
         if (chosen.equals(cluster.running())) {
             throw new IllegalArgumentException(
-                    "Cannot stop %s: the shell needs one running node. EXIT ends the demo.".formatted(text(chosen)));
+                    "Cannot stop %s: the shell needs one running node. EXIT ends the demo."
+                            .formatted(text(chosen)));
         }
         DemoNode before = cluster.coordinator();
         try {
@@ -67,11 +78,18 @@ final class NodeCommands {
             }
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "Cannot %s %s: %s".formatted(starts ? "start" : "stop", text(chosen), StartFailure.text(e)), e);
+                    "Cannot %s %s: %s"
+                            .formatted(
+                                    starts ? "start" : "stop", text(chosen), StartFailure.text(e)),
+                    e);
         }
         print.accept(
                 "%s %s. Nodes up: %s of %s."
-                        .formatted(starts ? "Started" : "Stopped", text(chosen), cluster.running().size(), cluster.nodes().size()));
+                        .formatted(
+                                starts ? "Started" : "Stopped",
+                                text(chosen),
+                                cluster.running().size(),
+                                cluster.nodes().size()));
         DemoNode after = cluster.coordinator();
         if (!after.equals(before)) {
             print.accept("Web console of %s: %s".formatted(after.name(), after.consoleUrl()));
@@ -79,14 +97,19 @@ final class NodeCommands {
     }
 
     private List<DemoNode> named(List<String> arguments) {
-        List<String> wanted = arguments.stream().flatMap(word -> Stream.of(word.toLowerCase(Locale.ROOT).split(","))).filter(name -> !name.isEmpty()).toList();
+        List<String> wanted =
+                arguments.stream()
+                        .flatMap(word -> Stream.of(word.toLowerCase(Locale.ROOT).split(",")))
+                        .filter(name -> !name.isEmpty())
+                        .toList();
         String choices = "Name a data centre or a node: %s.".formatted(String.join(", ", names));
         if (wanted.isEmpty()) {
             throw new IllegalArgumentException(choices);
         }
         for (String name : wanted) {
             if (!names.contains(name)) {
-                throw new IllegalArgumentException("Unknown name '%s'. %s".formatted(name, choices));
+                throw new IllegalArgumentException(
+                        "Unknown name '%s'. %s".formatted(name, choices));
             }
         }
         return cluster.nodes().stream()

@@ -23,21 +23,28 @@ final class SampleData {
     private SampleData() {}
 
     static void load(EmbeddedSession session, Instant now) {
-        var _ = session.execute(
-                "CREATE KEYSPACE messaging WITH replication = {'class': 'NetworkTopologyStrategy', 'replication_factor': %s}"
-                        .formatted(DemoCluster.NODES_PER_DATA_CENTER));
+        var _ =
+                session.execute(
+                        "CREATE KEYSPACE messaging WITH replication = {'class': 'NetworkTopologyStrategy', 'replication_factor': %s}"
+                                .formatted(DemoCluster.NODES_PER_DATA_CENTER));
         var _ = session.execute("CREATE TABLE messaging.users (name text PRIMARY KEY, email text)");
-        var _ = session.execute(
-                """
-                CREATE TABLE messaging.inbox (
-                  recipient text, sent timestamp, sender text, body text,
-                  PRIMARY KEY ((recipient), sent, sender)
-                ) WITH CLUSTERING ORDER BY (sent DESC, sender ASC)
-                  AND default_time_to_live = 2592000
-                  AND compaction = {'class': 'TimeWindowCompactionStrategy',
-                    'compaction_window_unit': 'DAYS', 'compaction_window_size': 1}""");
+        var _ =
+                session.execute(
+                        """
+                        CREATE TABLE messaging.inbox (
+                          recipient text, sent timestamp, sender text, body text,
+                          PRIMARY KEY ((recipient), sent, sender)
+                        ) WITH CLUSTERING ORDER BY (sent DESC, sender ASC)
+                          AND default_time_to_live = 2592000
+                          AND compaction = {'class': 'TimeWindowCompactionStrategy',
+                            'compaction_window_unit': 'DAYS', 'compaction_window_size': 1}\
+                        """);
         for (String user : USERS) {
-            var _ = session.execute("INSERT INTO messaging.users (name, email) VALUES (?, ?)", user, user + "@example.com");
+            var _ =
+                    session.execute(
+                            "INSERT INTO messaging.users (name, email) VALUES (?, ?)",
+                            user,
+                            user + "@example.com");
         }
         SplittableRandom random = new SplittableRandom(1);
         for (int age = MESSAGES; age > 0; age--) {
@@ -45,13 +52,14 @@ final class SampleData {
             int recipient = random.nextInt(USERS.size());
             int sender = (recipient + random.nextInt(1, USERS.size())) % USERS.size();
             // The write time decides a row's compaction window.
-            var _ = session.execute(
-                    "INSERT INTO messaging.inbox (recipient, sent, sender, body) VALUES (?, ?, ?, ?) USING TIMESTAMP ?",
-                    USERS.get(recipient),
-                    sent,
-                    USERS.get(sender),
-                    anyOf(OPENINGS, random) + " " + anyOf(ENDINGS, random),
-                    ChronoUnit.MICROS.between(Instant.EPOCH, sent));
+            var _ =
+                    session.execute(
+                            "INSERT INTO messaging.inbox (recipient, sent, sender, body) VALUES (?, ?, ?, ?) USING TIMESTAMP ?",
+                            USERS.get(recipient),
+                            sent,
+                            USERS.get(sender),
+                            anyOf(OPENINGS, random) + " " + anyOf(ENDINGS, random),
+                            ChronoUnit.MICROS.between(Instant.EPOCH, sent));
         }
     }
 

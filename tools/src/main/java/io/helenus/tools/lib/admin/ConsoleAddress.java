@@ -9,6 +9,7 @@ public final class ConsoleAddress {
     /// The admin port accepts plain HTTP from loopback, also on a node with TLS.
     public static String url(InetSocketAddress admin) {
         String host = admin.getAddress().getHostAddress();
-        return "http://%s:%s/".formatted(host.contains(":") ? "[" + host + "]" : host, admin.getPort());
+        return "http://%s:%s/"
+                .formatted(host.contains(":") ? "[" + host + "]" : host, admin.getPort());
     }
 }

@@ -23,7 +23,8 @@ public final class ShortPortOption {
     static final class Parser implements IParameterConsumer {
         @Override
         @SuppressWarnings("JdkObsolete") // picocli's interface
-        public void consumeParameters(Stack<String> arguments, ArgSpec option, CommandSpec command) {
+        public void consumeParameters(
+                Stack<String> arguments, ArgSpec option, CommandSpec command) {
             String text = arguments.isEmpty() ? "" : arguments.pop();
             int value = text.matches("\\+?[0-9]{1,9}") ? Integer.parseInt(text) : 0;
             boolean isRepeated =

@@ -1,9 +1,9 @@
 package io.helenus.tools.lib.cli;
 
 import io.helenus.shell.PasswordArgument;
-import picocli.CommandLine.Model.OptionSpec;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /// Formats the errors of a command line without the password that a misplaced option may carry.

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.helenus.cql.advice.Advice;
 import io.helenus.cql.advice.Advisor;
+import io.helenus.engine.error.CqlException;
 import io.helenus.shell.client.ClientFactory.Target;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.DriverClient;
-import io.helenus.engine.error.CqlException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -38,7 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BeginnerStatementsTest {
-    private static final Path TRANSCRIPT = Path.of(System.getProperty("helenus.root"), "tools/src/test/resources/advice/beginners.txt");
+    private static final Path TRANSCRIPT =
+            Path.of(
+                    System.getProperty("helenus.root"),
+                    "tools/src/test/resources/advice/beginners.txt");
     private static final String SETUP =
             """
             CREATE KEYSPACE shop
@@ -70,7 +73,19 @@ class BeginnerStatementsTest {
         node = new ToolNode(directory, SETUP.lines().toArray(String[]::new));
         String[] address = node.client().split(":", -1);
         Duration timeout = Duration.ofMinutes(1);
-        client = new ClientHolder(DriverClient::connect, new Target(address[0], Integer.parseInt(address[1]), null, null, null, null, timeout, timeout, null));
+        client =
+                new ClientHolder(
+                        DriverClient::connect,
+                        new Target(
+                                address[0],
+                                Integer.parseInt(address[1]),
+                                null,
+                                null,
+                                null,
+                                null,
+                                timeout,
+                                timeout,
+                                null));
         objects = objects();
     }
 
@@ -98,7 +113,11 @@ class BeginnerStatementsTest {
 
     @Test
     void garbledStatementsAreMarkedWithinTheirText() throws IOException {
-        List<List<String>> statements = Files.readAllLines(TRANSCRIPT).stream().filter(BeginnerStatementsTest::isStatement).map(line -> List.of(line.split(" |(?=[(),;])|(?<=\\()"))).toList();
+        List<List<String>> statements =
+                Files.readAllLines(TRANSCRIPT).stream()
+                        .filter(BeginnerStatementsTest::isStatement)
+                        .map(line -> List.of(line.split(" |(?=[(),;])|(?<=\\()")))
+                        .toList();
         var schema = new HashMap<String, List<List<@Nullable ByteBuffer>>>();
         Random random = new Random(1);
         for (int i = 0; i < 1000; i++) {
@@ -112,8 +131,21 @@ class BeginnerStatementsTest {
                 default -> words.add(at, other.get(random.nextInt(other.size())));
             }
             String cql = String.join(" ", words);
-            String message = "unknown type, function, key, column: does not exist, ALLOW FILTERING " + cql;
-            Advice.Excerpt excerpt = assertDoesNotThrow(() -> Advisor.advise(cql, 0x2200, message, "shop", select -> schema.computeIfAbsent(select, this::rows)), cql).excerpt();
+            String message =
+                    "unknown type, function, key, column: does not exist, ALLOW FILTERING " + cql;
+            Advice.Excerpt excerpt =
+                    assertDoesNotThrow(
+                                    () ->
+                                            Advisor.advise(
+                                                    cql,
+                                                    0x2200,
+                                                    message,
+                                                    "shop",
+                                                    select ->
+                                                            schema.computeIfAbsent(
+                                                                    select, this::rows)),
+                                    cql)
+                            .excerpt();
             if (excerpt != null) {
                 assertThat(cql.substring(excerpt.offset())).startsWith(excerpt.marked());
             }
@@ -122,26 +154,34 @@ class BeginnerStatementsTest {
 
     @Test
     void withoutAKeyspaceTheAdviceNamesOne() {
-        assertThat(withoutKeyspace("SELECT * FROM users")).containsExactly("SELECT * FROM shop.users;");
-        assertThat(withoutKeyspace("CREATE TABLE t (id int PRIMARY KEY)")).containsExactly("USE shop;");
+        assertThat(withoutKeyspace("SELECT * FROM users"))
+                .containsExactly("SELECT * FROM shop.users;");
+        assertThat(withoutKeyspace("CREATE TABLE t (id int PRIMARY KEY)"))
+                .containsExactly("USE shop;");
     }
 
     @Test
     void noStatementIsSuggestedThatWouldWriteSomethingElse() {
-        for (String cql : List.of(
-                "UPDATE shop.users SET name = \"age\" WHERE id = 1",
-                "INSERT INTO shop.users (id, name) VALUES (5, 'Ann') ON CONFLICT (name) DO NOTHING",
-                "INSERT INTO shop.notes (id) VALUES ('123e4567-e89b-12d3-a456-42661417400')",
-                "ALTER TABLE shop.users ADD a int, DROP age")) {
+        for (String cql :
+                List.of(
+                        "UPDATE shop.users SET name = \"age\" WHERE id = 1",
+                        "INSERT INTO shop.users (id, name) VALUES (5, 'Ann') ON CONFLICT (name) DO NOTHING",
+                        "INSERT INTO shop.notes (id) VALUES ('123e4567-e89b-12d3-a456-42661417400')",
+                        "ALTER TABLE shop.users ADD a int, DROP age")) {
             assertThat(withoutKeyspace(cql)).as(cql).isEmpty();
         }
     }
 
     @Test
     void columnNamesNeitherForgeLinesNorRevealPasswords() {
-        node.rows("CREATE TABLE staff.logins (id int PRIMARY KEY, passwd text, \"a\nforged\" decimal)");
+        node.rows(
+                "CREATE TABLE staff.logins (id int PRIMARY KEY, passwd text, \"a\nforged\" decimal)");
         try {
-            for (String cql : List.of("INSERT INTO staff.logins VALUES (1, 2)", "INSERT INTO staff.logins VALUES (1, 'secret')", "SELECT id FROM staff.logins HAVING id > 1")) {
+            for (String cql :
+                    List.of(
+                            "INSERT INTO staff.logins VALUES (1, 2)",
+                            "INSERT INTO staff.logins VALUES (1, 'secret')",
+                            "SELECT id FROM staff.logins HAVING id > 1")) {
                 CqlException error = assertThrows(CqlException.class, () -> node.rows(cql));
                 assertThat(advise(cql, error, null).toString()).doesNotContain("forged", "secret");
             }
@@ -166,7 +206,12 @@ class BeginnerStatementsTest {
     }
 
     private Advice advise(String cql, CqlException error, @Nullable String keyspace) {
-        return Advisor.advise(cql, error.code().value(), String.valueOf(error.getMessage()), keyspace, this::rows);
+        return Advisor.advise(
+                cql,
+                error.code().value(),
+                String.valueOf(error.getMessage()),
+                keyspace,
+                this::rows);
     }
 
     private List<List<@Nullable ByteBuffer>> rows(String select) {
@@ -180,7 +225,10 @@ class BeginnerStatementsTest {
         }
         Advice advice = advise(cql, error, "shop");
         Advice.Excerpt excerpt = advice.excerpt();
-        if (excerpt == null || advice.suggestions().stream().allMatch(each -> each.statements().isEmpty() && each.commands().isEmpty())) {
+        if (excerpt == null
+                || advice.suggestions().stream()
+                        .allMatch(
+                                each -> each.statements().isEmpty() && each.commands().isEmpty())) {
             return "FAILED with nothing to run: " + error.getMessage() + advice.suggestions();
         }
         StringBuilder text = new StringBuilder("at [" + excerpt.marked() + "]\n");
@@ -206,20 +254,30 @@ class BeginnerStatementsTest {
         } catch (CqlException e) {
             return e;
         } finally {
-            objects().reversed().stream().filter(each -> !objects.contains(each)).forEach(each -> node.rows("DROP " + each));
+            objects().reversed().stream()
+                    .filter(each -> !objects.contains(each))
+                    .forEach(each -> node.rows("DROP " + each));
         }
     }
 
     private List<String> objects() {
         return node.session().execute("DESCRIBE SCHEMA").rows().stream()
-                .map(row -> String.valueOf(row.get("type")).replace('_', ' ') + " " + row.get("keyspace_name") + ("keyspace".equals(row.get("type")) ? "" : "." + row.get("name")))
+                .map(row ->
+                        String.valueOf(row.get("type")).replace('_', ' ')
+                                + " "
+                                + row.get("keyspace_name")
+                                + ("keyspace".equals(row.get("type")) ? "" : "." + row.get("name")))
                 .toList();
     }
 
     /// Lets a real shell split the command, which tests its quoting.
     private String command(String command) throws Exception {
         Process shell = new ProcessBuilder("sh", "-c", "printf '%s\\0' " + command).start();
-        List<String> words = new ArrayList<>(List.of(new String(shell.getInputStream().readAllBytes(), UTF_8).split("\0")));
+        List<String> words =
+                new ArrayList<>(
+                        List.of(
+                                new String(shell.getInputStream().readAllBytes(), UTF_8)
+                                        .split("\0")));
         assertThat(shell.waitFor()).isZero();
         if (words.getFirst().equals("duckdb")) {
             return duckDb(words.getLast());
@@ -234,7 +292,9 @@ class BeginnerStatementsTest {
             words.addAll(List.of("--work", directory.resolve("work").toString()));
         }
         words.addAll(List.of("--host", node.client()));
-        return node.run(words.stream().skip(2).toArray(String[]::new)) == 0 ? "" : "FAILED: " + node.err();
+        return node.run(words.stream().skip(2).toArray(String[]::new)) == 0
+                ? ""
+                : "FAILED: " + node.err();
     }
 
     private String duckDb(String sql) {

@@ -141,7 +141,10 @@ public record RingRoutes(NodeControl node, Supplier<List<String>> notices) {
         List<Json> tokens = new ArrayList<>();
         owners.forEach((token, owner) ->
                 tokens.add(
-                        Json.object().put("token", Long.toString(token)).put("address", owner.address()).put("host_id", owner.node().hostId().toString())));
+                        Json.object()
+                                .put("token", Long.toString(token))
+                                .put("address", owner.address())
+                                .put("host_id", owner.node().hostId().toString())));
         return status(request).put("tokens", new Json.Items(tokens));
     }
 

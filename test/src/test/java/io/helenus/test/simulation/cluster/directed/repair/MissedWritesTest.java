@@ -28,7 +28,8 @@ final class MissedWritesTest {
                 "ALTER KEYSPACE ks WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2}");
         script.topology.awaitMovement();
         script.nodes()
-                .forEach(node -> script.post(node, "/v1/repair", Json.object().put("keyspace", "ks")));
+                .forEach(node ->
+                        script.post(node, "/v1/repair", Json.object().put("keyspace", "ks")));
         script.stop(script.node(2));
     }
 
@@ -122,7 +123,8 @@ final class MissedWritesTest {
     void aCellThatExpiredInModeTimeoutAwaitsRepairAfterAChangeOfMode(Script script) {
         script.disableHints();
         script.start(
-                3, "ALTER TABLE kv WITH gc_grace_seconds = 30 AND tombstone_gc = {'mode': 'timeout'}");
+                3,
+                "ALTER TABLE kv WITH gc_grace_seconds = 30 AND tombstone_gc = {'mode': 'timeout'}");
         script.execute(ALL, "UPDATE kv SET v = 1 WHERE k = 1");
         script.stop(script.node(2));
         script.execute(script.node(0), ONE, "UPDATE kv USING TTL 5 SET v = 2 WHERE k = 1");
