@@ -182,10 +182,7 @@ public final class ReadExecution {
                                         : worker.reads.open(
                                                 command, request.consistency, ioAllowed)) {
             if (worker.select.execute(rows, body)) {
-                int sstables =
-                        worker.reads.isLocal(rows)
-                                ? worker.reads.sstablesRead()
-                                : RequestMeter.NOT_LOCAL;
+                int sstables = localSSTables(worker, rows);
                 meter.read(worker, bound, read, request, sstables, begun);
                 if (ioAllowed) {
                     trace(read, worker, sstables);
@@ -209,6 +206,10 @@ public final class ReadExecution {
         body.setLength(start);
         request.begunMicros = begun;
         return Outcome.NEEDS_IO;
+    }
+
+    private static int localSSTables(Worker worker, RowAccess rows) {
+        return worker.reads.isLocal(rows) ? worker.reads.sstablesRead() : RequestMeter.NOT_LOCAL;
     }
 
     private boolean needsTransaction(Worker worker, ReadCommand command, Request request) {

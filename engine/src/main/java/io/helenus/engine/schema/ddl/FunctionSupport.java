@@ -32,6 +32,11 @@ public interface FunctionSupport {
     /// @param ignoresMasks whether columns with masks are defined without them
     record NoFunctions(boolean ignoresMasks) implements FunctionSupport {
         @Override
+        public FunctionSupport withCallCheck(Consumer<FunctionSchema> check) {
+            return this;
+        }
+
+        @Override
         public boolean isEnabled() {
             return false;
         }
@@ -63,9 +68,7 @@ public interface FunctionSupport {
     boolean isEnabled();
 
     /// The same for one client. The check may reject each user-defined function in the arguments of a mask before it runs.
-    default FunctionSupport withCallCheck(Consumer<FunctionSchema> check) {
-        return this;
-    }
+    FunctionSupport withCallCheck(Consumer<FunctionSchema> check);
 
     /// Compiles the function and looks at what it does.
     ///

@@ -64,7 +64,7 @@ record ErrorAdvice(
         if (isLoggedIn && cql.contains(" FROM system_views.")) {
             return List
                     .of(); // these need a permission, and a refusal would be audited as the user's
-                           // own attempt
+            // own attempt
         }
         Request request = new Request();
         request.reset(CqlExecution.PROTOCOL_VERSION, client);
