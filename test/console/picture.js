@@ -11,15 +11,10 @@ try {
   await cluster.start(['cluster_name=Shop']);
   await cluster.addPhotos(24);
   const wave = (/** @type {number} */ seconds) => Math.sin((Date.now() / 1000 / seconds) * 2 * Math.PI);
-  // At the pictured rate, the JIT compiler would still be at work during the picture.
-  const stopWarmUp = cluster.load('ada', () => ({ reads: 200, writes: 200 }));
-  await sleep(60_000);
-  await stopWarmUp();
   const stop = cluster.load('ada', () => ({ reads: 20 + 4 * wave(47) + 2 * wave(13), writes: 9 + 2 * wave(31) }));
+  await sleep(20_000); // the JIT compiler warms up
   const page = await newTab(browser, { httpCredentials: cluster.superuser, colorScheme: 'dark' });
   await page.goto(cluster.url);
-  await sleep(20_000); // the browser and the admin routes warm up too
-  await page.reload();
   await sleep(66_000);
   await page.screenshot({ path });
   await stop();
