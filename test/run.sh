@@ -51,15 +51,16 @@ changed_files() { # commit
 }
 
 check() { # commit
-  local changed style status=0 action=(--replace)
+  local changed style flags status=0 action=(--replace)
   changed=$(changed_files "$1")
   changed=$(grep -E '^([a-z-]*|engine/tls|test/kit|test/junit|tools/kafka)/src/(main|test)/java/.*\.java$' <<<"$changed") || return 0
   resolve_checkers
   [ -z "${CI:-}" ] || action=(--dry-run --set-exit-if-changed)
   # As Spotless does: with --aosp, imports would get another order.
   for style in --fix-imports-only '--aosp --skip-sorting-imports --skip-reflowing-long-strings --skip-javadoc-formatting'; do
+    read -ra flags <<<"$style"
     xargs "$java" "${short_lived[@]}" "${compiler_access[@]}" -cp "$(cat "$checkers")" \
-      com.google.googlejavaformat.java.Main "${action[@]}" <<<"$style $changed" ||
+      com.google.googlejavaformat.java.Main "${action[@]}" "${flags[@]}" <<<"$changed" ||
       { echo 'The files above are not formatted' >&2; status=1; }
   done
   error_prone "$(grep /src/main/ <<<"$changed")" -Xep:NullAway:ERROR || status=1
