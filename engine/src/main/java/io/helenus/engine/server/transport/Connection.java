@@ -361,6 +361,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     void finished(int bytes) {
         inFlight--;
         inFlightBytes -= bytes;
+        assert inFlight >= 0 && inFlightBytes >= 0 : "a request finished twice";
         shared.requests.remove(bytes);
         finishedLarge();
         if (inFlight == 0 || !overLimits()) {
@@ -459,15 +460,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         pauses &= ~reason;
         if (pauses == 0 && !closing) {
-            if (loop.busy) {
-                loop.eventLoop.execute(this::readOn);
-            } else {
-                readOn();
-            }
+            // Never inline: the caller may be sending a response from the loop's scratch space,
+            // which the next request would overwrite.
+            loop.eventLoop.execute(this::readOn);
         }
     }
 
     private void readOn() {
+        assert loop.isBetweenMessages() : "reading resumed within another message";
         if (stopped()) {
             return;
         }

@@ -252,6 +252,7 @@ final class Outbound {
             push();
             flush();
         }
+        assert buffer == null : "a response was written during a flush";
         out = loop.pages.allocate(context.alloc(), Math.max(bytes, lastBytes));
         buffer = out;
         return out;
