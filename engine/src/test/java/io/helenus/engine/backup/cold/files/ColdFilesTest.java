@@ -201,6 +201,29 @@ final class ColdFilesTest {
     }
 
     @Test
+    void aReadDoesNotDependOnAStalledReadAhead() throws IOException {
+        Executor stallsFirst =
+                task -> {
+                    gets.add(task);
+                    if (gets.size() > 1) {
+                        task.run();
+                    }
+                };
+        var fetcher = new ChunkFetcher(objects, cache(CHUNKS), stallsFirst, NO_WAIT, true);
+        try (BlockFile stored = disk.open(path);
+                BlockFile file = new ColdFiles(disk, fetcher).open(path)) {
+            fetcher.prefetch(Objects.requireNonNull(Stub.read(stored)), 64, 8);
+
+            assertReads(file, 66 * CHUNK_BYTES, 1);
+            assertReads(file, 66 * CHUNK_BYTES + 1, 1);
+
+            assertThat(gets).hasSize(2);
+            gets.getFirst().run();
+            assertThat(cachedChunks()).isEqualTo(8);
+        }
+    }
+
+    @Test
     void theNumberOfPendingGetsIsBounded() throws IOException {
         try (BlockFile file = files(cache(CACHE_CHUNKS), gets::add).open(path)) {
             for (int i = 0; i <= ChunkFetcher.WAITING_MAX; i++) {
