@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 
 /// Executes one `RESTORE TABLE` up to the creation of the table, which starts its [RestoreJob]. Blocks.
 record RestoreStart(
@@ -96,9 +97,17 @@ record RestoreStart(
         if (environment.schemas().current().table(keyspace, name) != null) {
             return now;
         }
-        return environment.requireArchive().reader().tables().stream()
-                .filter(table -> table.keyspace().equals(keyspace) && table.name().equals(name))
-                .filter(table -> !table.lastSchema().isIncomplete())
+        List<ArchivedTable> named =
+                environment.requireArchive().reader().tables().stream()
+                        .filter(table -> table.keyspace().equals(keyspace))
+                        .filter(table -> table.name().equals(name))
+                        .filter(table -> !table.lastSchema().isIncomplete())
+                        .toList();
+        // Another cluster in the location may still be writing to a table of that name.
+        UUID cluster = environment.metadata().state().clusterId();
+        boolean hasOwn = named.stream().anyMatch(table -> table.cluster().equals(cluster));
+        return named.stream()
+                .filter(table -> !hasOwn || table.cluster().equals(cluster))
                 .flatMap(table -> table.windows().stream())
                 .map(window -> window.to().isAfter(now) ? now : window.to())
                 .max(Comparator.naturalOrder())
