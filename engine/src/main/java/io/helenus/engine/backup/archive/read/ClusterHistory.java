@@ -70,10 +70,11 @@ final class ClusterHistory {
                 .formatted(id, Instant.ofEpochMilli(start()), Instant.ofEpochMilli(end()));
     }
 
-    /// Whether the archive reaches a moment, and the cluster had a selected table then.
+    /// Whether the archive reaches a moment, and the cluster had a selected table then whose own restore, if any, had completed.
     boolean hasTablesAt(long moment, Predicate<TableSchema> selected) {
         return witness(moment).stream()
                 .flatMap(timeline -> definitions(timeline, moment).baseTables().stream())
+                .filter(table -> !table.isIncomplete())
                 .anyMatch(selected);
     }
 
@@ -134,7 +135,7 @@ final class ClusterHistory {
                 break;
             }
             if (!hasTablesAt(moment, selected)) {
-                obstacle = obstacle == null ? "The tables had been dropped by then" : obstacle;
+                obstacle = obstacle == null ? "The tables were dropped or incomplete" : obstacle;
                 continue;
             }
             try {

@@ -20,10 +20,13 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /// Finds what a restore would create, and refuses it if any table cannot be restored. It changes nothing, and blocks.
 ///
@@ -84,11 +87,7 @@ record RecoveryPlanner(
         ArchiveReader reader = source.archive(state.clusterId());
         ClusterPoint point =
                 reader.resolveCluster(request.cluster(), request.moment(), selection::has);
-        Optional<Instant> begun =
-                point.tables().stream()
-                        .flatMap(table -> restoreOf(table).stream())
-                        .map(restore -> restore.source().moment())
-                        .findFirst();
+        Optional<Instant> begun = begunMoment(point.cluster());
         if (resumes && request.moment() == null && begun.isPresent()) {
             point = reader.resolveCluster(point.cluster(), begun.get(), selection::has);
         }
@@ -97,6 +96,30 @@ record RecoveryPlanner(
                 point.definitions().schema(),
                 point.definitions().baseTables());
         return describe(point);
+    }
+
+    /// The moment of the last restore of a selected table from a cluster's archive. Tables are matched by name: if that
+    /// cluster is this one, its latest moment has the restored tables, which have new ids.
+    private Optional<Instant> begunMoment(UUID cluster) {
+        return ClusterDefinitions.of(state).baseTables().stream()
+                .filter(table -> selection.has(table) && isRestoredFrom(cluster, table))
+                .map(table -> Objects.requireNonNull(table.restore()))
+                .max(Comparator.comparing(TableRestore::startedAt))
+                .map(restore -> restore.source().moment());
+    }
+
+    private static boolean isRestoredFrom(UUID cluster, TableSchema table) {
+        TableRestore restore = table.restore();
+        if (restore == null
+                || !restore.source().keyspace().equals(table.keyspace())
+                || !restore.source().table().equals(table.name())) {
+            return false;
+        }
+        TableRestore.Parallel parallel = restore.parallel();
+        return parallel == null
+                || (parallel.plan().incarnation() == table.incarnation()
+                        && parallel.plan().origin().backup().isEmpty()
+                        && parallel.plan().origin().cluster().equals(cluster));
     }
 
     private Json.Members describe(ClusterPoint point) throws IOException {
