@@ -5,6 +5,7 @@ import io.helenus.engine.storage.files.ColdObject;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.objectstore.ObjectStore;
 import io.helenus.sstable.file.BlockFile;
+import io.helenus.sstable.file.ColdReadException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -135,6 +136,9 @@ public final class SSTableUploader {
         }
         try (BlockFile file = rawFiles.open(path)) {
             store.put(object.key(), new CheckedContent(file, object, listener), object.bytes());
+        } catch (ColdReadException e) {
+            // A stub cannot replace its lost object. Callers continue after an IOException.
+            throw new IOException(e.getMessage(), e);
         }
         if (isDamaged) {
             objects.unmarkDamaged(object);
