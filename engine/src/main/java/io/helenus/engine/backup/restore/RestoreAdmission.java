@@ -6,6 +6,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.ReadExecutor;
 import io.helenus.engine.replication.read.RowAccess;
+import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableRestore;
 import io.helenus.engine.schema.TableRestore.Parallel;
@@ -31,6 +32,10 @@ record RestoreAdmission(
     /// @throws CqlException if the request is refused
     RestoreAction decide(Schema schema, @Nullable TableSchema target) throws IOException {
         if (target == null) {
+            KeyspaceSchema into = schema.keyspace(request.keyspace());
+            if (into != null) {
+                RestoreDdl.requireTypes(source.keyspace(), source.table(), source.table(), into);
+            }
             return RestoreAction.CREATE;
         }
         TableRestore earlier = restoreOfSource(target);
