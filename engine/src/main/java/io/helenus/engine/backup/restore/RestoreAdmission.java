@@ -44,7 +44,7 @@ record RestoreAdmission(
                 return RestoreAction.NONE;
             }
             if (!target.isBeingRestored() && !target.isIncomplete()) {
-                requireTombstones(target, earlier.startedAt());
+                requireNoResurrection(target, earlier);
             }
             return RestoreAction.RESUME;
         }
@@ -112,6 +112,11 @@ record RestoreAdmission(
                     target,
                     "merging by timestamp would mix parts of its transactions with the source's");
         }
+        requireNoResurrection(target, earlier);
+    }
+
+    private void requireNoResurrection(TableSchema target, @Nullable TableRestore earlier)
+            throws IOException {
         if (target.id().equals(source.table().id())
                 && target.incarnation() == source.table().incarnation()) {
             requireTombstones(target, source.moment());
