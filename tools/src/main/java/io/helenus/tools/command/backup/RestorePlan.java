@@ -1,10 +1,9 @@
 package io.helenus.tools.command.backup;
 
 import io.helenus.engine.backup.BackupException;
-import io.helenus.engine.backup.BackupManifest;
 import io.helenus.engine.backup.BackupRepository;
+import io.helenus.engine.backup.BackupTables;
 import io.helenus.engine.backup.CompleteBackup;
-import io.helenus.engine.backup.NodeManifest;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.backup.restore.cluster.RestoreSelection;
 import io.helenus.engine.bulk.TokenRanges;
@@ -14,10 +13,7 @@ import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 
 /// The part of a backup that a [LoadingRestore] restores.
@@ -45,16 +41,14 @@ record RestorePlan(List<Keyspace> keyspaces) {
             Schema schema,
             RestoreSelection selection)
             throws IOException {
-        Map<UUID, NodeManifest> nodes = new LinkedHashMap<>();
-        for (BackupManifest.Node node : backup.manifest().nodes()) {
-            nodes.put(node.hostId(), repository.nodeManifest(backup.attempt(), node.hostId()));
-        }
+        BackupTables stored = BackupTables.of(repository, backup);
         List<Keyspace> keyspaces = new ArrayList<>();
         for (KeyspaceSchema keyspace : schema.keyspaces().values()) {
             List<Table> tables =
                     keyspace.tables().values().stream()
                             .filter(selection::has)
-                            .flatMap(table -> table(table, nodes).stream())
+                            .filter(stored::has)
+                            .map(table -> table(table, stored))
                             .toList();
             boolean isWhole = selection.hasWhole(keyspace.name());
             if (!SchemaNames.isSystem(keyspace.name()) && (isWhole || !tables.isEmpty())) {
@@ -69,30 +63,17 @@ record RestorePlan(List<Keyspace> keyspaces) {
         return plan;
     }
 
-    /// Empty unless all nodes have backed the table up.
-    private static Optional<Table> table(TableSchema schema, Map<UUID, NodeManifest> nodes) {
-        // Replicas that were bulk-loaded can have the same file for the same ranges.
-        Map<List<?>, Source> distinct = new LinkedHashMap<>();
-        for (Map.Entry<UUID, NodeManifest> node : nodes.entrySet()) {
-            Optional<NodeManifest.Table> stored =
-                    node.getValue().tables().stream()
-                            .filter(table -> table.id().equals(schema.id()))
-                            .findFirst();
-            if (stored.isEmpty()) {
-                return Optional.empty();
-            }
-            TokenRanges ranges =
-                    TokenRanges.of(
-                            node.getValue().rangesOf(schema.keyspace()).ranges().stream()
-                                    .map(range -> new TokenRanges.Arc(range.left(), range.right()))
-                                    .toList());
-            // The oldest first, so that a tombstone arrives after the rows that it deletes.
-            for (StoredObject object : stored.get().sstables().reversed()) {
-                distinct.putIfAbsent(
-                        List.of(object, ranges), new Source(node.getKey(), object, ranges));
-            }
-        }
-        return Optional.of(new Table(schema, List.copyOf(distinct.values())));
+    private static Table table(TableSchema schema, BackupTables stored) {
+        return new Table(
+                schema, stored.sstables(schema).stream().map(RestorePlan::source).toList());
+    }
+
+    private static Source source(BackupTables.StoredSSTable sstable) {
+        List<TokenRanges.Arc> arcs =
+                sstable.ranges().ranges().stream()
+                        .map(range -> new TokenRanges.Arc(range.left(), range.right()))
+                        .toList();
+        return new Source(sstable.hostId(), sstable.object(), TokenRanges.of(arcs));
     }
 
     List<Table> tables() {
