@@ -12,6 +12,7 @@ import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -19,7 +20,7 @@ import java.util.UUID;
 /// The part of a backup that a [LoadingRestore] restores.
 ///
 /// @param keyspaces those that are selected, or have a selected table
-record RestorePlan(List<Keyspace> keyspaces) {
+record RestorePlan(List<Keyspace> keyspaces, Instant takenAt) {
 
     /// @param isWhole whether all its types and functions are restored, or only what the tables need
     record Keyspace(KeyspaceSchema schema, boolean isWhole, List<Table> tables) {}
@@ -55,7 +56,7 @@ record RestorePlan(List<Keyspace> keyspaces) {
                 keyspaces.add(new Keyspace(keyspace, isWhole, tables));
             }
         }
-        RestorePlan plan = new RestorePlan(keyspaces);
+        RestorePlan plan = new RestorePlan(keyspaces, backup.manifest().takenAt());
         selection.requireIn(
                 "Backup '%s'".formatted(backup.header().name()),
                 schema,

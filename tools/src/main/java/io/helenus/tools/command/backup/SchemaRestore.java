@@ -6,8 +6,11 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.describe.SnapshotText;
 import io.helenus.tools.lib.client.Cql;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -115,6 +118,9 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
                         "Cannot merge into counter table %s: it may have the backup's increments already. Truncate or drop it first"
                                 .formatted(table));
             }
+            if (policy == Existing.MERGE) {
+                requireTombstones(table, plan.takenAt());
+            }
             boolean isResumable = journal.hasBegun(table);
             if (policy != Existing.MERGE && !(policy == Existing.RESUME && isResumable)) {
                 throw new TableExistsException(
@@ -127,6 +133,17 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
             }
         }
         return existing;
+    }
+
+    private void requireTombstones(TableSchema table, Instant takenAt) throws IOException {
+        long seconds = Duration.between(takenAt, Instant.now()).toSeconds();
+        OptionalInt grace = cluster.gracePeriodIfSameId(table);
+        if (grace.isPresent() && seconds >= grace.getAsInt() && cluster.hasRows(table)) {
+            throw new TableExistsException(
+                    ("Cannot merge into table %s: rows that were deleted in the last %s s could return, because its"
+                                    + " gc_grace_seconds is %s. Truncate or drop it first, or raise that option")
+                            .formatted(table, seconds, grace.getAsInt()));
+        }
     }
 
     /// A table with dropped columns takes several statements, which cannot be repeated.

@@ -2,6 +2,7 @@ package io.helenus.tools.command.backup;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.helenus.engine.backup.BackupException;
@@ -16,6 +17,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +105,16 @@ record TargetCluster(CqlContact contact, PrintWriter warnings) {
                         .setConsistencyLevel(ConsistencyLevel.QUORUM));
     }
 
+    /// The `gc_grace_seconds` of the cluster's table with this name and id.
+    OptionalInt gracePeriodIfSameId(TableSchema table) throws IOException {
+        String query =
+                "SELECT id, gc_grace_seconds FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?";
+        Row row = firstRow(SimpleStatement.newInstance(query, table.keyspace(), table.name()));
+        return row != null && table.id().equals(row.getUuid(0))
+                ? OptionalInt.of(row.getInt(1))
+                : OptionalInt.empty();
+    }
+
     boolean hasGracePeriod(TableSchema table, int seconds) throws IOException {
         return hasRow(
                 "SELECT id FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ? AND gc_grace_seconds = ? ALLOW FILTERING",
@@ -116,8 +128,12 @@ record TargetCluster(CqlContact contact, PrintWriter warnings) {
     }
 
     private boolean hasRow(SimpleStatement query) throws IOException {
+        return firstRow(query) != null;
+    }
+
+    private @Nullable Row firstRow(SimpleStatement query) throws IOException {
         try {
-            return contact.session().execute(query).one() != null;
+            return contact.session().execute(query).one();
         } catch (DriverException e) {
             throw new IOException(DriverFailures.describe(e), e);
         }
