@@ -53,6 +53,7 @@ final class RowSender implements ArchivePart.Sink {
     private final Queue<Batch> inFlight = new ArrayDeque<>();
     private List<ByteWriter> batch = new ArrayList<>();
     private int batchBytes;
+    private long unpacedBytes;
 
     /// @param bytesMax of one write
     RowSender(
@@ -100,6 +101,12 @@ final class RowSender implements ArchivePart.Sink {
     }
 
     private void add(byte[] array, int offset, int length) throws IOException {
+        addReserved(array, offset, length);
+        memory.close();
+        awaitRateLimit();
+    }
+
+    private void addReserved(byte[] array, int offset, int length) throws IOException {
         beforeLargeBlock(length); // the previous mutation may have ended the reservation
         ByteWriter whole = rewriter.rewrite(array, offset, length);
         if (whole == null) {
@@ -115,7 +122,14 @@ final class RowSender implements ArchivePart.Sink {
         if (length >= BlockMemory.LARGE_BYTES) {
             drain(); // the reservation is for one row
         }
-        memory.close();
+    }
+
+    /// Waits only without a reservation, because compaction and streaming need the same budget.
+    private void awaitRateLimit() {
+        if (unpacedBytes > 0 && !memory.isHeld()) {
+            pace.await(unpacedBytes);
+            unpacedBytes = 0;
+        }
     }
 
     /// Returns when all rows so far are written.
@@ -134,7 +148,8 @@ final class RowSender implements ArchivePart.Sink {
             await(inFlight.remove());
         }
         waiter.requireRunning();
-        pace.await(batchBytes);
+        unpacedBytes += batchBytes;
+        awaitRateLimit();
         inFlight.add(new Batch(batch, writer.write(batch)));
         batch = new ArrayList<>();
         batchBytes = 0;
