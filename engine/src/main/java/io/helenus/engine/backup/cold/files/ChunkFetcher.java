@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,10 @@ public final class ChunkFetcher extends ChunkSource {
     /// One chunk on order.
     private static final class Fetch {
         final CountDownLatch done = new CountDownLatch(1);
+
+        /// Set while a reader may still request this chunk alone, because its GET has several.
+        final AtomicBoolean mayRetryAlone = new AtomicBoolean();
+
         volatile byte @Nullable [] content;
         volatile @Nullable IOException failure;
     }
@@ -89,7 +94,7 @@ public final class ChunkFetcher extends ChunkSource {
         }
         misses.increment();
         try {
-            return await(stub, order(stub, chunk, readAhead));
+            return await(stub, chunk, order(stub, chunk, readAhead));
         } catch (IOException e) {
             failures.increment();
             throw e;
@@ -119,6 +124,7 @@ public final class ChunkFetcher extends ChunkSource {
             run.add(new Fetch());
             pending.put(ChunkCache.name(stub, chunk), run.getLast());
         }
+        run.forEach(fetch -> fetch.mayRetryAlone.set(run.size() > 1));
         return run;
     }
 
@@ -173,7 +179,7 @@ public final class ChunkFetcher extends ChunkSource {
                 "%s reads are already waiting for %s".formatted(WAITING_MAX, store.location()));
     }
 
-    private byte[] await(Stub stub, Fetch fetch) throws IOException {
+    private byte[] await(Stub stub, int chunk, Fetch fetch) throws IOException {
         if (!waiting.tryAcquire()) {
             throw overloaded();
         }
@@ -181,7 +187,12 @@ public final class ChunkFetcher extends ChunkSource {
         try {
             threads.whileWaiting(() -> {
                 try {
-                    boolean _ = fetch.done.await(timeoutNanos, TimeUnit.NANOSECONDS);
+                    if (!fetch.done.await(timeoutNanos / 2, TimeUnit.NANOSECONDS)) {
+                        if (fetch.mayRetryAlone.getAndSet(false)) {
+                            executor.execute(() -> retryAlone(stub, chunk, fetch));
+                        }
+                        boolean _ = fetch.done.await(timeoutNanos / 2, TimeUnit.NANOSECONDS);
+                    }
                 } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                 }
@@ -203,6 +214,22 @@ public final class ChunkFetcher extends ChunkSource {
                 : new ObjectStoreException(
                         "Reading %s timed out after %s ms"
                                 .formatted(object, TimeUnit.NANOSECONDS.toMillis(timeoutNanos)));
+    }
+
+    /// A speculative retry: the timeout of a GET with read-ahead is several times that of a client's read.
+    private void retryAlone(Stub stub, int chunk, Fetch fetch) {
+        if (!gets.tryAcquire()) {
+            fetch.mayRetryAlone.set(true);
+            return;
+        }
+        try {
+            fetch.content = verified(stub, chunk, chunk, get(stub, chunk, 1));
+            fetch.done.countDown();
+        } catch (IOException _) {
+            // The first GET reports its own result, and fills the cache.
+        } finally {
+            gets.release();
+        }
     }
 
     private void fetch(Stub stub, int first, List<Fetch> run) {
