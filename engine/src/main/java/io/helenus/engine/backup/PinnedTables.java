@@ -190,6 +190,7 @@ final class PinnedTables implements AutoCloseable {
                             objects.subList(next, end)));
             next = end;
         }
+        assert next == objects.size() : "each pinned SSTable has one object";
         return new NodeManifest(epoch, ranges, listed, commits);
     }
 

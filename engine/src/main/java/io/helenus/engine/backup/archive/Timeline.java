@@ -247,6 +247,9 @@ final class Timeline {
         if (ended) {
             throw new IOException("the timeline has ended");
         }
+        assert next.logEnd() >= progress.logEnd() && next.through() >= progress.through()
+                : "the archive went back from " + progress + " to " + next;
+        assert next.logEnd() <= next.position() : "a chunk ends beyond the log: " + next;
         if (isUnsaved) {
             directory.save(catalog);
         }

@@ -346,6 +346,7 @@ final class RestoreJob {
     }
 
     private void commit(Checkpoint checkpoint, boolean isDone) throws IOException {
+        assert !isDone || checkpoint.bytes() == checkpoint.totalBytes() : "unread: " + checkpoint;
         if (isDone && restore.parallel() == null) {
             recordLoad();
         }
