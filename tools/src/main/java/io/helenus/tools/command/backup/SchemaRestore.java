@@ -119,6 +119,7 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
                                 .formatted(table));
             }
             if (policy == Existing.MERGE) {
+                requireNoTransactions(table);
                 requireTombstones(table, plan.takenAt());
             }
             boolean isResumable = journal.hasBegun(table);
@@ -133,6 +134,14 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
             }
         }
         return existing;
+    }
+
+    private void requireNoTransactions(TableSchema table) throws IOException {
+        if (table.options().isTransactional() && cluster.hasRows(table)) {
+            throw new TableExistsException(
+                    "Cannot merge into table %s: merging by timestamp would mix parts of transactions. Truncate or drop it first"
+                            .formatted(table));
+        }
     }
 
     private void requireTombstones(TableSchema table, Instant takenAt) throws IOException {
