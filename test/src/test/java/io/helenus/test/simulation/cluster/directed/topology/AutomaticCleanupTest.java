@@ -78,6 +78,33 @@ final class AutomaticCleanupTest {
         }
     }
 
+    @Test
+    void deletedRowsDoNotReturnAfterACrashAtTheLossOfTheirRange(Script script) {
+        script.start(3, "ALTER TABLE kv WITH gc_grace_seconds = 1");
+        script.insert(script.node(0), ALL, ROWS);
+        script.postAll("/v1/flush");
+        SimulatedNode victim = script.node(2);
+        script.topology.beginAlter(1);
+        victim.disk.setObserver(_ -> {
+            if (victim.node().cluster().state().relocations().isEmpty()) {
+                victim.disk.setObserver(null);
+                victim.kill();
+            }
+        });
+        script.await("the crash", 60, () -> !victim.isServing());
+        script.startAll();
+        for (int k = 0; k < ROWS; k++) {
+            script.execute(ALL, "DELETE FROM kv WHERE k = ?", k);
+        }
+        script.postAll("/v1/flush");
+        script.sleep(30 * SECOND);
+        script.postAll("/v1/compact");
+
+        script.topology.alter(3);
+
+        assertThat(script.execute(ALL, "SELECT k FROM kv")).isEmpty();
+    }
+
     /// The ranges return to the replicas that repair has verified before, and nothing is streamed.
     @Test
     void repairRestoresCleanedRowsAfterAnAssassination(Script script) {

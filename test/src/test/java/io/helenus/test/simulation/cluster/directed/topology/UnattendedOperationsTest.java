@@ -208,6 +208,20 @@ final class UnattendedOperationsTest {
     }
 
     @Test
+    void sigtermKeepsItsTimeoutWhileASafestopWaits(Script script) {
+        script.settings.put("stop_permit_timeout", "5s");
+        script.start(3);
+        script.stop(script.node(2));
+        var _ = script.fork(() -> script.scenario.admin.post(script.node(0), "/v1/safestop"));
+        script.sleep(2 * SECOND);
+        long begin = script.world.now();
+
+        script.node(0).shutDown();
+
+        assertThat(script.world.now() - begin).isBetween(5 * SECOND, 30 * SECOND);
+    }
+
+    @Test
     void statusShowsAReplicationChangeUntilItEnds(Script script) {
         script.start(4);
         script.stop(script.node(3));
