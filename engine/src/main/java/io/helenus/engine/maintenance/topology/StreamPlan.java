@@ -2,6 +2,7 @@ package io.helenus.engine.maintenance.topology;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.NodeOperation;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.maintenance.streaming.QuorumOverlap;
@@ -39,6 +40,7 @@ final class StreamPlan {
     private final boolean isLeaving;
     private final boolean isRemoval;
     private final boolean isGroup;
+    private final boolean isDecommission;
 
     /// @param subject the node that joins, leaves or moves
     StreamPlan(ClusterState state, ClusterNode subject) {
@@ -46,6 +48,8 @@ final class StreamPlan {
         isLeaving = subject.state() == NodeState.LEAVING;
         isRemoval = state.operations().of(subject.hostId()) instanceof NodeOperation.Removal;
         isGroup = state.operations().isInGroup(subject.hostId());
+        // Below level 3 the state does not tell a decommission from a removal.
+        isDecommission = isLeaving && !isRemoval && state.featureLevel() >= FeatureLevel.THREE;
         Ring before = state.ring();
         Ring after = state.ringAfter(subject);
         for (KeyspaceSchema keyspace : state.placedKeyspaces()) {
@@ -63,6 +67,7 @@ final class StreamPlan {
         for (List<RangeMovement> ofKeyspace : movements.values()) {
             for (RangeMovement movement : ofKeyspace) {
                 movement.gained().forEach(member -> gaining.put(member.hostId(), member));
+                remainingTargets(movement).forEach(member -> gaining.put(member.hostId(), member));
             }
         }
         if (isRemoval) { // a lost node gets nothing; its own replacement or removal streams these
@@ -70,6 +75,17 @@ final class StreamPlan {
             gaining.keySet().removeAll(state.operations().lost());
         }
         return gaining;
+    }
+
+    /// The remaining replicas that stream a range because a forced decommission leaves it without a new one. The leaving node
+    /// may have the only copy of a write. Replicas of other data centres take part only if its own has none left.
+    private List<Member> remainingTargets(RangeMovement movement) {
+        if (!isDecommission || !movement.gained().isEmpty()) {
+            return List.of();
+        }
+        List<Member> all = usable(movement.after());
+        List<Member> local = inDatacenterOf(movement.lost().members().getFirst(), all);
+        return local.isEmpty() ? all : local;
     }
 
     /// What a node has to stream, and from where.
@@ -84,7 +100,13 @@ final class StreamPlan {
         List<Part> parts = new ArrayList<>();
         movements.forEach((keyspace, ofKeyspace) -> {
             Map<Sources, List<TokenRange>> bySources = new LinkedHashMap<>();
+            Map<Sources, List<TokenRange>> owned = new LinkedHashMap<>();
             for (RangeMovement movement : ofKeyspace) {
+                if (hostIds(remainingTargets(movement)).contains(hostId)) {
+                    Sources leaving =
+                            requireUp(movement.lost().members(), usable(movement.after()), isUp);
+                    owned.computeIfAbsent(leaving, _ -> new ArrayList<>()).add(movement.range());
+                }
                 for (Member gaining : movement.gained()) {
                     if (gaining.hostId().equals(hostId)) {
                         Sources sources =
@@ -105,6 +127,9 @@ final class StreamPlan {
             bySources.forEach((sources, ranges) ->
                     parts.add(
                             new Part(keyspace, ranges, sources.from(), sources.fallback(), true)));
+            owned.forEach((sources, ranges) ->
+                    parts.add(
+                            new Part(keyspace, ranges, sources.from(), sources.fallback(), false)));
         });
         return parts;
     }
