@@ -24,7 +24,7 @@ public final class RelocationChange implements StagedChange {
 
     private final String keyspace;
     private volatile @Nullable Layout moved;
-    private volatile @Nullable Relocation settled;
+    private volatile @Nullable Relocation completed; // the phase whose work is done
 
     public RelocationChange(String keyspace) {
         this.keyspace = keyspace;
@@ -33,11 +33,12 @@ public final class RelocationChange implements StagedChange {
     @Override
     public void moved(ClusterState state) {
         moved = layout(state);
+        completed = state.relocations().get(keyspace);
     }
 
     @Override
     public void settled(ClusterState state) {
-        settled = state.relocations().get(keyspace);
+        completed = state.relocations().get(keyspace);
     }
 
     private @Nullable Layout layout(ClusterState state) {
@@ -60,10 +61,19 @@ public final class RelocationChange implements StagedChange {
                     "The replication change of keyspace %s waits until node %s is no longer %s"
                             .formatted(keyspace, node, node.state()));
         }
+        if (!isUnaltered(relocation)) {
+            return relocation.hasMoved() ? new Settle(state) : new MoveRows(state);
+        }
         if (relocation.hasMoved()) {
-            return relocation.equals(settled) ? advance() : new Settle(state);
+            return advance();
         }
         return Objects.equals(moved, layout(state)) ? advance() : new MoveRows(state);
+    }
+
+    /// A change that is reverted and repeated has an equal relocation, but its new replicas have missed the writes in between.
+    @SuppressWarnings("ReferenceEquality") // states share a relocation until an entry changes it
+    private boolean isUnaltered(Relocation relocation) {
+        return relocation == completed;
     }
 
     private Change advance() {
