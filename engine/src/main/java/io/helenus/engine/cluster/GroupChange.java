@@ -3,8 +3,10 @@ package io.helenus.engine.cluster;
 import io.helenus.engine.cluster.NodeOperation.InGroup;
 import io.helenus.engine.cluster.NodeOperation.Phase;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The steps of the group that joins, leaves or shifts tokens. They are those of a [MembershipChange], taken for all
@@ -33,6 +35,11 @@ public final class GroupChange implements StagedChange {
         if (!group.contains(first)) {
             streamed = null; // another operation has ended the streaming early
             return MembershipChange.waitFor(state, first);
+        }
+        Set<UUID> hostIds = group.stream().map(ClusterNode::hostId).collect(Collectors.toSet());
+        if (first.state() == NodeState.LEAVING
+                && ReplicationChecks.servedOnlyBy(state, hostIds) != null) {
+            return new Change(new ClusterTransformation.Abort(first.hostId()));
         }
         for (ClusterNode node : group) {
             if (node.state() == NodeState.LEAVING && state.members().contains(node.hostId())) {

@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster;
 
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -231,6 +232,12 @@ public final class MembershipChange implements StagedChange {
                         && operation == null
                         && state.featureLevel() >= FeatureLevel.THREE) {
                     yield new Change(new ClusterTransformation.StartRemove(hostId, remover));
+                }
+                if (remover == null
+                        && operation == null
+                        && ReplicationChecks.servedOnlyBy(state, Set.of(hostId)) != null) {
+                    // The next attempt is refused, or waits for the keyspace's replication change.
+                    yield new Change(new ClusterTransformation.CancelLeave(hostId));
                 }
                 if (state.members().contains(hostId)) {
                     yield giveUpVote(state);

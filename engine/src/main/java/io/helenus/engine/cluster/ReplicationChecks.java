@@ -2,13 +2,13 @@ package io.helenus.engine.cluster;
 
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
-import io.helenus.engine.schema.SchemaNames;
 import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.ReplicationStrategy;
 import io.helenus.gossip.ring.Ring;
 import java.util.Collection;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Checks topology operations against every replication that is in effect. During a [Relocation] a keyspace has two, and
@@ -53,24 +53,37 @@ public final class ReplicationChecks {
     /// @param isForced accepts fewer replicas than the replication factor, but not none
     public static void requireDispensable(
             ClusterState state, ClusterNode leaving, boolean isForced) {
-        Ring before = state.ring();
-        Ring after = before.without(leaving.hostId());
-        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
-            ReplicationParams replication = keyspace.replication();
-            if (!SchemaNames.isSystem(keyspace.name())
-                    && !keyspace.tables().isEmpty()
-                    && replication.strategy() != ReplicationParams.Strategy.LOCAL
-                    && OperationChecks.hasReplicas(before, replication)
-                    && !OperationChecks.hasReplicas(after, replication)) {
-                throw new InvalidTransformationException(
-                        "Node %s has the last replica of keyspace %s, whose data would be lost: add a node to its data centre, replicate the keyspace to another one, or drop it"
-                                .formatted(leaving, keyspace.name()));
-            }
+        String keyspace =
+                withoutReplicas(state, Set.of(leaving.hostId()), KeyspaceSchema::replication);
+        if (keyspace != null) {
+            throw new InvalidTransformationException(
+                    "Node %s has the last replica of keyspace %s, whose data would be lost: add a node to its data centre, replicate the keyspace to another one, or drop it"
+                            .formatted(leaving, keyspace));
         }
         ReplicaShortage shortage = isForced ? null : ReplicaShortage.without(leaving, state);
         if (shortage != null) {
             throw new InvalidTransformationException(shortage.toString());
         }
+    }
+
+    /// A keyspace whose reads only these nodes serve; null if there is none. It may have been created, or have lost its other
+    /// replicas, after their decommission began.
+    public static @Nullable String servedOnlyBy(ClusterState state, Set<UUID> leaving) {
+        return withoutReplicas(state, leaving, state::readBy);
+    }
+
+    private static @Nullable String withoutReplicas(
+            ClusterState state,
+            Set<UUID> leaving,
+            Function<KeyspaceSchema, ReplicationParams> replication) {
+        Ring after = state.ring().filter(member -> !leaving.contains(member.hostId()));
+        for (KeyspaceSchema keyspace : state.placedKeyspaces()) {
+            if (OperationChecks.hasReplicas(state.ring(), replication.apply(keyspace))
+                    && !OperationChecks.hasReplicas(after, replication.apply(keyspace))) {
+                return keyspace.name();
+            }
+        }
+        return null;
     }
 
     /// Refuses the decommission of a group after which a range would have fewer replicas. A whole quorum may be among the

@@ -10,6 +10,7 @@ import io.helenus.engine.cluster.MoveChange;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationChecks;
 import io.helenus.engine.cluster.OperationKind;
+import io.helenus.engine.cluster.ReplicationChecks;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.ClusterListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
@@ -82,6 +83,22 @@ public final class TopologyOperator {
 
     /// Decommissions nodes as a group, or waits for their decommission that is in progress.
     public CompletionStage<Outcome> decommission(SortedSet<UUID> hostIds) {
+        return leaveAsGroup(hostIds).thenApply(outcome -> withLastReplicas(outcome, hostIds));
+    }
+
+    /// The log does not record why a group was aborted.
+    private static Outcome withLastReplicas(Outcome outcome, Set<UUID> leaving) {
+        if (outcome instanceof Outcome.Refused(ClusterState state, RuntimeException why)
+                && ReplicationChecks.servedOnlyBy(state, leaving) instanceof String keyspace) {
+            String text =
+                    "%s; the nodes have the last replicas of keyspace %s"
+                            .formatted(why.getMessage(), keyspace);
+            return new Outcome.Refused(state, new InvalidTransformationException(text));
+        }
+        return outcome;
+    }
+
+    private CompletionStage<Outcome> leaveAsGroup(SortedSet<UUID> hostIds) {
         return runGroup(
                 state -> {
                     boolean hasBegun =
