@@ -43,7 +43,8 @@ public final class GroupChange implements StagedChange {
         }
         for (ClusterNode node : group) {
             if (node.state() == NodeState.LEAVING && state.members().contains(node.hostId())) {
-                return replaceMetadataMember(state, node);
+                return MembershipChange.keepingMajority(
+                        state, replaceMetadataMember(state, node), isUp);
             }
         }
         StreamedLayout layout = streamed;

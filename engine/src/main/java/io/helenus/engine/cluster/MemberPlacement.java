@@ -34,16 +34,19 @@ public final class MemberPlacement {
     public static @Nullable ClusterTransformation next(
             ClusterState state, Predicate<ClusterNode> isUp, Predicate<ClusterNode> isReliable) {
         ClusterTransformation step = step(state, isUp, isReliable);
-        if (step instanceof RemoveMember(UUID removed)) {
-            long live =
-                    state.members().stream()
-                            .filter(member -> !member.equals(removed))
-                            .map(state::require)
-                            .filter(isUp)
-                            .count();
-            return 2 * live > state.members().size() - 1 ? step : null;
+        return step instanceof RemoveMember && !keepsMajority(state, step, isUp) ? null : step;
+    }
+
+    /// Whether a majority of the members is up after a change.
+    static boolean keepsMajority(
+            ClusterState state, ClusterTransformation change, Predicate<ClusterNode> isUp) {
+        SortedSet<UUID> members = new TreeSet<>(state.members());
+        if (change instanceof AddMember(UUID added)) {
+            members.add(added);
+        } else if (change instanceof RemoveMember(UUID removed)) {
+            members.remove(removed);
         }
-        return step;
+        return 2 * members.stream().map(state::require).filter(isUp).count() > members.size();
     }
 
     private static @Nullable ClusterTransformation step(

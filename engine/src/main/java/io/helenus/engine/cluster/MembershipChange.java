@@ -1,7 +1,9 @@
 package io.helenus.engine.cluster;
 
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The steps by which one node bootstraps into its cluster or leaves it. Each step waits until all live nodes have
@@ -36,6 +38,7 @@ public final class MembershipChange implements StagedChange {
     private volatile long registeredEpoch;
 
     private volatile boolean isForced = true;
+    private volatile Predicate<ClusterNode> isUp = _ -> true;
 
     private MembershipChange(
             UUID hostId,
@@ -87,6 +90,12 @@ public final class MembershipChange implements StagedChange {
     /// checked when it begins, which may be after it has waited for other operations.
     public MembershipChange forced(boolean forced) {
         isForced = forced;
+        return this;
+    }
+
+    /// Makes a decommission wait while the metadata members that are up need this node for their majority.
+    public MembershipChange withLiveness(Predicate<ClusterNode> isNodeUp) {
+        isUp = isNodeUp;
         return this;
     }
 
@@ -240,7 +249,7 @@ public final class MembershipChange implements StagedChange {
                     yield new Change(new ClusterTransformation.CancelLeave(hostId));
                 }
                 if (state.members().contains(hostId)) {
-                    yield giveUpVote(state);
+                    yield keepingMajority(state, giveUpVote(state), isUp);
                 }
                 requirePlaced(state, hasTables);
                 yield hasTables
@@ -278,6 +287,18 @@ public final class MembershipChange implements StagedChange {
         return successor == null
                 ? change(ClusterPlans.startLeave(hostId).plan(state))
                 : new Change(new ClusterTransformation.AddMember(successor));
+    }
+
+    /// Without a majority, the decommission could be neither finished nor aborted, and no dead node could be removed.
+    static Step keepingMajority(ClusterState state, Step step, Predicate<ClusterNode> isUp) {
+        if (step instanceof Change(ClusterTransformation change)
+                && !MemberPlacement.keepsMajority(state, change, isUp)) {
+            List<ClusterNode> down = state.nodes().values().stream().filter(isUp.negate()).toList();
+            return new Wait(
+                    "The decommission waits, because the metadata log would lose its majority: start or remove nodes %s"
+                            .formatted(down));
+        }
+        return step;
     }
 
     private Step startLeave(ClusterState state, ClusterNode node, boolean hasTables) {

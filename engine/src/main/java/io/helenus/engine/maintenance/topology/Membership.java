@@ -178,7 +178,8 @@ public final class Membership {
                 "decommission",
                 () -> {
                     decommissioning = true;
-                    MembershipChange change = MembershipChange.leave(self).forced(isForced);
+                    MembershipChange change =
+                            MembershipChange.leave(self).forced(isForced).withLiveness(isUp);
                     Outcome outcome = steps.take(change.unlessAbortedAfter(epoch), mover, 0);
                     decommissioning = !(outcome instanceof Outcome.Refused);
                     return outcome;
