@@ -240,10 +240,11 @@ public final class AdminService implements NodeControl {
         return decommission(isForced, metadata.state().epoch());
     }
 
-    /// Resumes the decommission that is in progress at an epoch, unless the node has been drained.
+    /// Resumes the decommission that is in progress at an epoch, unless the node has been drained. The log does not record
+    /// `--force`, so one that has to begin again, after the removal of a dead node, is not forced.
     public CompletionStage<Void> resumeDecommission(long epoch) {
         return mode == Mode.NORMAL
-                ? decommission(true, epoch)
+                ? decommission(false, epoch)
                 : CompletableFuture.completedStage(null);
     }
 
