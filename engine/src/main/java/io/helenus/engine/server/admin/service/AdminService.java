@@ -285,6 +285,9 @@ public final class AdminService implements NodeControl {
                 .thenAccept(
                         outcome -> AdminException.requireDone("The node did not leave", outcome))
                 .whenComplete((_, failure) -> {
+                    if (failure != null && mode != Mode.LEAVING) {
+                        return; // drained meanwhile
+                    }
                     mode = failure == null ? Mode.DECOMMISSIONED : before;
                     if (failure != null
                             && hadClients
