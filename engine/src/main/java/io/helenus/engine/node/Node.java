@@ -229,7 +229,7 @@ public final class Node implements AutoCloseable {
         }
         services.start();
         control.started();
-        metadata.resumeOperations(control::resumeDecommission);
+        metadata.resumeOperations(node.health()::isCurrent, control::resumeDecommission);
         if (!isJoining) {
             admin.listen(control, services, access, ports.clients());
         }

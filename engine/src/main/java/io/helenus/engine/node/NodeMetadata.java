@@ -502,11 +502,11 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     }
 
     /// From now on, resumes the topology operations that have lost their driver.
-    void resumeOperations(LongFunction<CompletionStage<?>> decommission) throws IOException {
+    void resumeOperations(
+            Predicate<ClusterNode> canDrive, LongFunction<CompletionStage<?>> decommission)
+            throws IOException {
         rebuild.resume();
-        follow(
-                new OperationResumer(service, membership, tasks, service::isUp, decommission)
-                        ::changed);
+        follow(new OperationResumer(service, membership, tasks, canDrive, decommission)::changed);
     }
 
     List<AdminRoute> routes(NodeControl node) {

@@ -117,7 +117,7 @@ final class NodePeers implements NodeService {
                         List.copyOf(allListeners));
         moves.fetcher().compareWith(repairs::pull);
         messenger.onStart(() -> node.hints().deliverWith(coordinator::deliver));
-        driveReplicationChanges(moves);
+        driveReplicationChanges(node, moves);
         isAlone = !agreed.hasOthers();
     }
 
@@ -180,7 +180,7 @@ final class NodePeers implements NodeService {
         return streaming.movements();
     }
 
-    private void driveReplicationChanges(RangeMovements moves) {
+    private void driveReplicationChanges(NodeContext node, RangeMovements moves) {
         NodeMetadata agreed = opened.agreed();
         ReplicationChangeDriver relocations =
                 new ReplicationChangeDriver(
@@ -189,7 +189,7 @@ final class NodePeers implements NodeService {
                         opened.threads().requests().orElse(opened.threads().queuedWrites()),
                         opened.tasks().withTimer(agreed.timer()),
                         moves,
-                        this::isUp);
+                        node.health()::isCurrent);
         agreed.follow(relocations::changed);
     }
 

@@ -49,6 +49,11 @@ public final class ReplicaHealth implements GossipListener, LocalState {
         return obstacle(node, capability) == null;
     }
 
+    /// Whether a node is up and applies the metadata log, as the driver of a topology change must.
+    public boolean isCurrent(ClusterNode node) {
+        return !has(node.member(), Impairment.DOWN) && !has(node.member(), Impairment.BEHIND);
+    }
+
     /// Why a node lacks a capability; null if it has it.
     public @Nullable Impairment obstacle(Member node, Capability capability) {
         for (Impairment impairment : Impairment.values()) {

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /// Resumes a decommission, move or removal that is in the metadata log but has no driver, because its driver has
 /// restarted, died or failed. A node resumes its own decommission or move. A removal is resumed by its coordinator
-/// or, while that is down, by the first live node; two drivers at once are harmless. Any thread.
+/// or, while that is down or behind, by the first node that is neither; two drivers at once are harmless. Any thread.
 public final class OperationResumer {
     private static final Logger LOG = LoggerFactory.getLogger(OperationResumer.class);
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -33,21 +33,22 @@ public final class OperationResumer {
 
     private final ClusterMetadata cluster;
     private final Membership membership;
-    private final Predicate<ClusterNode> isUp;
+    private final Predicate<ClusterNode> canDrive;
     private final LongFunction<CompletionStage<?>> decommission;
     private final BackgroundTask task;
     private boolean hasResumed; // the last run has; the next one only begins to watch again
 
+    /// @param canDrive whether a node is up and applies the metadata log
     /// @param decommission resumes this node's decommission, which is in progress at the given epoch
     public OperationResumer(
             ClusterMetadata cluster,
             Membership membership,
             BackgroundTasks tasks,
-            Predicate<ClusterNode> isUp,
+            Predicate<ClusterNode> canDrive,
             LongFunction<CompletionStage<?>> decommission) {
         this.cluster = cluster;
         this.membership = membership;
-        this.isUp = isUp;
+        this.canDrive = canDrive;
         this.decommission = decommission;
         task =
                 tasks.define(
@@ -129,9 +130,9 @@ public final class OperationResumer {
 
     private boolean drivesRemoval(ClusterState state, UUID coordinator) {
         ClusterNode driver = state.node(coordinator);
-        return driver != null && isUp.test(driver)
+        return driver != null && canDrive.test(driver)
                 ? coordinator.equals(cluster.hostId())
                 : cluster.isLeader(
-                        state, node -> node.state() == NodeState.NORMAL && isUp.test(node));
+                        state, node -> node.state() == NodeState.NORMAL && canDrive.test(node));
     }
 }

@@ -1,5 +1,6 @@
 package io.helenus.engine.maintenance.topology;
 
+import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.RelocationChange;
@@ -10,7 +11,6 @@ import io.helenus.engine.util.background.BackgroundTask;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
-import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Moves a keyspace's data to its new replicas after its replication has changed. The first live node drives the
-/// change, and the next one starts over if it dies; two concurrent drivers are harmless.
+/// change, and the next one starts over if it dies or falls behind; two concurrent drivers are harmless.
 public final class ReplicationChangeDriver {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationChangeDriver.class);
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -29,23 +29,23 @@ public final class ReplicationChangeDriver {
     private final ClusterMetadata cluster;
     private final TopologyChangeDriver steps;
     private final RangeMovements movements;
-    private final Predicate<Endpoint> isUp;
+    private final Predicate<ClusterNode> canDrive;
     private final BackgroundTask task;
     private String obstacle = ""; // of the task
 
     /// @param workers run each task on a virtual thread
-    /// @param isUp whether another node can be reached
+    /// @param canDrive whether a node is up and applies the metadata log
     public ReplicationChangeDriver(
             ClusterMetadata cluster,
             TopologyChangeDriver steps,
             Executor workers,
             BackgroundTasks tasks,
             RangeMovements movements,
-            Predicate<Endpoint> isUp) {
+            Predicate<ClusterNode> canDrive) {
         this.cluster = cluster;
         this.steps = steps;
         this.movements = movements;
-        this.isUp = isUp;
+        this.canDrive = canDrive;
         // Only the leader takes a worker.
         task =
                 tasks.define("replication_change", "Streaming data after a replication change")
@@ -68,8 +68,7 @@ public final class ReplicationChangeDriver {
                 cluster.state(),
                 node ->
                         node.hostId().equals(cluster.hostId())
-                                || (node.state() == NodeState.NORMAL
-                                        && isUp.test(node.endpoint())));
+                                || (node.state() == NodeState.NORMAL && canDrive.test(node)));
     }
 
     private Next relocate() {
