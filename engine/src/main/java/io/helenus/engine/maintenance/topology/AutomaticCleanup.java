@@ -79,8 +79,23 @@ final class AutomaticCleanup {
     static AutomaticCleanup start(
             TransferEnvironment environment, Compactions compactions, MetadataFiles files) {
         AutomaticCleanup cleanup = new AutomaticCleanup(environment, compactions, files);
-        cleanup.schedule();
+        cleanup.resume();
         return cleanup;
+    }
+
+    private synchronized void resume() {
+        ClusterState state = environment.cluster().current();
+        if (state == null) {
+            return;
+        }
+        Map<String, RangeSet> foreign = new TreeMap<>();
+        if (stale.expectsLosses()) {
+            for (KeyspaceSchema keyspace : state.placedKeyspaces()) {
+                foreign.put(keyspace.name(), owned(state, keyspace).complement());
+            }
+            foreign.values().removeIf(RangeSet::isEmpty);
+        }
+        recordLosses(foreign, state);
     }
 
     /// To be called with each change of the cluster metadata. May fsync.
@@ -89,12 +104,16 @@ final class AutomaticCleanup {
             return;
         }
         layout++;
+        recordLosses(lostRanges(before, after), after);
+    }
+
+    private void recordLosses(Map<String, RangeSet> lost, ClusterState after) {
         try {
-            Map<String, RangeSet> lost = lostRanges(before, after);
             if (!lost.isEmpty()) {
                 stale.add(lost);
             }
             stale.retain((keyspace, ranges) -> notServed(after, keyspace, ranges));
+            stale.expectLosses(after.nextToMove() != null || !after.relocations().isEmpty());
         } catch (IOException e) {
             LOG.warn(
                     "Cannot record the token ranges that this node has lost; run nodetool cleanup if it restarts before its cleanup",

@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /// The token ranges of each keyspace that this node has lost and whose rows it may still have. Not thread-safe.
 ///
-/// The file `metadata/cleanup-pending` exists while there are any, with the field types of [io.helenus.engine.cluster]:
+/// The file `metadata/cleanup-pending` exists while there are any, and while ranges move: a crash may come between the log
+/// entry that takes a range away and its record here. It has the field types of [io.helenus.engine.cluster]:
 /// u8 format (1) · list of (text keyspace · list of (i64 left · i64 right)).
 final class StaleRanges {
     private static final Logger LOG = LoggerFactory.getLogger(StaleRanges.class);
@@ -27,11 +28,13 @@ final class StaleRanges {
 
     private final MetadataFiles files;
     private SortedMap<String, RangeSet> byKeyspace = new TreeMap<>();
+    private boolean expectsLosses;
 
     StaleRanges(MetadataFiles files) {
         this.files = files;
         try {
             if (files.exists(FILE)) {
+                expectsLosses = true;
                 decode(files.read(FILE));
             }
         } catch (IOException | ClusterFormatException e) {
@@ -39,6 +42,19 @@ final class StaleRanges {
                     "Cannot read {}: {}; run nodetool cleanup",
                     files.describe(FILE),
                     e.getMessage());
+        }
+    }
+
+    /// At a start: whether the last process may have lost ranges without recording them.
+    boolean expectsLosses() {
+        return expectsLosses;
+    }
+
+    /// Keeps the file even without ranges, or stops doing so.
+    void expectLosses(boolean areExpected) throws IOException {
+        if (areExpected != expectsLosses) {
+            save(byKeyspace, areExpected);
+            expectsLosses = areExpected;
         }
     }
 
@@ -53,7 +69,7 @@ final class StaleRanges {
     /// Adds ranges, which count from now on even if the file cannot be written.
     void add(Map<String, RangeSet> lost) throws IOException {
         lost.forEach((keyspace, ranges) -> byKeyspace.merge(keyspace, ranges, RangeSet::plus));
-        save(byKeyspace);
+        save(byKeyspace, expectsLosses);
     }
 
     /// Keeps of each keyspace's ranges what `kept` returns. Nothing changes if the file cannot be written.
@@ -62,13 +78,13 @@ final class StaleRanges {
         left.replaceAll(kept);
         left.values().removeIf(RangeSet::isEmpty);
         if (!left.equals(byKeyspace)) {
-            save(left);
+            save(left, expectsLosses);
             byKeyspace = left;
         }
     }
 
-    private void save(SortedMap<String, RangeSet> ranges) throws IOException {
-        if (ranges.isEmpty()) {
+    private void save(SortedMap<String, RangeSet> ranges, boolean keepsFile) throws IOException {
+        if (ranges.isEmpty() && !keepsFile) {
             files.delete(FILE);
             files.forceDirectory();
             return;
