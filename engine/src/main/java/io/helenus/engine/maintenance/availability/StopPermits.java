@@ -17,11 +17,12 @@ import io.helenus.engine.util.background.Next;
 import io.helenus.engine.util.clock.MonotonicClock;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +50,7 @@ public final class StopPermits {
     private final ReplicaHealth health;
     private final MonotonicClock nanoTime;
     private final BackgroundTask task;
-    private final AtomicReference<@Nullable Request> wanted = new AtomicReference<>();
+    private final Queue<Request> wanted = new ConcurrentLinkedQueue<>();
     private volatile @Nullable String status;
     private int releaseChecks; // owned by the task
 
@@ -87,7 +88,7 @@ public final class StopPermits {
     }
 
     /// Completes when the node may stop. Fails with an [InvalidTransformationException] if the time is up, or if waiting
-    /// cannot help. A second call shares the first one's request.
+    /// cannot help. Concurrent calls share the permit, but each has its own timeout.
     public CompletionStage<Void> acquire(QuorumCheck check, Duration timeout) {
         ClusterState state = cluster.state();
         String never = check.obstacle(state, self(state), Map.of());
@@ -100,9 +101,9 @@ public final class StopPermits {
         Request request =
                 new Request(
                         check, nanoTime.getAsLong() + timeout.toNanos(), new CompletableFuture<>());
-        Request earlier = wanted.compareAndExchange(null, request);
+        wanted.add(request);
         task.wake();
-        return earlier == null ? request.granted : earlier.granted;
+        return request.granted;
     }
 
     private ClusterNode self(ClusterState state) {
@@ -118,12 +119,12 @@ public final class StopPermits {
     }
 
     private Next run() {
-        Request request = wanted.get();
+        Request request = wanted.peek();
         if (request == null) {
             return release();
         }
         if (request.granted.isDone()) {
-            return Next.IDLE;
+            return grantAll();
         }
         releaseChecks = 0;
         return Next.when(
@@ -134,23 +135,31 @@ public final class StopPermits {
                                 status = null;
                                 LOG.info(
                                         "The cluster keeps its quorums without this node, which stops now");
-                                boolean _ = request.granted.complete(null);
-                                return Next.IDLE;
+                                return grantAll();
                             }
                             String why =
                                     failure == null
                                             ? outcome.told("")
                                             : ": " + failure.getMessage();
                             report("This node waits for a stop permit" + why);
-                            if (nanoTime.getAsLong() - request.deadlineNanos >= 0) {
-                                wanted.set(null);
-                                boolean _ =
-                                        request.granted.completeExceptionally(
-                                                new InvalidTransformationException(
-                                                        TIMED_OUT + why));
-                            }
+                            failOverdue(TIMED_OUT + why);
                             return Next.after(CHECK_NANOS);
                         }));
+    }
+
+    private Next grantAll() {
+        wanted.forEach(each -> each.granted.complete(null));
+        return Next.IDLE;
+    }
+
+    private void failOverdue(String why) {
+        for (Request each : wanted) {
+            if (nanoTime.getAsLong() - each.deadlineNanos >= 0) {
+                wanted.remove(each);
+                boolean _ =
+                        each.granted.completeExceptionally(new InvalidTransformationException(why));
+            }
+        }
     }
 
     /// Below feature level 6 the log has no permits, so only the present health of the nodes counts.
