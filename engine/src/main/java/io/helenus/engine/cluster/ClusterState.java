@@ -376,6 +376,13 @@ public final class ClusterState {
     /// @throws ClusterFormatException if its transformation is none that this release knows
     public ClusterState apply(LogEntry entry) {
         ClusterEdit edit = edit(entry);
+        assert !edit.members().isEmpty() && edit.nodes().keySet().containsAll(edit.members())
+                : entry + " leaves no metadata member, or one that is not a node";
+        assert edit.nodes().keySet().containsAll(edit.operations().inProgress().keySet())
+                : entry + " leaves an operation without its node";
+        assert edit.nodes().keySet().containsAll(edit.automation().stopPermits())
+                : entry + " leaves a stop permit without its node";
+        assert edit.featureLevel() >= featureLevel : entry + " lowers the feature level";
         Map<UUID, Long> proposals = new LinkedHashMap<>(recentProposals);
         proposals.put(entry.proposalId(), entry.epoch());
         if (proposals.size() > RECENT_MAX) {

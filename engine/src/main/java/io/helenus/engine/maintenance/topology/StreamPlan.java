@@ -131,6 +131,8 @@ final class StreamPlan {
                     parts.add(
                             new Part(keyspace, ranges, sources.from(), sources.fallback(), false)));
         });
+        assert parts.stream().noneMatch(part -> part.from().contains(hostId))
+                : hostId + " would stream from itself";
         return parts;
     }
 
