@@ -149,7 +149,11 @@ final class OvertakenReplicationChangeTest {
                         "",
                         "cluster/MembershipChange.java",
                         "wait != null && node.state() == NodeState.NORMAL",
-                        "false"),
+                        "false",
+                        // The remaining replicas would otherwise stream those writes.
+                        "maintenance/topology/StreamPlan.java",
+                        "!isDecommission ||",
+                        "true ||"),
                 "Expected size",
                 getClass(),
                 "aDecommissionWaitsUntilItsDatacenterIsRetired",
