@@ -34,6 +34,9 @@ final class TopologyBugs {
                             113894,
                             DIVERGENT + " three-replicas replication",
                             "cluster/RelocationChange.java",
+                            "if (!isUnaltered(relocation))",
+                            "if (relocation.hasMoved() && !isUnaltered(relocation))",
+                            "cluster/RelocationChange.java",
                             "return Objects.equals(moved, layout(state)) ? advance()",
                             "return Objects.equals(moved, layout(state)) || moved == null ? advance()"),
                     KnownBug.of(
