@@ -128,6 +128,40 @@ class ViewCheckTest {
     }
 
     @Test
+    void repairOverwritesANewerElementTombstone() {
+        execute("UPDATE base SET l = l - {1} WHERE p = 1 AND c = 0");
+        restore("INSERT INTO base (p, c, v, l) VALUES (1, 0, 0, {1, 2}) USING TIMESTAMP 5");
+        assertThat(told(BY_V, true)).isNotEmpty();
+        assertThat(told(BY_C, true)).isNotEmpty();
+        assertSame();
+    }
+
+    @Test
+    void repairOverwritesANewerExpiredRow() {
+        execute("INSERT INTO base (p, c) VALUES (2, 0) USING TTL 5");
+        node.pass(10);
+        restore("INSERT INTO base (p, c) VALUES (2, 0) USING TIMESTAMP 5");
+        assertThat(told(BY_C, true)).contains("missing p = 2, c = 0");
+        assertThat(rows("SELECT p FROM by_c")).containsExactly(": 2");
+    }
+
+    @Test
+    void findsARowThatWouldExpireAtAnotherTime() {
+        execute("INSERT INTO base (p, c, v) VALUES (2, 0, 0) USING TTL 5");
+        restore("INSERT INTO base (p, c, v) VALUES (2, 0, 0) USING TIMESTAMP 5");
+        assertThat(told(BY_V, true)).contains("different p = 2, c = 0");
+        assertThat(told(BY_C, true)).contains("different p = 2, c = 0");
+        node.pass(10);
+        assertSame();
+    }
+
+    /// Replaces the base table's rows with an older one, and leaves the views as they are.
+    private void restore(String insert) {
+        node.truncateBeforeViews("base");
+        node.withoutViews("base", () -> execute(insert));
+    }
+
+    @Test
     void repairedRowsFollowTheirTableAgain() {
         spoil();
         assertThat(told(BY_V, true)).isNotEmpty();

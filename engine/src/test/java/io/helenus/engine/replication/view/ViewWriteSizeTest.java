@@ -74,6 +74,18 @@ final class ViewWriteSizeTest {
     }
 
     @Test
+    void aWriteWithAViewAndAChangeFeedMayExceedOneRecord() {
+        session.execute(
+                "CREATE TABLE ks.fed (k int PRIMARY KEY, g int, a text) WITH cdc = {'enabled': true}");
+        session.execute(
+                "CREATE MATERIALIZED VIEW ks.fed_by_g AS SELECT * FROM ks.fed WHERE g IS NOT NULL AND k IS NOT NULL PRIMARY KEY (g, k)");
+        session.execute(
+                "INSERT INTO ks.fed (k, g, a) VALUES (1, 1, '%s')".formatted("x".repeat(200_000)));
+        assertThat(session.execute("SELECT k FROM ks.fed").rows()).hasSize(1);
+        assertThat(session.execute("SELECT k FROM ks.fed_by_g").rows()).hasSize(1);
+    }
+
+    @Test
     void aColumnThatNoViewSelectsCountsOnce() {
         session.execute(
                 "INSERT INTO ks.base (k, c, g, other) VALUES (2, 1, 2, '%s')"

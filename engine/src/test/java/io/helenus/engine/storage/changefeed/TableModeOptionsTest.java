@@ -158,6 +158,17 @@ final class TableModeOptionsTest {
     }
 
     @Test
+    void aSecondIncreaseOfTheTtlKeepsThePositionsSinceTheFirst() {
+        ChangeFeedOption day = withTtl(86_400, withTtl(3_600, ChangeFeedOption.OFF, 0), 100_000);
+        ChangeFeedOption week = withTtl(604_800, day, 170_000);
+        long now = SECONDS.toMicros(170_000);
+
+        assertThat(day.retains(SECONDS.toMicros(150_000), now)).isTrue();
+        assertThat(week.retains(SECONDS.toMicros(150_000), now)).isTrue();
+        assertThat(week.retains(SECONDS.toMicros(100_009), now)).isFalse();
+    }
+
+    @Test
     void theFirstPositionOfANewFeedLastsAsLongAsItsFirstChange() {
         long enabled = SECONDS.toMicros(10_000);
         ChangeFeedOption feed =

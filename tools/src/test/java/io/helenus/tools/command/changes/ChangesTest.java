@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 @SuppressWarnings("NullAway.Init")
 class ChangesTest {
+    private static final int TOMBSTONES_MAX = 1_000;
     private static final String FEED = " WITH cdc = {'enabled': true}";
 
     @TempDir static Path data;
@@ -97,6 +98,7 @@ class ChangesTest {
         node =
                 Helenus.embedded()
                         .dataDirectory(data)
+                        .set("tombstone_failure_threshold", String.valueOf(TOMBSTONES_MAX))
                         .nativeAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                         .start();
         execute(
@@ -337,6 +339,59 @@ class ChangesTest {
         assertThat(run("ks.verified --verify --heartbeat").lines().get(11).text("op"))
                 .as("a heartbeat follows the corrections")
                 .isEqualTo("d");
+    }
+
+    @Test
+    void aDeletionHasItsKeyAsItWasWritten() {
+        execute(
+                "CREATE TABLE ks.prices (k int, c decimal, PRIMARY KEY (k, c))" + FEED,
+                "INSERT INTO ks.prices (k, c) VALUES (1, 10.50)",
+                "DELETE FROM ks.prices WHERE k = 1 AND c = 10.50",
+                "DELETE FROM ks.prices WHERE k = 1 AND c IN (10.50, 11)");
+
+        assertThat(run("ks.prices").succeeds().out().lines().limit(3))
+                .hasSize(3)
+                .allMatch(line -> line.contains("10.50"));
+    }
+
+    @Test
+    void theImageOfARowWithOnlyElementsHasItsKeyAsItWasWritten() {
+        execute(
+                "CREATE TABLE ks.tags (k int, c decimal, s set<int>, PRIMARY KEY (k, c))"
+                        + " WITH cdc = {'enabled': true, 'postimage': true}",
+                "UPDATE ks.tags SET s = s + {1} WHERE k = 1 AND c = 10.50",
+                "UPDATE ks.tags SET s = s + {2} WHERE k = 1 AND c = 10.50");
+
+        assertThat(run("ks.tags").changes().getLast()).contains("'s':[1,2]");
+    }
+
+    @Test
+    void aRowWithOnlyDroppedColumnsHasNoImage() {
+        execute(
+                "CREATE TABLE ks.dropped (k int PRIMARY KEY, a int, s set<int>, b int)",
+                "UPDATE ks.dropped SET a = 1, s = {1} WHERE k = 1",
+                "ALTER TABLE ks.dropped DROP (a, s)",
+                "ALTER TABLE ks.dropped WITH cdc = {'enabled': true, 'preimage': true}",
+                "UPDATE ks.dropped SET b = 1 WHERE k = 1");
+
+        assertThat(run("ks.dropped").changes())
+                .containsExactly("{'op':'u','key':{'k':1},'after':{'k':1,'b':1}}");
+    }
+
+    @Test
+    void verifiesStaticColumnsOfAPartitionWithTooManyTombstonesToScan() {
+        execute("CREATE TABLE ks.queue (k int, c int, head int STATIC, PRIMARY KEY (k, c))");
+        for (int c = 0; c <= TOMBSTONES_MAX; c++) {
+            execute("DELETE FROM ks.queue WHERE k = 1 AND c = " + c);
+        }
+        execute(
+                "ALTER TABLE ks.queue" + FEED,
+                "UPDATE ks.queue SET head = 2 WHERE k = 1",
+                "UPDATE ks.queue USING TIMESTAMP 1 SET head = 1 WHERE k = 1");
+
+        assertThat(run("ks.queue --verify --retries 0").changes())
+                .hasSize(3)
+                .endsWith("{'op':'r','key':{'k':1},'after':{'k':1,'head':2}}");
     }
 
     @Test
