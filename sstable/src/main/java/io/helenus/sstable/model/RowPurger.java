@@ -66,7 +66,8 @@ public final class RowPurger {
         CellView cell = row.cell();
         while (row.nextCell()) {
             if (cell.columnId == column) {
-                isThere = !cell.isTombstone() && row.array()[cell.valueOffset] == RowReader.HERE;
+                // A lower value marks a part of a large row, whose last part may be elsewhere.
+                isThere = !cell.isTombstone() && row.array()[cell.valueOffset] <= RowReader.HERE;
                 leftAt = cell.isTombstone() ? cell.time : 0;
             }
         }

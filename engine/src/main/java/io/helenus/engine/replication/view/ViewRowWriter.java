@@ -37,6 +37,8 @@ final class ViewRowWriter {
     private ViewKey key = new ViewKey(NOTHING, NOTHING, null);
     private ViewWrites out = new ViewWrites(0, false);
     private Deletion deletion = Deletion.NONE;
+    private @Nullable ViewKeyCell partMarker;
+    private boolean arePartsVisible;
 
     ViewRowWriter(ViewMapping mapping) {
         this.mapping = mapping;
@@ -48,6 +50,27 @@ final class ViewRowWriter {
         key = place;
         out = to;
         return this;
+    }
+
+    /// Sets the marker for [#markPart].
+    ///
+    /// @param decider null if the view's key has only base key columns
+    /// @param isVisible whether the view row is live already, so that its parts must not hide it
+    ViewRowWriter inParts(@Nullable ViewKeyCell decider, boolean isVisible) {
+        partMarker = decider;
+        arePartsVisible = isVisible;
+        return this;
+    }
+
+    /// Keeps compaction from purging elements that are written without their row's entry (see the package).
+    void markPart() {
+        ViewKeyCell marker = partMarker;
+        if (marker != null) {
+            writer.beginRow(value.clear(), marker.cell().timestamp());
+            decide(marker.cell(), decidingColumn, arePartsVisible ? HERE : LESS);
+            writer.end();
+            add();
+        }
     }
 
     /// Says what was deleted of it, beside what the next entry says.
@@ -188,6 +211,8 @@ final class ViewRowWriter {
     private void defer(List<Element> elements) {
         ViewKey place = key;
         ViewMapping view = mapping;
+        ViewKeyCell marker = partMarker;
+        boolean isVisible = arePartsVisible;
         int count = Math.max(1, KEY_COPIES_BYTES_MAX / place.position().length);
         for (int from = 0; from < elements.size(); from += count) {
             List<Element> some = elements.subList(from, Math.min(elements.size(), from + count));
@@ -199,7 +224,11 @@ final class ViewRowWriter {
                     view.id(),
                     place.partition(),
                     bytes,
-                    to -> new ViewRowWriter(view).at(place, to).elements(some, Deletion.NONE));
+                    to -> {
+                        ViewRowWriter part = new ViewRowWriter(view).at(place, to);
+                        part.inParts(marker, isVisible).markPart();
+                        part.elements(some, Deletion.NONE);
+                    });
         }
     }
 

@@ -45,12 +45,10 @@ public final class ViewRows {
     /// Continues [#add] with more of the row's elements.
     void addElements(BaseRow stored, ViewWrites out) {
         key.atRow(stored);
-        ViewKey place =
-                mapping.isDecided()
-                        ? place(ViewKeyCell.of(stored.entry, mapping.deciding(), row))
-                        : mapping.key(key, null);
+        ViewKey place = placeOf(stored.entry);
         if (place != null) {
-            writer.at(place, out).elements(stored.elements, stored.deletion);
+            writer.at(place, out).inParts(keyCell(stored.entry), false).markPart();
+            writer.elements(stored.elements, stored.deletion);
         }
     }
 
@@ -95,7 +93,7 @@ public final class ViewRows {
         if (place == null || is == null) {
             return null;
         }
-        writer.at(place, out);
+        writer.at(place, out).inParts(is, hasSameValue(was, is));
         if (was != null && is.isSame(was)) {
             boolean hasElements = writer.hasElements(change.elements, old.deletion);
             writer.deleted(change.deletion).write(added, is, hasElements);
@@ -116,7 +114,8 @@ public final class ViewRows {
     /// @return null, or what is left
     @Nullable Move resume(
             Move move, RowChange write, BaseRow stored, long nowSeconds, ViewWrites out) {
-        writer.at(move.place(), out);
+        ViewKeyCell is = keyCell(write.after());
+        writer.at(move.place(), out).inParts(is, hasSameValue(keyCell(write.old().entry), is));
         StaleViewRows.Found left =
                 stale == null || move.staleUpTo().isEmpty()
                         ? null
@@ -138,8 +137,9 @@ public final class ViewRows {
                         ? first(stored.nextElement, left == null ? null : left.row().nextElement)
                         : null;
         if (end == null) {
-            ViewKeyCell is = ViewKeyCell.of(write.after(), mapping.deciding(), row);
-            writer.deleted(write.deletion()).write(write.after(), is, true);
+            writer.deleted(write.deletion()).write(write.after(), keyCell(write.after()), true);
+        } else {
+            writer.markPart();
         }
         writer.elements(before(end, stored), write.deletion());
         if (left != null) {
@@ -186,11 +186,22 @@ public final class ViewRows {
         if (was == null || was.value() == null) {
             return;
         }
-        boolean isThere = is != null && Arrays.equals(is.value(), was.value());
-        ViewKey place = isThere ? null : place(was);
+        ViewKey place = hasSameValue(was, is) ? null : place(was);
         if (place != null) {
             writer.at(place, out).deleted(deletion).leave(was, is, after, nowSeconds);
         }
+    }
+
+    private static boolean hasSameValue(@Nullable ViewKeyCell was, @Nullable ViewKeyCell is) {
+        return was != null && is != null && Arrays.equals(is.value(), was.value());
+    }
+
+    private @Nullable ViewKeyCell keyCell(byte @Nullable [] entry) {
+        return mapping.isDecided() ? ViewKeyCell.of(entry, mapping.deciding(), row) : null;
+    }
+
+    private @Nullable ViewKey placeOf(byte @Nullable [] entry) {
+        return mapping.isDecided() ? place(keyCell(entry)) : mapping.key(key, null);
     }
 
     private @Nullable ViewKey place(@Nullable ViewKeyCell decider) {

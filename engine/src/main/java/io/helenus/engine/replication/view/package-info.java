@@ -36,7 +36,8 @@
 /// `StaleViewRows` restricts it to cells that are provably deleted.
 ///
 /// A collection may be larger than the heap. `BaseRows` reads its elements in chunks, and a move or a build copies one chunk
-/// at a time.
+/// at a time. Compaction purges cells that have no live marker in its input, so every mutation with a part of a row has one.
+/// Until the last part, that is a marker with a lower value: it keeps the row hidden, and loses to the match marker.
 ///
 /// A view's `WHERE` clause filters on the base table's key, so a row either always or never matches it.
 @NullMarked

@@ -1,6 +1,5 @@
 package io.helenus.engine.replication.view.update;
 
-import io.helenus.engine.replication.replica.protocol.MutationSplitter;
 import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.WriteBatch;
@@ -108,7 +107,7 @@ final class ViewUpdateWriter implements WriteCallback {
     private boolean fillPieces() {
         while (pieces.isEmpty() && !updates.isEmpty()) {
             AttachedViews.Write update = updates.removeFirst();
-            for (ByteWriter piece : MutationSplitter.of(update.mutation(), partBytesMax)) {
+            for (ByteWriter piece : ViewUpdateSplitter.split(update.mutation(), partBytesMax)) {
                 if (piece.length() + FRAMING_BYTES <= storage.recordBytesMax()) {
                     pieces.add(update.with(piece));
                 } else {

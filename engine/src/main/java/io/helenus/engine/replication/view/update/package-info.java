@@ -7,6 +7,7 @@
 /// | `ViewUpdateSender` | routes updates to the view replicas that [io.helenus.engine.cluster.placement.ViewReplicaPairing] chooses |
 /// | `LargeBaseWrite` | a base write whose view updates exceed one commit log record |
 /// | `ViewUpdateWriter` | writes large view updates part by part |
+/// | `ViewUpdateSplitter` | splits one large update, and repeats its markers in each piece |
 /// | `ViewWriteLimit` | refuses a client's write that is too large together with its view updates |
 ///
 /// Each base replica computes the view updates itself, for writes of every origin: clients, hints, read repair and batchlog
