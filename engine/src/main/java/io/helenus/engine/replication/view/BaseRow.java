@@ -82,6 +82,28 @@ public final class BaseRow {
         return oldest;
     }
 
+    /// The newest timestamp in the row's entry, elements and deletion.
+    public long newestTimestamp() {
+        long newest = deletion.timestamp();
+        byte[] known = entry;
+        if (known != null) {
+            RowView row = new RowView().wrap(known, 0, known.length);
+            newest = Math.max(newest, row.deletionTimestamp());
+            newest = row.hasLiveness() ? Math.max(newest, row.timestamp()) : newest;
+            while (row.nextCell()) {
+                newest = Math.max(newest, row.cell().timestamp());
+            }
+        }
+        ElementView element = new ElementView();
+        for (Element each : elements) {
+            element.wrap(each.value(), 0, each.value().length);
+            long timestamp =
+                    element.isColumnDeletion() ? element.timestamp() : element.cell().timestamp();
+            newest = Math.max(newest, timestamp);
+        }
+        return newest;
+    }
+
     /// Up to when multi-cell columns were deleted as a whole, by their numbers.
     public Map<Integer, Long> deletedColumns() {
         Map<Integer, Long> deleted = new HashMap<>();

@@ -31,6 +31,11 @@ record RowChange(
         return new RowChange(old, change, deletion, added, merge(kept, added, reconciler));
     }
 
+    /// The entry that has the row's clustering values as they were written, even if a range deletion removes it.
+    byte @Nullable [] keyEntry() {
+        return after != null ? after : old.entry != null ? old.entry : change.entry;
+    }
+
     /// Whether the stored row already contains the whole write.
     ///
     /// @param elements reads the stored elements from a suffix

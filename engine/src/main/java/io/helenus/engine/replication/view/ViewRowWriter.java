@@ -178,6 +178,7 @@ final class ViewRowWriter {
             writer.beginDeletedRow(value.clear(), deletion.timestamp(), deletion.time());
         } else {
             CellView winner = is.cell();
+            assert winner.timestamp() >= was.cell().timestamp() : "An older cell has won";
             writer.beginRow(value.clear(), winner.timestamp());
             if (winner.isTombstone()) {
                 writer.tombstone(decidingColumn, winner.timestamp(), winner.time());

@@ -57,9 +57,7 @@ public final class ViewRows {
     void removeSuperseded(RowChange write, long nowSeconds, ViewWrites out) {
         if (mapping.isDecided()) {
             byte[] after = write.after();
-            key.atRow(
-                    write.change().position,
-                    after == null ? null : row.wrap(after, 0, after.length));
+            atRow(write.change().position, write.keyEntry());
             ViewKeyCell is = ViewKeyCell.of(after, mapping.deciding(), row);
             ViewKeyCell written = ViewKeyCell.of(write.change().entry, mapping.deciding(), row);
             leave(written, is, after, write.deletion(), nowSeconds, out);
@@ -74,11 +72,18 @@ public final class ViewRows {
         Deletion all = write.deletion();
         byte[] added = write.added();
         byte[] after = write.after();
-        key.atRow(change.position, after == null ? null : row.wrap(after, 0, after.length));
+        boolean isRespelled = deleteIfRespelled(write, nowSeconds, out);
+        atRow(change.position, write.keyEntry());
         if (!mapping.isDecided()) {
             ViewKey place = mapping.key(key, null);
-            if (place != null) {
-                writer.at(place, out).deleted(change.deletion).write(added, null, false);
+            if (place != null && isRespelled) {
+                writer.at(place, out).elements(change.elements, all);
+                return copy(write, place, old, null, nowSeconds);
+            } else if (place != null) {
+                boolean needsSpelling =
+                        place.spelling() != null
+                                && writer.hasElements(change.elements, old.deletion);
+                writer.at(place, out).deleted(change.deletion).write(added, null, needsSpelling);
                 writer.elements(change.elements, old.deletion);
             }
             return null;
@@ -94,7 +99,7 @@ public final class ViewRows {
             return null;
         }
         writer.at(place, out).inParts(is, hasSameValue(was, is));
-        if (was != null && is.isSame(was)) {
+        if (was != null && is.isSame(was) && !isRespelled) {
             boolean hasElements = writer.hasElements(change.elements, old.deletion);
             writer.deleted(change.deletion).write(added, is, hasElements);
             writer.elements(change.elements, old.deletion);
@@ -106,6 +111,36 @@ public final class ViewRows {
             writer.cleanCells(left, after, (int) nowSeconds);
         }
         return copy(write, place, old, left, nowSeconds);
+    }
+
+    /// Clustering values such as 1.5 and 1.50 name one base row, but different view partitions.
+    ///
+    /// @return whether the write moves the row in this way; its former view row is then deleted
+    private boolean deleteIfRespelled(RowChange write, long nowSeconds, ViewWrites out) {
+        BaseRow old = write.old();
+        boolean isNew = old.entry == null && old.elements.isEmpty();
+        if (isNew || !(hasSpelling(old.entry) || hasSpelling(write.after()))) {
+            return false;
+        }
+        atRow(old.position, old.entry);
+        ViewKey former = placeOf(old.entry);
+        atRow(old.position, write.keyEntry());
+        ViewKey current = placeOf(old.entry);
+        if (former == null || (current != null && current.isSame(former))) {
+            return false;
+        }
+        long newest = Math.max(old.newestTimestamp(), write.change().newestTimestamp());
+        Deletion deletion = Deletion.NONE.or(newest, (int) nowSeconds);
+        writer.at(former, out).deleted(deletion).write(null, null, false);
+        return true;
+    }
+
+    private boolean hasSpelling(byte @Nullable [] entry) {
+        return entry != null && row.wrap(entry, 0, entry.length).hasSpelling();
+    }
+
+    private void atRow(byte[] position, byte @Nullable [] entry) {
+        key.atRow(position, entry == null ? null : row.wrap(entry, 0, entry.length));
     }
 
     /// Copies the next elements of a row that is too large for one [#change].
@@ -187,7 +222,10 @@ public final class ViewRows {
             return;
         }
         ViewKey place = hasSameValue(was, is) ? null : place(was);
-        if (place != null) {
+        // At equal timestamps, the marker for another spelling would override the match marker.
+        boolean isTie = is != null && is.cell().timestamp() == was.cell().timestamp();
+        ViewKey current = place != null && isTie ? place(is) : null;
+        if (place != null && (current == null || !current.isSame(place))) {
             writer.at(place, out).deleted(deletion).leave(was, is, after, nowSeconds);
         }
     }

@@ -63,7 +63,7 @@ final class ViewRowRepair {
         Deletion deletion = actual.deletion.or(is.deletionTimestamp(), is.deletionTime());
         boolean hasNothingToStay = is.hasLiveness() && !wanted.hasLiveness();
         if (isGone) {
-            deletion = new Deletion(newest(actual), nowSeconds);
+            deletion = new Deletion(actual.newestTimestamp(), nowSeconds);
         } else if (hasNothingToStay) {
             deletion = deletion.or(is.timestamp(), nowSeconds);
         }
@@ -113,25 +113,6 @@ final class ViewRowRepair {
     /// Its own, or one that wins over what is there.
     private static long newer(long timestamp, long floor) {
         return floor == RowCursor.NO_DELETION || timestamp > floor ? timestamp : floor + 1;
-    }
-
-    private static long newest(BaseRow row) {
-        RowView view = view(row);
-        long newest = Math.max(row.deletion.timestamp(), view.deletionTimestamp());
-        newest = view.hasLiveness() ? Math.max(newest, view.timestamp()) : newest;
-        while (view.nextCell()) {
-            newest = Math.max(newest, view.cell().timestamp());
-        }
-        for (Element each : row.elements) {
-            ElementView element = new ElementView().wrap(each.value(), 0, each.value().length);
-            newest =
-                    Math.max(
-                            newest,
-                            element.isColumnDeletion()
-                                    ? element.timestamp()
-                                    : element.cell().timestamp());
-        }
-        return newest;
     }
 
     private static Map<Integer, Cell> cells(BaseRow row) {
