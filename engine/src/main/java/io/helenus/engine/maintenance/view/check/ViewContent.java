@@ -15,6 +15,9 @@ import java.util.TreeMap;
 final class ViewContent {
     private final boolean isThere;
 
+    /// The expiry of the liveness or hidden cell that lasts longest, in seconds since 1970.
+    private long keptUntil;
+
     /// By column and path; what they say, in any text that differs if they do.
     private final Map<String, String> cells = new TreeMap<>();
 
@@ -29,6 +32,9 @@ final class ViewContent {
             RowView view = new RowView().wrap(entry, 0, entry.length);
             deletedTo = Math.max(deletedTo, view.deletionTimestamp());
             isLive = view.isLivenessLive(nowSeconds);
+            if (isLive) {
+                keepUntil(view.livenessExpires(), view.livenessExpiry());
+            }
             while (view.nextCell()) {
                 CellView cell = view.cell();
                 if (cell.isLive(nowSeconds)) {
@@ -61,7 +67,13 @@ final class ViewContent {
             int offset = cell.valueOffset();
             String value = HexFormat.of().formatHex(from, offset, offset + cell.valueLength());
             cells.put(key, cell.time() + " " + value);
+        } else {
+            keepUntil(cell.expires(), cell.time());
         }
+    }
+
+    private void keepUntil(boolean expires, int expiry) {
+        keptUntil = Math.max(keptUntil, expires ? Integer.toUnsignedLong(expiry) : Long.MAX_VALUE);
     }
 
     boolean isThere() {
@@ -69,6 +81,7 @@ final class ViewContent {
     }
 
     boolean isSame(ViewContent other) {
-        return isThere == other.isThere && (!isThere || cells.equals(other.cells));
+        return isThere == other.isThere
+                && (!isThere || (keptUntil == other.keptUntil && cells.equals(other.cells)));
     }
 }

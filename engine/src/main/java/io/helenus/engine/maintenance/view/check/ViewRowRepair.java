@@ -68,7 +68,9 @@ final class ViewRowRepair {
             deletion = deletion.or(is.timestamp(), nowSeconds);
         }
         long floor = deletion.timestamp();
-        long timestamp = newer(wanted.timestamp(), floor);
+        boolean hasOtherExpiry = is.hasLiveness() && is.livenessExpiry() != wanted.livenessExpiry();
+        long timestamp =
+                newer(wanted.timestamp(), hasOtherExpiry ? Math.max(floor, is.timestamp()) : floor);
         writer.begin(
                 value.clear(),
                 wanted.hasLiveness(),
@@ -158,11 +160,12 @@ final class ViewRowRepair {
 
     private void writeElements(BaseRow expected, BaseRow actual, long floor, MutationWriter out) {
         Map<ByteBuffer, Cell> wanted = elements(expected);
+        wanted.values().removeIf(cell -> !cell.isLive(nowSeconds));
         Map<ByteBuffer, Cell> is = elements(actual);
         Map<Integer, Long> deleted = actual.deletedColumns();
         wanted.forEach((suffix, cell) -> {
             Cell known = is.remove(suffix);
-            if (known == null || !known.isSame(cell)) {
+            if (known == null || !known.isLive(nowSeconds) || !known.isSame(cell)) {
                 int column = Short.toUnsignedInt(suffix.getShort(0));
                 long deletedTo = deleted.getOrDefault(column, RowCursor.NO_DELETION);
                 long under = Math.max(floor, deletedTo);
@@ -170,6 +173,7 @@ final class ViewRowRepair {
                 writeElement(suffix, cell, newer(cell.view().timestamp(), under), out);
             }
         });
+        is.values().removeIf(cell -> !cell.isLive(nowSeconds));
         is.forEach((suffix, cell) -> {
             RowWriter.elementTombstone(
                     value.clear(), suffix.remaining(), cell.view().timestamp(), nowSeconds);
@@ -177,14 +181,13 @@ final class ViewRowRepair {
         });
     }
 
-    /// Live ones, by what their keys have after the row's position.
-    private Map<ByteBuffer, Cell> elements(BaseRow row) {
+    /// Including tombstones, by what their keys have after the row's position.
+    private static Map<ByteBuffer, Cell> elements(BaseRow row) {
         Map<ByteBuffer, Cell> elements = new TreeMap<>();
         Map<Integer, Long> deleted = row.deletedColumns();
         for (Element each : row.elements) {
             ElementView element = new ElementView().wrap(each.value(), 0, each.value().length);
             if (!element.isColumnDeletion()
-                    && element.cell().isLive(nowSeconds)
                     && element.cell().timestamp()
                             > deleted.getOrDefault(each.column(), RowCursor.NO_DELETION)) {
                 elements.put(
