@@ -4,6 +4,8 @@ import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
+import io.helenus.engine.storage.changefeed.ChangeLogWriter;
+import io.helenus.engine.storage.changefeed.ChangeMark;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayDeque;
@@ -47,9 +49,19 @@ final class ViewUpdateWriter implements WriteCallback {
     static boolean fits(WriteBatch batch, StorageEngine storage) {
         long bytes = 0;
         for (int i = 0; i < batch.count(); i++) {
-            bytes += batch.length(i) + FRAMING_BYTES;
+            bytes += batch.length(i) + FRAMING_BYTES + changeLogBytes(batch, i);
         }
         return bytes <= storage.recordBytesMax();
+    }
+
+    /// Storage adds a copy of a marked mutation to the record, for the change feed.
+    private static int changeLogBytes(WriteBatch batch, int part) {
+        if (batch.table(part).changeLog() == null) {
+            return 0;
+        }
+        int offset = batch.offset(part);
+        int mark = ChangeMark.find(batch.array(part), offset, batch.length(part));
+        return mark == ChangeMark.NONE ? 0 : mark - offset + ChangeLogWriter.OVERHEAD_BYTES;
     }
 
     void begin() {
