@@ -128,10 +128,12 @@ public record ChangeFeedOption(
         if (before.isEnabled() && ttlSeconds > before.ttlSeconds) {
             boolean isStillShort =
                     next.shortTtlUntilMicros > nowMicros - micros(withGrace(before.ttlSeconds));
+            // The changes since the previous increase have had the longer TTL.
+            long sinceIncrease =
+                    TimeUnit.MICROSECONDS.toSeconds(nowMicros - next.shortTtlUntilMicros);
+            long retained = Math.max(next.shortTtlSeconds, sinceIncrease - GRACE_SECONDS_MAX);
             int shortest =
-                    isStillShort
-                            ? Math.min(next.shortTtlSeconds, before.ttlSeconds)
-                            : before.ttlSeconds;
+                    isStillShort ? (int) Math.min(retained, before.ttlSeconds) : before.ttlSeconds;
             next =
                     new History(
                             next.logId,
