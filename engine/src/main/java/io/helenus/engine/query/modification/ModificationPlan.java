@@ -432,18 +432,18 @@ public final class ModificationPlan {
 
     private void deleteRanges(Workspace workspace, WriteTimes times, MutationWriter out) {
         if (clustering.isOneRow()) {
-            boolean _ = writePosition(workspace, workspace.position.clear());
-            deleteRow(workspace, times, out);
+            boolean spelled = writePosition(workspace, workspace.position.clear());
+            RowDeletion.write(table, workspace, times, spelled, out);
             return;
         }
         if (clustering.isRows()) {
             for (byte[][] values : clustering.rows(workspace.evaluation)) {
                 requireClustering(values.length == 0 || values[0].length > 0);
-                boolean _ =
-                        clustering.writeRow(
+                boolean spelled =
+                        !clustering.writeRow(
                                 values, workspace.position.clear(), workspace.spelling.clear());
                 workspace.position.writeByte(RowKeys.ROW_END);
-                deleteRow(workspace, times, out);
+                RowDeletion.write(table, workspace, times, spelled, out);
             }
             return;
         }
@@ -458,12 +458,6 @@ public final class ModificationPlan {
                     times.timestamp,
                     times.deletionTime);
         }
-    }
-
-    private static void deleteRow(Workspace workspace, WriteTimes times, MutationWriter out) {
-        ByteWriter value = workspace.value.clear();
-        workspace.row.beginDeletedRow(value, times.timestamp, times.deletionTime).end();
-        out.entry(workspace.position, value);
     }
 
     private void writeRows(Workspace workspace, WriteTimes times, MutationWriter out) {

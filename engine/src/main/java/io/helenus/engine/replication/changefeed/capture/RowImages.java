@@ -359,6 +359,7 @@ final class RowImages {
     /// In position order a row's deletion precedes its elements, and a column's header precedes that column's elements.
     private void forEachLive(Row row, EntrySink sink) {
         long rowDeletedTo = row.deletedTo;
+        byte[] spelledRow = null; // its entry waits in `scratch` for a live element
         byte[] header = {};
         long columnDeletedTo = RowCursor.NO_DELETION;
         for (Map.Entry<byte[], byte[]> entry : row.entries.entrySet()) {
@@ -369,7 +370,11 @@ final class RowImages {
                         Math.max(
                                 rowDeletedTo,
                                 view.wrap(value, 0, value.length).deletionTimestamp());
-                encodeLiveCells(position, value, rowDeletedTo, sink);
+                if (encodeLiveCells(value, rowDeletedTo)) {
+                    sink.accept(position, scratch.array(), scratch.length());
+                } else if (view.hasSpelling()) {
+                    spelledRow = position;
+                }
             } else if (element.wrap(value, 0, value.length).isColumnDeletion()) {
                 header = position;
                 columnDeletedTo = element.timestamp();
@@ -379,13 +384,18 @@ final class RowImages {
                 long deletedTo =
                         isUnderHeader ? Math.max(rowDeletedTo, columnDeletedTo) : rowDeletedTo;
                 if (element.timestamp() > deletedTo && element.cell().isLive(nowSeconds)) {
+                    if (spelledRow != null) {
+                        sink.accept(spelledRow, scratch.array(), scratch.length());
+                        spelledRow = null;
+                    }
                     sink.accept(position, value, value.length);
                 }
             }
         }
     }
 
-    private void encodeLiveCells(byte[] position, byte[] value, long deletedTo, EntrySink sink) {
+    /// Encodes into `scratch`, and returns whether anything is live.
+    private boolean encodeLiveCells(byte[] value, long deletedTo) {
         view.wrap(value, 0, value.length);
         boolean isLive = view.isLivenessLive(nowSeconds) && view.timestamp() > deletedTo;
         RowWriter live = new RowWriter().beginAs(scratch.clear(), value, view, isLive, false);
@@ -395,9 +405,7 @@ final class RowImages {
             }
         }
         live.end();
-        if (isLive || live.count() > 0) {
-            sink.accept(position, scratch.array(), scratch.length());
-        }
+        return isLive || live.count() > 0;
     }
 
     private static byte[] copy(byte[] array, int offset, int length) {
