@@ -10,6 +10,8 @@ import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationReader.Operation;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.CellView;
+import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
@@ -383,7 +385,9 @@ final class RowImages {
                         RowKeys.startsWith(position, 0, position.length, header, 0, header.length);
                 long deletedTo =
                         isUnderHeader ? Math.max(rowDeletedTo, columnDeletedTo) : rowDeletedTo;
-                if (element.timestamp() > deletedTo && element.cell().isLive(nowSeconds)) {
+                int suffix = position.length - element.suffixLength();
+                int column = ByteWriter.getUnsignedShort(position, suffix);
+                if (isVisible(column, element.cell(), deletedTo)) {
                     if (spelledRow != null) {
                         sink.accept(spelledRow, scratch.array(), scratch.length());
                         spelledRow = null;
@@ -400,12 +404,19 @@ final class RowImages {
         boolean isLive = view.isLivenessLive(nowSeconds) && view.timestamp() > deletedTo;
         RowWriter live = new RowWriter().beginAs(scratch.clear(), value, view, isLive, false);
         while (view.nextCell()) {
-            if (view.cell().timestamp() > deletedTo && view.cell().isLive(nowSeconds)) {
+            if (isVisible(view.cell().columnId(), view.cell(), deletedTo)) {
                 live.copy(value, view.cell());
             }
         }
         live.end();
         return isLive || live.count() > 0;
+    }
+
+    private boolean isVisible(int column, CellView cell, long deletedTo) {
+        DroppedCells dropped = table.store().settings().dropped();
+        return cell.timestamp() > deletedTo
+                && cell.isLive(nowSeconds)
+                && (dropped == null || !dropped.isAbsent(column));
     }
 
     private static byte[] copy(byte[] array, int offset, int length) {
