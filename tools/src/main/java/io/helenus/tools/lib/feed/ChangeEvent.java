@@ -83,7 +83,9 @@ public record ChangeEvent(
 
     /// A correction with a stored row, or with its static columns if the key ends before the clustering columns.
     ChangeEvent correctTo(FeedTable current, FeedRow stored, int keyLength) {
-        return new ChangeEvent(current, SNAPSHOT, micros, stored, null, null, stored, keyLength);
+        // A record's schema comes from the last row, and a lookup of static columns has no others.
+        FeedRow whole = isUpsert() && keyLength < current.keyLength() ? last : stored;
+        return new ChangeEvent(current, SNAPSHOT, micros, stored, null, null, whole, keyLength);
     }
 
     /// A correction that deletes this event's row, or the partition of its static columns.

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A query for one page of the table's current rows within the key and bounds of an event.
@@ -41,9 +43,26 @@ record RowLookup(ChangeEvent event, @Nullable ByteBuffer pagingState) {
                 values.add(Objects.requireNonNull(bound.row().row().getBytesUnsafe(first)));
             }
         }
-        String cql = "SELECT * FROM " + table.name() + where + (event.isUpsert() ? " LIMIT 1" : "");
+        String limit = event.isUpsert() ? " LIMIT 1" : "";
+        String cql = "SELECT " + selection(table) + " FROM " + table.name() + where + limit;
         return SimpleStatement.newInstance(cql, values.toArray())
                 .setPageSize(PAGE_ROWS)
                 .setPagingState(pagingState);
+    }
+
+    /// Static columns are read alone, because the search for the first live row can exceed `tombstone_failure_threshold`.
+    private String selection(FeedTable table) {
+        if (!event.isUpsert()
+                || event.keyBytes().size() == table.keyLength()
+                || !table.kinds().containsValue(FeedTable.Kind.STATIC)) {
+            return "*";
+        }
+        Stream<String> statics =
+                table.kinds().keySet().stream()
+                        .filter(column -> table.kinds().get(column) == FeedTable.Kind.STATIC)
+                        .sorted();
+        return Stream.concat(table.partitionKey().stream(), statics)
+                .map(TableName::quoted)
+                .collect(Collectors.joining(", ", "DISTINCT ", ""));
     }
 }
