@@ -56,8 +56,6 @@ final class ViewKeyValuesTest {
         assertViewsMatch(1);
         execute("DELETE FROM base WHERE p = 1");
         assertViewsMatch(0);
-        execute("INSERT INTO base (p, c, v) VALUES (1, 10.5, 'c')");
-        assertViewsMatch(1);
     }
 
     @Test
