@@ -8,10 +8,12 @@ import io.helenus.engine.Helenus;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The type of a bind marker in a chain of operators.
+/// The types of bind markers and literals in a chain of operators.
 final class MarkerArithmeticTest {
     @Test
     void aLargeLiteralAsksForATypeHintInsteadOfFailingAsATinyint(@TempDir Path directory)
@@ -30,5 +32,44 @@ final class MarkerArithmeticTest {
             assertThat(session.execute("SELECT n FROM ks.t").rows().getFirst().get("n"))
                     .isEqualTo(BigInteger.valueOf(100_001));
         }
+    }
+
+    @Test
+    void operandsAreNotNarrowedToATinyint(@TempDir Path directory) throws IOException {
+        try (Helenus node = withNumbers(directory)) {
+            assertThat(stored(node, "b", "60 * 60 + 24 * 60")).isEqualTo(5040L);
+            assertThat(stored(node, "b", "1000 * 1000 + 2 * 3")).isEqualTo(1_000_006L);
+            assertThat(stored(node, "s", "100 * 2 + 100 * 2")).isEqualTo((short) 400);
+            assertThat(stored(node, "d", "(100 * 100) / (2 * 2)")).isEqualTo(2500.0);
+            assertThat(stored(node, "i", "-? + 1", 1000)).isEqualTo(-999);
+        }
+    }
+
+    @Test
+    void aMarkerIsATinyintOnlyIfTheStatementImpliesIt(@TempDir Path directory) throws IOException {
+        try (Helenus node = withNumbers(directory)) {
+            for (String term : List.of("? * 100 + 1", "? + 1 + 99999", "? + 1 + 1 + 1")) {
+                assertThatThrownBy(() -> assertThat(stored(node, "i", term, (byte) 5)).isNull())
+                        .hasMessageContaining("use type hint");
+            }
+            assertThat(stored(node, "i", "(int) ? * 100 + 1", 5)).isEqualTo(501);
+            assertThat(stored(node, "y", "? + 1 + 1", (byte) 5)).isEqualTo((byte) 7);
+        }
+    }
+
+    private static Helenus withNumbers(Path directory) throws IOException {
+        Helenus node = Helenus.embedded().dataDirectory(directory).start();
+        node.session().execute("CREATE KEYSPACE ks");
+        node.session()
+                .execute(
+                        "CREATE TABLE ks.t (k int PRIMARY KEY, y tinyint, s smallint, i int, b bigint, d double)");
+        return node;
+    }
+
+    private static @Nullable Object stored(
+            Helenus node, String column, String term, Object... values) {
+        EmbeddedSession session = node.session();
+        session.execute("INSERT INTO ks.t (k, %s) VALUES (1, %s)".formatted(column, term), values);
+        return session.execute("SELECT * FROM ks.t").rows().getFirst().get(column);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.protocol.internal.Frame;
 import com.datastax.oss.protocol.internal.Message;
+import com.datastax.oss.protocol.internal.request.Prepare;
 import com.datastax.oss.protocol.internal.request.Query;
 import com.datastax.oss.protocol.internal.response.Error;
 import com.datastax.oss.protocol.internal.response.result.Rows;
@@ -13,7 +14,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -128,5 +131,54 @@ final class PipelinedResponsesTest {
                         .set("native_transport_max_requests_per_connection", "8");
         member.settings().forEach(node::set);
         return node.start();
+    }
+
+    @Test
+    void aLaterUseDoesNotRedirectAWrite() throws IOException {
+        try (Helenus node = start();
+                TestClient client = connect(node, 4)) {
+            for (int key = 0; key < 100; key++) {
+                String batch = "BEGIN BATCH INSERT INTO t (k) VALUES (" + key + ") APPLY BATCH";
+                pipeline(client, List.of("USE a", batch, "USE b"));
+            }
+            assertThat(node.session().execute("SELECT k FROM a.t").rows().size()).isEqualTo(100);
+        }
+    }
+
+    @Test
+    void aTransactionThatWaitsForResultMemoryHasMetadataAndCommitsOnce() throws IOException {
+        try (Helenus node = start("native_transport_max_result_data_in_flight", "1MiB");
+                TestClient client = connect(node, 4)) {
+            node.session()
+                    .execute(
+                            "CREATE TABLE a.x (k int PRIMARY KEY, n int, v blob) WITH transactional_mode = 'full'");
+            node.session()
+                    .execute(
+                            "INSERT INTO a.x (k, n, v) VALUES (0, 0, ?)",
+                            ByteBuffer.allocate(300_000));
+            String increment =
+                    "BEGIN TRANSACTION SELECT n, v FROM a.x WHERE k = 0; UPDATE a.x SET n += 1 WHERE k = 0; COMMIT TRANSACTION";
+
+            List<Message> responses = pipeline(client, Collections.nCopies(20, increment));
+
+            assertThat(responses)
+                    .map(PipelinedResponsesTest::value)
+                    .containsExactlyInAnyOrderElementsOf(IntStream.range(0, 20).boxed().toList());
+            assertThat(responses)
+                    .map(rows -> ((Rows) rows).getMetadata().columnSpecs.size())
+                    .containsOnly(2);
+        }
+    }
+
+    @Test
+    void aStatementWithMoreMarkersThanARequestHasValuesIsRejected() throws IOException {
+        try (Helenus node = start("request_memory_budget", "128MiB", "max_request_memory", "96MiB");
+                TestClient client = connect(node, 4)) {
+            String select = "SELECT v FROM a.t WHERE k IN (?" + ",?".repeat(65_534);
+            assertThat(client.ask(new Prepare(select + ")"))).isNotInstanceOf(Error.class);
+            assertThat(client.ask(new Prepare(select + ",?)")))
+                    .isInstanceOfSatisfying(
+                            Error.class, error -> assertThat(error.message).contains("65535"));
+        }
     }
 }
