@@ -53,6 +53,9 @@ public final class Request extends RequestCompatibility {
     /// As received; echoed only by what asks for it.
     private Map<String, byte[]> customPayload = Map.of();
 
+    /// The connection's keyspace when the request was detached, so that a later `USE` does not affect it.
+    private @Nullable String keyspaceOnArrival;
+
     /// Defaults for a new request.
     public Request reset(int protocolVersion, ClientState client) {
         this.protocolVersion = protocolVersion;
@@ -66,6 +69,7 @@ public final class Request extends RequestCompatibility {
         defaultTimestamp = NO_TIMESTAMP;
         nowInSeconds = NO_NOW;
         keyspace = null;
+        keyspaceOnArrival = null;
         resultMetadataId = null;
         tracing = false;
         customPayload = Map.of();
@@ -85,7 +89,11 @@ public final class Request extends RequestCompatibility {
 
     /// The keyspace for unqualified names: the request's, else the connection's, else null.
     public @Nullable String effectiveKeyspace() {
-        return keyspace != null ? keyspace : client.keyspace();
+        return keyspace != null ? keyspace : connectionKeyspace();
+    }
+
+    private @Nullable String connectionKeyspace() {
+        return keyspaceOnArrival != null ? keyspaceOnArrival : client.keyspace();
     }
 
     public Map<String, byte[]> customPayload() {
@@ -111,6 +119,7 @@ public final class Request extends RequestCompatibility {
         copy.defaultTimestamp = defaultTimestamp;
         copy.nowInSeconds = nowInSeconds;
         copy.keyspace = keyspace;
+        copy.keyspaceOnArrival = connectionKeyspace();
         copy.resultMetadataId = resultMetadataId;
         copy.tracing = tracing;
         copy.customPayload = customPayload;
