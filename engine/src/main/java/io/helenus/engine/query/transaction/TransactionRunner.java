@@ -75,12 +75,19 @@ public final class TransactionRunner {
         request.skipMetadata = true;
         request.resultMetadataId = null;
         request.pageSize = 0;
-        TransactionEvaluation transaction = evaluation(plan, source, request, buffers);
-        admit(transaction.partitions(), buffers.workspace().evaluation.timestampMicros());
-        Trace.tell(() ->
-                "Executing a transaction over %s partitions"
-                        .formatted(transaction.participants().size()));
-        TransactionResult result = execute(transaction, request);
+        TransactionEvaluation transaction;
+        TransactionResult result;
+        try {
+            transaction = evaluation(plan, source, request, buffers);
+            admit(transaction.partitions(), buffers.workspace().evaluation.timestampMicros());
+            Trace.tell(() ->
+                    "Executing a transaction over %s partitions"
+                            .formatted(transaction.participants().size()));
+            result = execute(transaction, request);
+        } finally { // the request runs again if it has to wait for result memory
+            request.skipMetadata = skipMetadata;
+            request.resultMetadataId = knownMetadata;
+        }
         for (Participant each :
                 transaction.isReadOnly() ? List.<Participant>of() : transaction.participants()) {
             coordinator
