@@ -283,7 +283,10 @@ final class Outbound {
     /// Grows when the socket takes something.
     long takenBytes() {
         ChannelOutboundBuffer waiting = context.channel().unsafe().outboundBuffer();
-        return pushedBytes - (waiting == null ? 0 : waiting.totalPendingWriteBytes());
+        // Netty counts all of a buffer as pending until its last byte is written.
+        return waiting == null
+                ? pushedBytes
+                : pushedBytes - waiting.totalPendingWriteBytes() + waiting.currentProgress();
     }
 
     /// Hands everything to the socket.
