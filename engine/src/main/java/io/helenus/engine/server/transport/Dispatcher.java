@@ -114,7 +114,8 @@ final class Dispatcher {
             if ((flags & Protocol.FLAG_PAYLOAD) != 0) {
                 readPayload(request);
             }
-            if (queuedNanos == 0 && client.rejectsRequests()) {
+            // Drivers close a connection whose heartbeat fails.
+            if (queuedNanos == 0 && opcode != Protocol.OPTIONS && client.rejectsRequests()) {
                 throw overloaded();
             }
             loop.spare().prepare(client, replyVersion, stream, Protocol.HEADER_BYTES + plain);
