@@ -511,16 +511,21 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         pause(DRAINING);
-        if (inFlight == 0) {
+        if (inFlight == 0 && isUnwritable()) {
             closeDrained();
+        } else if (inFlight == 0) {
+            closing = true;
+            inbound.release();
+            var _ = outbound().flushAll().addListener(ChannelFutureListener.CLOSE);
         }
     }
 
+    /// Closing a socket with unread requests resets it, which discards the responses that the kernel has yet to send.
     private void closeDrained() {
         if (!closing) {
             closing = true;
             inbound.release();
-            var _ = outbound().flushAll().addListener(ChannelFutureListener.CLOSE);
+            var _ = outbound().flushAll().addListener(_ -> closeGently());
         }
     }
 
