@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Prepares statements, keeps them bound to the current schema, and evicts those whose tables were dropped. Any thread.
 public final class Preparation {
+    /// The native protocol counts the values of a request in 16 bits. Embedded sessions have no such limit.
+    private static final int MARKERS_MAX = 0xffff;
+
 
     final SchemaAuthority schemas;
     final Tables tables;
@@ -58,7 +61,7 @@ public final class Preparation {
         PreparedStatement statement = known(keyspace, text);
         boolean isNew = statement == null;
         if (statement == null) {
-            statement = parse(keyspace, text);
+            statement = parse(keyspace, text, request.client.isInternal());
             if (statement.keyspace() != null
                     && (request.keyspace != null || request.client.warnsOfUse())) {
                 warnOfUse(statement, keyspace, request);
@@ -203,9 +206,15 @@ public final class Preparation {
 
     /// A statement that names the keyspaces of all its tables has one id, whatever keyspace is in use:
     /// drivers that prepare it again on another connection count on that.
-    private PreparedStatement parse(@Nullable String currentKeyspace, String text) {
+    private PreparedStatement parse(
+            @Nullable String currentKeyspace, String text, boolean isInternal) {
         try (MeasuringAccount size = new MeasuringAccount()) {
             CqlParser.Parsed parsed = StatementBinder.parse(text);
+            if (parsed.bindMarkers().size() > MARKERS_MAX && !isInternal) {
+                throw CqlException.invalid(
+                        "Too many markers(?). %s markers exceed the allowed maximum of %s"
+                                .formatted(parsed.bindMarkers().size(), MARKERS_MAX));
+            }
             String keyspace =
                     StatementBinder.namesKeyspaces(parsed.statement()) ? null : currentKeyspace;
             Statement.Bound bound =
@@ -221,7 +230,7 @@ public final class Preparation {
     /// left out: its clients will be told to prepare it again, and then why they cannot.
     void restore(@Nullable String keyspace, String text) {
         try {
-            var _ = prepared.add(parse(keyspace, text));
+            var _ = prepared.add(parse(keyspace, text, false));
         } catch (CqlException e) {
             preparedStore.forget(PreparedId.of(keyspace, text).bytes());
         }
