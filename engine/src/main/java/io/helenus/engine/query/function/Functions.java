@@ -7,6 +7,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.types.CqlType;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -171,6 +172,9 @@ public final class Functions {
             }
         }
         if (!exact.isEmpty()) {
+            if (call instanceof Term.Arithmetic && exact.size() > 1) {
+                exact.sort(Comparator.comparingInt(operator -> rank(operator, expected)));
+            }
             return mostNatural(exact, arguments, types);
         }
         if (weak.size() == 1) {
@@ -179,6 +183,15 @@ public final class Functions {
         return weak.isEmpty()
                 ? none(call, arguments, all, types)
                 : ambiguous(call, arguments, weak, expected, types);
+    }
+
+    /// Ranks first the overloads whose operands have the type of the result. A narrower operand could overflow.
+    private static int rank(ScalarFunction operator, @Nullable CqlType expected) {
+        CqlType result = operator.returnType();
+        if (!operator.argumentTypes().stream().allMatch(result::equals)) {
+            return 2;
+        }
+        return result.equals(expected) ? 0 : 1;
     }
 
     /// Calls fit several types exactly if their arguments are literals. Apache Cassandra takes any of them.
