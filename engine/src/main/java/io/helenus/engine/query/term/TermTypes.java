@@ -137,16 +137,20 @@ public class TermTypes implements ArgumentTypes {
         }
         CqlType returned = function.returnType();
         TypeMatch fit = TypeMatch.fitAsIs(type.isMultiCell() ? returned : returned.freeze(), type);
-        return functions.isGeneric(call) || overflowsTinyint(call, function)
+        return functions.isGeneric(call) || mayOverflowTinyint(call, function)
                 ? fit.and(TypeMatch.WEAK)
                 : fit;
     }
 
-    /// Only one overload of an operator returns a tinyint, so `? + 99999` would fit that type better than any other.
-    private static boolean overflowsTinyint(Term call, ScalarFunction function) {
+    /// Only one overload of an operator returns a tinyint, so `? * 100` would fit that type better than any other.
+    private boolean mayOverflowTinyint(Term call, ScalarFunction function) {
         return call instanceof Term.Arithmetic(Term left, _, Term right)
                 && function.returnType() == NativeType.TINYINT
-                && (overflowsTinyint(left) || overflowsTinyint(right));
+                && (overflowsTinyint(left)
+                        || overflowsTinyint(right)
+                        || exactType(call) == null
+                                && exactType(left) != NativeType.TINYINT
+                                && exactType(right) != NativeType.TINYINT);
     }
 
     private static boolean overflowsTinyint(Term term) {
