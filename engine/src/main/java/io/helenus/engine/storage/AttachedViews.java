@@ -4,6 +4,7 @@ import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -69,8 +70,13 @@ public interface AttachedViews {
     /// @param writes of which those to `base` count
     /// @param nowSeconds when what they delete has been deleted
     /// @param roles by the token of a base partition
+    /// @param baseWrites receives, during [Changes#next], mutations of `base` to apply together with the writes
     Changes changes(
-            TableStore base, WriteBatch writes, long nowSeconds, LongFunction<ReplicaRole> roles);
+            TableStore base,
+            WriteBatch writes,
+            long nowSeconds,
+            LongFunction<ReplicaRole> roles,
+            Consumer<ByteWriter> baseWrites);
 
     /// Estimates how many bytes of a base mutation the views copy, all together. Reads no stored row.
     long updateBytes(ByteWriter mutation);

@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Views with unusual key values. The decimals 10.5 and 10.50 are one clustering value, but two partition keys.
@@ -53,6 +55,57 @@ final class ViewKeyValuesTest {
         execute("UPDATE base SET w = 1 WHERE p = 1 AND c = 10.50");
         assertViewsMatch(1);
         execute("UPDATE base SET v = 'b' WHERE p = 1 AND c = 10.500");
+        assertViewsMatch(1);
+        execute("DELETE FROM base WHERE p = 1");
+        assertViewsMatch(0);
+        execute("INSERT INTO base (p, c, v) VALUES (1, 10.5, 'c')");
+        assertViewsMatch(1);
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @CsvSource({"true, ''", "true, AND c = 10.5", "false, ''", "false, AND c = 10.5"})
+    void aRowReturnsWithAnotherSpelling(boolean hasCollection, String restriction) {
+        execute(
+                "CREATE TABLE bids (p int, c decimal, w int, %s PRIMARY KEY (p, c))"
+                        .formatted(hasCollection ? "s set<int>," : ""));
+        execute(
+                "CREATE MATERIALIZED VIEW by_bid AS SELECT * FROM bids WHERE p IS NOT NULL AND c IS NOT NULL PRIMARY KEY (c, p)");
+        Eventually.until("it is built", () -> rows("system.built_views", "*").size() == 4);
+        execute("INSERT INTO bids (p, c, w) VALUES (1, 10.50, 1)");
+        node.flush("bids");
+        execute("DELETE FROM bids WHERE p = 1 " + restriction);
+        execute("INSERT INTO bids (p, c, w) VALUES (1, 10.5, 2)");
+        List<String> view = rows("by_bid", "c, w");
+        assertThat(view).hasSize(1).isEqualTo(rows("bids", "c, w"));
+        assertThat(rows("bids WHERE p = 1 AND c = 10.5", "c, w")).isEqualTo(view);
+        node.compact("bids");
+        assertThat(rows("bids", "c, w")).isEqualTo(view);
+        execute("DELETE FROM bids WHERE p = 1");
+        assertThat(rows("by_bid", "c, w")).isEmpty();
+    }
+
+    @Test
+    void oneBatchReplacesARowWithAnotherSpelling() {
+        execute("INSERT INTO base (p, c, v) VALUES (1, 10.50, 'a') USING TIMESTAMP 1");
+        execute(
+                """
+                BEGIN BATCH DELETE FROM base USING TIMESTAMP 2 WHERE p = 1;
+                INSERT INTO base (p, c, v) VALUES (1, 10.5, 'a') USING TIMESTAMP 3; APPLY BATCH""");
+        assertViewsMatch(1);
+        execute("DELETE FROM base WHERE p = 1");
+        assertViewsMatch(0);
+    }
+
+    @Tag("ci")
+    @Test
+    void aDeletedWriteArrivesLateWithAnotherSpelling() {
+        execute("INSERT INTO base (p, c, v, s) VALUES (1, 10.5, 'a', {1}) USING TIMESTAMP 5");
+        node.flush("base");
+        execute("DELETE FROM base USING TIMESTAMP 2 WHERE p = 1");
+        execute("INSERT INTO base (p, c, v) VALUES (1, 10.50, 'b') USING TIMESTAMP 1");
+        assertViewsMatch(1);
+        node.compact("base");
         assertViewsMatch(1);
         execute("DELETE FROM base WHERE p = 1");
         assertViewsMatch(0);

@@ -1,9 +1,9 @@
 package io.helenus.engine.query.changefeed;
 
 import io.helenus.engine.query.PartitionKeys;
-import io.helenus.engine.query.plan.Spellings;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.Spellings;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.sstable.model.ByteWriter;

@@ -1,13 +1,13 @@
 package io.helenus.engine.query.select;
 
 import io.helenus.engine.query.PartitionKeys;
-import io.helenus.engine.query.plan.Spellings;
 import io.helenus.engine.query.selector.CellTimes;
 import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.query.selector.RowValues;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.Spellings;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ElementWriter;
 import io.helenus.engine.types.MapType;

@@ -13,6 +13,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /// The materialized views of one table. Immutable; any thread.
@@ -35,8 +36,12 @@ public final class TableViews implements AttachedViews {
 
     @Override
     public Changes changes(
-            TableStore table, WriteBatch writes, long nowSeconds, LongFunction<ReplicaRole> roles) {
-        return new ViewChanges(table, base, mappings, writes, nowSeconds, roles);
+            TableStore table,
+            WriteBatch writes,
+            long nowSeconds,
+            LongFunction<ReplicaRole> roles,
+            Consumer<ByteWriter> baseWrites) {
+        return new ViewChanges(table, base, mappings, writes, nowSeconds, roles, baseWrites);
     }
 
     @Override

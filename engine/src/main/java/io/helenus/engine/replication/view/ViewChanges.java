@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.view;
 
+import io.helenus.engine.schema.Spellings;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.ReadContext;
@@ -9,6 +10,7 @@ import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowReconciler;
@@ -19,6 +21,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +54,9 @@ final class ViewChanges implements AttachedViews.Changes {
     /// would never be acknowledged.
     private final boolean skipsRedundantRows;
 
+    /// Null if every clustering value of the table has only one spelling.
+    private final @Nullable InheritedSpellings spellings;
+
     private long schemaEpoch;
 
     // Where the next part starts.
@@ -73,7 +79,8 @@ final class ViewChanges implements AttachedViews.Changes {
             List<ViewMapping> mappings,
             WriteBatch writes,
             long nowSeconds,
-            LongFunction<AttachedViews.ReplicaRole> roles) {
+            LongFunction<AttachedViews.ReplicaRole> roles,
+            Consumer<ByteWriter> baseWrites) {
         this.table = table;
         this.base = base;
         this.mappings = mappings;
@@ -101,6 +108,10 @@ final class ViewChanges implements AttachedViews.Changes {
             }
         }
         skipsRedundantRows = isLarge(written);
+        spellings =
+                Spellings.mayBeNeeded(base.clustering())
+                        ? new InheritedSpellings(schemaEpoch, baseWrites)
+                        : null;
     }
 
     private PartitionChange addPartition(byte[] prefix) {
@@ -185,11 +196,18 @@ final class ViewChanges implements AttachedViews.Changes {
             if (stored == null) {
                 stored = read(change.partition, row.position, source);
             }
+            RowChange write = RowChange.of(stored, row, reconciler);
+            if (spellings != null) {
+                write = spellings.apply(write, change.partition, source.view(), source.mode());
+            }
             follow(
-                    RowChange.of(stored, row, reconciler),
+                    write,
                     from -> readElements(change.partition, row.position, from, source),
                     views,
                     out);
+        }
+        if (spellings != null) {
+            spellings.flush();
         }
         return oldest;
     }

@@ -100,8 +100,9 @@ public final class ViewRows {
         }
         writer.at(place, out).inParts(is, hasSameValue(was, is));
         if (was != null && is.isSame(was) && !isRespelled) {
-            boolean hasElements = writer.hasElements(change.elements, old.deletion);
-            writer.deleted(change.deletion).write(added, is, hasElements);
+            boolean isNeeded =
+                    hasSpelling(added) || writer.hasElements(change.elements, old.deletion);
+            writer.deleted(change.deletion).write(added, is, isNeeded);
             writer.elements(change.elements, old.deletion);
             return null;
         }

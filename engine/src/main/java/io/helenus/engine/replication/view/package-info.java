@@ -13,6 +13,7 @@
 /// | `BaseRows`, `BaseRow`, `BaseKey` | read and hold stored base rows, tombstones included |
 /// | `ViewRows`, `ViewRowWriter`, `ViewWrites` | derive, encode and collect the updates |
 /// | `ViewKeyCell` | the base cell whose value is part of a view's key |
+/// | `InheritedSpellings` | gives a write the spelling, such as 10.50 for 10.5, that its base row will show |
 /// | `StaleViewRows` | finds obsolete cells in a view row that becomes live again |
 /// | `ViewUpdateSize` | estimates the size of the updates without reading |
 ///

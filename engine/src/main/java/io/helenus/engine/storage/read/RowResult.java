@@ -22,6 +22,14 @@ public final class RowResult {
     private int length;
     private long deletionTimestamp = RowCursor.NO_DELETION;
     private int deletionTime;
+    private boolean keepsShadowed;
+
+    /// A result that merges every stored entry of the row, and does not apply range deletions.
+    public static RowResult withShadowed() {
+        RowResult result = new RowResult();
+        result.keepsShadowed = true;
+        return result;
+    }
 
     /// Whether there is anything. A row that is found may still be dead: deleted, or expired.
     public boolean isFound() {
@@ -95,6 +103,9 @@ public final class RowResult {
     ///
     /// @param wanted column ids, ascending; empty if unknown
     public boolean isSettled(long maxTimestamp, int[] wanted) {
+        if (keepsShadowed) {
+            return false;
+        }
         if (deletionTimestamp >= maxTimestamp && deletionTimestamp != RowCursor.NO_DELETION) {
             return true;
         }
@@ -129,7 +140,7 @@ public final class RowResult {
     }
 
     public void applyDeletion() {
-        if (length == 0 || deletionTimestamp == RowCursor.NO_DELETION) {
+        if (length == 0 || deletionTimestamp == RowCursor.NO_DELETION || keepsShadowed) {
             return;
         }
         scratch.clear();

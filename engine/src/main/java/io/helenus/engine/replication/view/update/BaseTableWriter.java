@@ -20,6 +20,7 @@ import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -349,10 +350,26 @@ public final class BaseTableWriter implements ViewMaintenance {
             AttachedViews followers = table.followers();
             if (followers != null) {
                 all.follows(table, followers);
-                changes.add(followers.changes(table, batch, now, place.replicas().roles(table)));
+                changes.add(
+                        followers.changes(
+                                table,
+                                batch,
+                                now,
+                                place.replicas().roles(table),
+                                more -> addSpellings(all, table, followers, more)));
             }
         }
         return changes;
+    }
+
+    /// Omits them if the record is full, because a failure would block a hint or a repair for ever.
+    private void addSpellings(
+            WriteBatch all, TableStore table, AttachedViews views, ByteWriter mutation) {
+        // A large write also removes its batchlog row in this record.
+        int bytes = mutation.length() + 3 * ViewUpdateWriter.FRAMING_BYTES;
+        if (ViewUpdateWriter.recordBytes(all) + bytes <= storage.recordBytesMax()) {
+            all.add(table, mutation).follows(table, views);
+        }
     }
 
     /// @param changes of which those leave that have no more

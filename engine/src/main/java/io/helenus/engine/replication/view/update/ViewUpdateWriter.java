@@ -47,11 +47,16 @@ final class ViewUpdateWriter implements WriteCallback {
 
     /// Whether the commit log takes the batch as one record.
     static boolean fits(WriteBatch batch, StorageEngine storage) {
+        return recordBytes(batch) <= storage.recordBytesMax();
+    }
+
+    /// Upper bound of the size of the batch's commit log record.
+    static long recordBytes(WriteBatch batch) {
         long bytes = 0;
         for (int i = 0; i < batch.count(); i++) {
             bytes += batch.length(i) + FRAMING_BYTES + changeLogBytes(batch, i);
         }
-        return bytes <= storage.recordBytesMax();
+        return bytes;
     }
 
     /// Storage adds a copy of a marked mutation to the record, for the change feed.

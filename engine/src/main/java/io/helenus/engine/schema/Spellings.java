@@ -1,6 +1,5 @@
-package io.helenus.engine.query.plan;
+package io.helenus.engine.schema;
 
-import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
@@ -11,7 +10,7 @@ import java.util.List;
 public final class Spellings {
     private Spellings() {}
 
-    static void append(ByteWriter out, byte[] value, int offset, int length) {
+    public static void append(ByteWriter out, byte[] value, int offset, int length) {
         out.writeInt(length);
         if (length > 0) {
             out.writeBytes(value, offset, length);
