@@ -45,6 +45,9 @@ final class TablePlacement {
                 compactions.isEnabled(table) && compactions.pending().containsKey(table);
         long horizon = options.coldHorizon(nowMillis);
         List<SSTable> oldestFirst = table.sstables().reversed();
+        // A split may not be planned yet, and a cold SSTable is never split.
+        boolean splits =
+                compactions.isEnabled(table) && oldestFirst.size() < TimeWindows.SSTABLES_MAX;
         Map<Long, Long> localByWindow =
                 oldestFirst.stream()
                         .filter(file -> isCompacting && !file.isCold())
@@ -59,7 +62,7 @@ final class TablePlacement {
             } else if (table.isReserved(file)
                     || (localByWindow.getOrDefault(window(file), 0L) > 1
                             && compactions.mayMergeNext(file))
-                    || (isCompacting && isMixed(file))) {
+                    || (splits && isMixed(file))) {
                 state = State.AWAITING_COMPACTION;
             } else {
                 state = verified.isVerified(file) ? State.AWAITING_UPLOAD : State.AWAITING_REPAIR;

@@ -1,0 +1,60 @@
+package io.helenus.engine.backup.cold;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.engine.Helenus;
+import io.helenus.engine.backup.cold.TablePlacement.State;
+import io.helenus.engine.bulk.BulkSchema;
+import io.helenus.engine.compaction.Compactions;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.verification.PurgeLimits;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Which SSTables wait for compaction before they move.
+@Tag("ci")
+final class TablePlacementTest {
+    private static final String KEYSPACE =
+            "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};";
+    private static final String TABLE = "CREATE TABLE k.t (id int PRIMARY KEY)";
+    private static final String WINDOWS =
+            " WITH compaction = {'class': 'TimeWindowCompactionStrategy'}";
+
+    @Test
+    void aMixedSSTableWaitsForASplitThatIsNotPlannedYet(@TempDir Path directory) throws Exception {
+        try (Helenus node = Helenus.embedded().dataDirectory(directory).start()) {
+            Compactions compactions = node.compactions();
+            compactions.setEnabled(false);
+            String insert = "INSERT INTO k.t (id) VALUES (%s) USING TIMESTAMP %<s00000000000";
+            for (String cql : List.of(KEYSPACE, TABLE, insert.formatted(1), insert.formatted(5))) {
+                var _ = node.session().execute(cql);
+            }
+            node.storage().flushAll().get();
+            var _ = node.session().execute("ALTER TABLE k.t" + WINDOWS);
+            assertThat(placement(node).in(State.AWAITING_UPLOAD)).hasSize(1);
+
+            synchronized (compactions) { // holds the planner back
+                compactions.setEnabled(true);
+                assertThat(placement(node).in(State.AWAITING_COMPACTION)).hasSize(1);
+            }
+        }
+    }
+
+    private static TablePlacement placement(Helenus node) throws Exception {
+        TableStore table =
+                node.storage().tables().stream()
+                        .filter(each -> each.name().keyspace().equals("k"))
+                        .findAny()
+                        .orElseThrow();
+        String cql = KEYSPACE + TABLE + WINDOWS + " AND cold_storage = {'after': '1d'};";
+        return new TablePlacement(
+                table,
+                BulkSchema.of(cql, () -> 0).table("k", "t").options(),
+                System.currentTimeMillis(),
+                PurgeLimits.NONE,
+                node.compactions());
+    }
+}
