@@ -52,7 +52,21 @@ record ClusterChoice(List<ClusterHistory> clusters, UUID own, Predicate<TableSch
                 .anyMatch(other -> !other.equals(last) && other.end() > last.start())) {
             throw ambiguous(found.keySet());
         }
+        for (ClusterHistory other : clusters) {
+            if (!found.containsKey(other) && mayHaveLaterRows(other, last)) {
+                throw new NotRestorableException(
+                        ("Cluster %s has no moment at which all tables to restore are restorable."
+                                        + " Select fewer tables, or choose %s with --cluster")
+                                .formatted(other, last));
+            }
+        }
         return Objects.requireNonNull(found.get(last));
+    }
+
+    private boolean mayHaveLaterRows(ClusterHistory other, ClusterHistory chosen) {
+        return !other.id().equals(own)
+                && other.end() > chosen.start()
+                && other.hasTablesAt(other.end(), selected);
     }
 
     private static NotRestorableException ambiguous(Collection<ClusterHistory> found) {
