@@ -162,7 +162,7 @@ record RequestedRestore(RestoreEnvironment environment, RestoreRequest request, 
                             environment
                                     .schemas()
                                     .apply(
-                                            (schema, _) -> update(schema, target, source),
+                                            (schema, _) -> update(schema, target, decision),
                                             null,
                                             new Author(null, _ -> {})),
                             "Starting the restore",
@@ -172,7 +172,7 @@ record RequestedRestore(RestoreEnvironment environment, RestoreRequest request, 
     }
 
     /// @param decided the table as it was when the request was admitted
-    private DdlPlan update(Schema schema, TableSchema decided, RestoreSource source) {
+    private DdlPlan update(Schema schema, TableSchema decided, Decision decision) {
         TableSchema target = schema.table(decided.id());
         if (target == null
                 || target.incarnation() != decided.incarnation()
@@ -184,7 +184,7 @@ record RequestedRestore(RestoreEnvironment environment, RestoreRequest request, 
         boolean hasCompleted =
                 decided.isBeingRestored()
                         && RestoreUpdates.state(target).status() == Status.COMPLETED;
-        TableRestore next = hasCompleted ? null : next(target, source);
+        TableRestore next = hasCompleted ? null : next(target, decision);
         return new DdlPlan(
                 next == null || next.equals(target.restore())
                         ? null
@@ -198,7 +198,8 @@ record RequestedRestore(RestoreEnvironment environment, RestoreRequest request, 
         return restore == null ? null : restore.startedAt();
     }
 
-    private TableRestore next(TableSchema target, RestoreSource source) {
+    private TableRestore next(TableSchema target, Decision decision) {
+        RestoreSource source = decision.source();
         TableRestore last = target.restore();
         Parallel known = RestoreSupervisor.parallel(target);
         Map<UUID, Long> lagging = known == null ? Map.of() : known.lagging();
@@ -211,9 +212,11 @@ record RequestedRestore(RestoreEnvironment environment, RestoreRequest request, 
         }
         Mode mode = target.options().isTransactional() ? Mode.MERGE_OFFLINE : Mode.MERGE;
         Instant now = environment.now();
-        // The start time tells the restores of a table apart.
+        // The start time tells the restores of a table apart. A resumed one barely changes it,
+        // because RestoreAdmission counts the grace period from it.
+        boolean isResumed = decision.action() == RestoreAction.RESUME;
         Instant startedAt =
-                last == null || now.isAfter(last.startedAt())
+                last == null || (!isResumed && now.isAfter(last.startedAt()))
                         ? now
                         : last.startedAt().plusMillis(1);
         return RestoreStart.running(environment, source, startedAt)

@@ -121,7 +121,9 @@ record RestoreAdmission(
                 && target.incarnation() == source.table().incarnation()) {
             requireTombstones(target, source.moment());
         } else if (earlier != null) {
-            requireTombstones(target, earlier.startedAt());
+            // The target also has the deletions between the source and a later restored state.
+            boolean isOlder = source.moment().isBefore(earlier.source().moment());
+            requireTombstones(target, isOlder ? source.moment() : earlier.startedAt());
         }
     }
 
