@@ -48,6 +48,9 @@ final class ColumnMapping {
                 keyOf(source).equals(keyOf(target)),
                 target,
                 "its primary key is %s instead of %s".formatted(keyOf(target), keyOf(source)));
+        if (!source.id().equals(target.id())) {
+            requireKeyOrder(source, target);
+        }
         dropped = source.droppedCells();
         ids = new int[source.nextColumnId()];
         Arrays.fill(ids, DROPPED);
@@ -56,6 +59,19 @@ final class ColumnMapping {
             String name = renamed.currentName(column.id(), column.name());
             if (!column.isPrimaryKey() && name != null) {
                 ids[column.id()] = idIn(target, column, name);
+            }
+        }
+    }
+
+    /// Keys are copied by position, so the values of key columns in another order would be swapped.
+    private static void requireKeyOrder(TableSchema source, TableSchema target) {
+        for (ColumnSchema column : source.columns()) {
+            ColumnSchema same = target.column(column.name());
+            if (column.isPrimaryKey() && same != null && same.isPrimaryKey()) {
+                require(
+                        same.kind() == column.kind() && same.position() == column.position(),
+                        target,
+                        "column %s has another position in its primary key".formatted(same.name()));
             }
         }
     }

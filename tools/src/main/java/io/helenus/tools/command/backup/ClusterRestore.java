@@ -74,6 +74,9 @@ record ClusterRestore(
                         "Table %s is left as it is: it was restored as of %s%n",
                         table, planned.text("restored_as_of"));
             } else {
+                cluster.warnOfRenamedFields(
+                        Objects.requireNonNull(definitions.schema().keyspace(table.keyspace())),
+                        table);
                 var _ =
                         admin.post(
                                 RecoveryRoutes.PATH,
@@ -224,7 +227,10 @@ record ClusterRestore(
         for (TableSchema base : bases) {
             KeyspaceSchema keyspace = Objects.requireNonNull(schema.keyspace(base.keyspace()));
             for (TableSchema view : keyspace.viewsOf(base)) {
-                String rejection = cluster.tryExecute(SnapshotText.of(view, keyspace));
+                String rejection = cluster.viewConflict(view, base);
+                if (rejection == null) {
+                    rejection = cluster.tryExecute(SnapshotText.of(view, keyspace));
+                }
                 if (rejection == null) {
                     views.add(view);
                 } else {

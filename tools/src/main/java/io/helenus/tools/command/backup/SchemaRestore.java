@@ -44,6 +44,7 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
 
     void run(RestorePlan plan, Existing policy) throws IOException {
         Set<UUID> existing = existingTables(plan, policy);
+        requireNoConflicts(plan, existing);
         for (RestorePlan.Keyspace keyspace : plan.keyspaces()) {
             cluster.createKeyspace(
                     keyspace.schema(),
@@ -134,6 +135,24 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
             }
         }
         return existing;
+    }
+
+    /// The statements keep a type or view that exists, whatever its definition.
+    private void requireNoConflicts(RestorePlan plan, Set<UUID> existing) throws IOException {
+        for (RestorePlan.Keyspace keyspace : plan.keyspaces()) {
+            for (RestorePlan.Table planned : keyspace.tables()) {
+                TableSchema table = planned.schema();
+                cluster.requireTypes(keyspace.schema(), table);
+                cluster.warnOfRenamedFields(keyspace.schema(), table);
+                for (TableSchema view : keyspace.schema().viewsOf(table)) {
+                    String conflict = cluster.viewConflict(view, table);
+                    if (conflict != null && !existing.contains(table.id())) {
+                        throw new TableExistsException(
+                                "Materialized view %s: %s".formatted(view, conflict));
+                    }
+                }
+            }
+        }
     }
 
     private void requireNoTransactions(TableSchema table) throws IOException {

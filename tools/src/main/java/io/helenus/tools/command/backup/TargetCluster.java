@@ -9,6 +9,8 @@ import io.helenus.engine.backup.BackupException;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.describe.KeyspaceText;
+import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.UserType;
 import io.helenus.tools.lib.client.Cql;
 import io.helenus.tools.lib.client.CqlContact;
 import io.helenus.tools.lib.client.DriverFailures;
@@ -82,6 +84,55 @@ record TargetCluster(CqlContact contact, PrintWriter warnings) {
                 execute(statement);
             }
         }
+    }
+
+    /// Checks that the existing user types can read a table's values. SSTables only name their types.
+    void requireTypes(KeyspaceSchema keyspace, TableSchema table) throws IOException {
+        for (UserType type : keyspace.typesInDependencyOrder()) {
+            List<String> needed = type.fieldTypes().stream().map(CqlType::cqlName).toList();
+            List<String> existing = fields("field_types", type, table);
+            if (existing != null && Collections.indexOfSubList(existing, needed) != 0) {
+                throw new BackupException(
+                        "Type %s.%s has fields of the types %s, but the rows of %s need %s"
+                                .formatted(keyspace.name(), type.name(), existing, table, needed));
+            }
+        }
+    }
+
+    /// Values store their fields by position, and a reordered type looks like a renamed one.
+    void warnOfRenamedFields(KeyspaceSchema keyspace, TableSchema table) throws IOException {
+        for (UserType type : keyspace.typesInDependencyOrder()) {
+            List<String> existing = fields("field_names", type, table);
+            if (existing != null && Collections.indexOfSubList(existing, type.fieldNames()) != 0) {
+                warnings.printf(
+                        "Warning: table %s: type %s had the fields %s, which are restored by position into %s%n",
+                        table, type.name(), type.fieldNames(), existing);
+            }
+        }
+    }
+
+    /// @return null if the table does not use the type, or the cluster lacks it
+    private @Nullable List<String> fields(String column, UserType type, TableSchema table)
+            throws IOException {
+        if (!table.referencesUserType(type.name())) {
+            return null;
+        }
+        String query =
+                "SELECT * FROM system_schema.types WHERE keyspace_name = ? AND type_name = ?";
+        Row row = firstRow(SimpleStatement.newInstance(query, table.keyspace(), type.name()));
+        return row == null ? null : row.getList(column, String.class);
+    }
+
+    /// `IF NOT EXISTS` also succeeds for a view of another base table, such as the original after a rename.
+    ///
+    /// @return why the name of a view is not available; null if it is
+    @Nullable String viewConflict(TableSchema view, TableSchema base) throws IOException {
+        String query =
+                "SELECT base_table_name FROM system_schema.views WHERE keyspace_name = ? AND view_name = ?";
+        Row row = firstRow(SimpleStatement.newInstance(query, view.keyspace(), view.name()));
+        return row == null || base.name().equals(row.getString(0))
+                ? null
+                : "a view of table %s has that name; drop it first".formatted(row.getString(0));
     }
 
     private boolean has(KeyspaceSchema keyspace) throws IOException {
