@@ -1,6 +1,5 @@
 package io.helenus.shell.input;
 
-import io.helenus.cql.PasswordRedaction;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.execution.DataLines;
 import io.helenus.shell.execution.Output;
@@ -10,6 +9,7 @@ import io.helenus.shell.syntax.LineCommands;
 import io.helenus.shell.syntax.StatementCutter;
 import io.helenus.shell.syntax.StatementLineParser;
 import io.helenus.shell.terminal.Editor;
+import io.helenus.shell.terminal.TypedPasswords;
 import io.helenus.shell.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -139,7 +139,7 @@ public final class InteractiveInput implements Conversation, DataLines {
             return false;
         }
         if (isStatement(text)) {
-            lastStatement = PasswordRedaction.mayHavePassword(text) ? "" : text;
+            lastStatement = TypedPasswords.mayBeIn(text) ? "" : text;
         }
         try {
             for (StatementCutter.Piece piece : interpreter.cut(text + "\n").complete()) {

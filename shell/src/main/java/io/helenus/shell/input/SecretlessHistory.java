@@ -1,6 +1,6 @@
 package io.helenus.shell.input;
 
-import io.helenus.cql.PasswordRedaction;
+import io.helenus.shell.terminal.TypedPasswords;
 import java.time.Instant;
 import java.util.regex.Pattern;
 import org.jline.reader.impl.history.DefaultHistory;
@@ -12,7 +12,7 @@ final class SecretlessHistory extends DefaultHistory {
 
     /// Errs on the side of forgetting: a mistyped statement may have its password anywhere.
     static boolean mayHavePassword(String line) {
-        return SECRET.matcher(line).find() || PasswordRedaction.mayHavePassword(line);
+        return SECRET.matcher(line).find() || TypedPasswords.mayBeIn(line);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.helenus.shell.terminal;
 
-import io.helenus.cql.PasswordRedaction;
 import io.helenus.shell.options.ShellEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +10,7 @@ import java.util.stream.Stream;
 public record Editor(ShellEnvironment environment) {
     /// @throws IOException also if the editor exits with an error, which is how a user cancels
     public String edit(String text) throws IOException {
-        if (PasswordRedaction.mayHavePassword(text)) {
+        if (TypedPasswords.mayBeIn(text)) {
             throw new IOException(
                     "it may contain a password, which the editor would write to a file");
         }
