@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The file from which an interrupted run resumes; the package documentation has the format. Any thread.
 final class Checkpoint implements AutoCloseable {
@@ -81,6 +82,18 @@ final class Checkpoint implements AutoCloseable {
     synchronized List<BigInteger> begin(String key, List<BigInteger> initial) {
         begun.add(key);
         return List.copyOf(passes.computeIfAbsent(key, _ -> new ArrayList<>(initial)));
+    }
+
+    /// Forgets the verifications of a table, except those with one ending of their key.
+    ///
+    /// @param ids of the source's and the target's table
+    /// @param resumed null to forget all
+    synchronized void forgetVerifications(String ids, @Nullable String resumed) {
+        passes.keySet()
+                .removeIf(key ->
+                        key.startsWith("verify")
+                                && key.contains("/" + ids)
+                                && (resumed == null || !key.endsWith(resumed)));
     }
 
     /// Saves at most once a second.

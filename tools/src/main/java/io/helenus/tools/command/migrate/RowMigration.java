@@ -64,8 +64,11 @@ record RowMigration(
             requireUnmasked(source, table);
             requireUnmasked(target, other);
             if (verifies) {
-                verify(table, ids, title);
+                String key = ids + options.comparisonKey();
+                checkpoint.forgetVerifications(ids, key);
+                verify(table, key, title);
             } else {
+                checkpoint.forgetVerifications(ids, null);
                 copy(table, other, ids, title);
             }
             return true;

@@ -7,6 +7,8 @@ import picocli.CommandLine.Option;
 
 /// The options that say how rows are copied and compared.
 final class RowOptions {
+    private static final int DEFAULT_TTL_TOLERANCE = 60;
+
     @Option(
             names = "--checkpoint",
             paramLabel = "FILE",
@@ -30,7 +32,7 @@ final class RowOptions {
             paramLabel = "SECONDS",
             description =
                     "By how much the expiry times of equal cells may differ (default: ${DEFAULT-VALUE}).")
-    int ttlTolerance = 60;
+    int ttlTolerance = DEFAULT_TTL_TOLERANCE;
 
     @Option(
             names = "--max-differences",
@@ -38,4 +40,10 @@ final class RowOptions {
             description =
                     "Stop verifying a table after this many differing rows (default: ${DEFAULT-VALUE}).")
     int maxDifferences = 100;
+
+    /// Names the options that decide which rows are equal, for the checkpoint. Empty for the defaults.
+    String comparisonKey() {
+        return (ignoresWriteTimes ? "/ignore-writetimes" : "")
+                + (ttlTolerance == DEFAULT_TTL_TOLERANCE ? "" : "/ttl-tolerance=" + ttlTolerance);
+    }
 }

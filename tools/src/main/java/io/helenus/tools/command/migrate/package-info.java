@@ -34,7 +34,8 @@
 /// | first     | `helenus migrate checkpoint 1`                                                                   |
 /// | the other | `PASS/SOURCE_TABLE_ID/TARGET_TABLE_ID`, then for each of the 64 ranges its highest complete token |
 ///
-/// `PASS` is `copy`, `verify`, or `verify-target` for the scan of a target with another partitioner.
+/// `PASS` is `copy`, `verify`, or `verify-target` for the scan of a target with another partitioner. In a verification,
+/// [RowOptions#comparisonKey] follows the ids.
 @NullMarked
 package io.helenus.tools.command.migrate;
 
