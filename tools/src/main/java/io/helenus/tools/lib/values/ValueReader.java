@@ -197,7 +197,14 @@ public final class ValueReader {
         if (in.isAtString()) {
             String string = in.string();
             if (ScalarReader.isScalar(type)) {
-                scalar(type, string, forms.numbers(), out);
+                // JSON has no other way to write a map's numeric key.
+                boolean isJsonNumber =
+                        isJson
+                                && terminator == ':'
+                                && ScalarReader.isNumber(type)
+                                && !ScalarReader.isInteger(type)
+                                && JSON_SCALAR.matcher(string).matches();
+                scalar(type, string, isJsonNumber ? NumberForm.STANDARD : forms.numbers(), out);
             } else {
                 whole(type, string, out);
             }
@@ -228,7 +235,7 @@ public final class ValueReader {
 
     private boolean unquoted(CqlType type, char terminator, boolean isComponent, ByteWriter out)
             throws BadRowException {
-        NumberSyntax numbers = forms.numbers().unquoted();
+        NumberSyntax numbers = isJson ? NumberForm.STANDARD : forms.numbers().unquoted();
         boolean isNumber = ScalarReader.isNumber(type);
         int start = in.position();
         String token =
