@@ -7,6 +7,7 @@ import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.CqlSyntaxException;
 import io.helenus.cql.ast.Relation;
@@ -20,6 +21,7 @@ import io.helenus.tools.lib.celltimes.CellTimeSelection;
 import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.PagingOptions;
+import io.helenus.tools.lib.client.Retries;
 import io.helenus.tools.lib.output.ProgressReporter;
 import io.helenus.tools.lib.scan.Parallel;
 import io.helenus.tools.lib.scan.Partitioner;
@@ -57,11 +59,12 @@ final class ExportJob {
     private static final String PARTS_ENDING = ".parts";
     private static final String TEMPORARY_ENDING = ".tmp";
     private static final String QUERY = "query";
+    private static final String TABLE = "table";
     private static final String LOCK = "lock";
     private static final String JOINED = "joined";
     private static final Pattern COLUMNS = Pattern.compile("SELECT (.+?) FROM ");
     private static final Pattern OURS =
-            Pattern.compile("lock|query(\\.tmp)?|joined|[0-9]+-[0-9]+|[0-9]+\\.tmp");
+            Pattern.compile("lock|table|query(\\.tmp)?|joined|[0-9]+-[0-9]+|[0-9]+\\.tmp");
 
     private final Path output;
     private final Path parts;
@@ -194,6 +197,7 @@ final class ExportJob {
             throws IOException, BulkFailure, InterruptedException {
         startNanos = System.nanoTime();
         requireNew();
+        String id = tableId(session, table);
         CellTimeSelection selection = new CellTimeSelection(table, columns);
         String query = query(selection, where);
         RowOutput writer = (row, part) -> format.write(selection.values(row), part);
@@ -212,14 +216,9 @@ final class ExportJob {
             if (lock == null) {
                 throw new BulkFailure("another process is exporting to " + output);
             }
-            kept =
-                    prepareParts(
-                            query
-                                    + " LIMIT "
-                                    + limit
-                                    + "\n"
-                                    + format.description()
-                                    + consistencyNote());
+            String description = format.description() + consistencyNote();
+            kept = prepareParts(query + " LIMIT " + limit + "\n" + description);
+            noteTable(id, kept);
             try {
                 if (limit > 0) {
                     inOrder(session, query, limit, writer);
@@ -234,6 +233,10 @@ final class ExportJob {
                         "%s; what was read is kept in %s: run the same command to resume"
                                 .formatted(DriverFailures.describe(e), parts),
                         e);
+            }
+            if (!id.equals(tableId(session, table))) {
+                Files.delete(parts.resolve(QUERY)); // the next run discards the mixed ranges
+                throw replaced(table);
             }
             try {
                 files = join(table, format);
@@ -259,6 +262,7 @@ final class ExportJob {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         DataOutputStream buffer = new DataOutputStream(text);
         RowOutput writer = (row, part) -> format.write(selection.values(row), part);
+        String id = tableId(session, selection.table());
         out.write(format.header());
         try {
             for (int range = 0; range < RANGES && (limit == 0 || rows.get() < limit); range++) {
@@ -287,7 +291,45 @@ final class ExportJob {
         } catch (DriverException e) {
             throw new BulkFailure(DriverFailures.describe(e) + "; the export is incomplete", e);
         }
+        if (!id.equals(tableId(session, selection.table()))) {
+            throw replaced(selection.table());
+        }
         return new Result(rows.get(), 0, 0, (System.nanoTime() - startNanos) / 1e9);
+    }
+
+    /// The id of the table that has the name now, which is the one that a range is read from. Empty if there is none.
+    private String tableId(CqlSession session, TableSchema table)
+            throws BulkFailure, InterruptedException {
+        SimpleStatement query =
+                SimpleStatement.newInstance(
+                        "SELECT id FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?",
+                        table.keyspace(),
+                        table.name());
+        try {
+            Row row = pages.retries().run(_ -> Retries.executeOnce(session, query)).one();
+            return row == null ? "" : String.valueOf(row.getUuid(0));
+        } catch (DriverException e) {
+            throw new BulkFailure(DriverFailures.describe(e) + "; run the same command again", e);
+        }
+    }
+
+    private static BulkFailure replaced(TableSchema table) {
+        return new BulkFailure(
+                "%s was dropped or renamed during the export, which is incomplete"
+                        .formatted(table));
+    }
+
+    /// Records the table of a new export, or checks that of a resumed one. Older releases recorded none.
+    private void noteTable(String id, int keptRanges) throws IOException, BulkFailure {
+        Path noted = parts.resolve(TABLE);
+        if (keptRanges == 0) {
+            Files.deleteIfExists(noted);
+            Files.writeString(noted, id, StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+        } else if (Files.exists(noted) && !Files.readString(noted).equals(id)) {
+            throw new BulkFailure(
+                    "%s has rows of another table with this name: delete it to start over"
+                            .formatted(parts));
+        }
     }
 
     /// Ranges read at another level must not become part of this export. The default adds nothing, so that an export

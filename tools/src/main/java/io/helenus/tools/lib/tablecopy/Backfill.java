@@ -96,18 +96,16 @@ final class Backfill {
     private void writeCounters(ScanProgress progress) throws IOException, InterruptedException {
         TargetWriter writer = new TargetWriter(copy.session(), copy.statements().additionTexts());
         work.saveRanges(work.loadedRanges(), Partitioner.RANGES);
-        int end =
-                scanSegment(
-                        progress,
-                        (_, rows, now) ->
-                                copy.session()
-                                        .forEach(
-                                                rows,
-                                                row ->
-                                                        writer.execute(
-                                                                copy.statements().write(row, now),
-                                                                now)));
+        int end = scanSegment(progress, (_, rows, now) -> write(writer, rows, now));
         work.saveRanges(end, Partitioner.RANGES);
+    }
+
+    private void write(TargetWriter writer, List<TargetRow> rows, int now)
+            throws InterruptedException {
+        if (!rows.isEmpty()) {
+            copy.checkTableIds();
+        }
+        copy.session().forEach(rows, row -> writer.execute(copy.statements().write(row, now), now));
     }
 
     private void stage(ScanProgress progress) throws IOException, InterruptedException {
@@ -214,7 +212,9 @@ final class Backfill {
     private void loadStaged() throws IOException, InterruptedException {
         List<Path> files = copy.files().list(work.staged());
         if (!files.isEmpty()) {
-            var _ = SSTableLoader.prepare(load).load(files);
+            SSTableLoader loader = SSTableLoader.prepare(load);
+            copy.mapping().target().requireId(loader.table().header().id());
+            var _ = loader.load(files);
         }
         work.saveRanges(work.stagedRanges(), work.stagedRanges());
         WorkDirectory.deleteTree(work.staged());

@@ -26,6 +26,12 @@ record CopyContext(
         mapping.checkTables(session);
     }
 
+    /// Call it between reading rows and writing them: statements reach whichever table has the name.
+    void checkTableIds() throws InterruptedException {
+        mapping.source().requireSameId(session);
+        mapping.target().requireSameId(session);
+    }
+
     /// The failure for a row that violates a constraint or limit of the target.
     CommandFailure refusal(TargetRow row, RuntimeException cause) {
         return new CommandFailure(

@@ -114,8 +114,13 @@ record LiveTable(
         }
     }
 
-    private void requireSameId(CopySession session) throws InterruptedException {
-        if (!id.equals(id(session, name))) {
+    void requireSameId(CopySession session) throws InterruptedException {
+        requireId(id(session, name));
+    }
+
+    /// @param current of the table that has the name now
+    void requireId(@Nullable UUID current) {
+        if (!id.equals(current)) {
             throw new CommandFailure("%s was dropped or renamed during the copy".formatted(name));
         }
     }

@@ -60,6 +60,9 @@ final class Reconciler {
                                     source,
                                     entry -> owners.computeIfAbsent(entry.target(), none));
                         });
+        if (!owners.isEmpty()) {
+            copy.checkTableIds();
+        }
         copy.session()
                 .forEach(
                         owners.entrySet(),

@@ -126,6 +126,7 @@ final class WorkDirectory implements AutoCloseable {
     }
 
     void saveRanges(int loaded, int staged) {
+        assert loaded <= staged : "a range is loaded only after it was staged";
         loadedRanges = loaded;
         stagedRanges = staged;
         isDisposable = false;
