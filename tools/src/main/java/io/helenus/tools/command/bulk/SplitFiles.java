@@ -5,8 +5,10 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /// Splits the output into files of about equal size, at row boundaries; each begins with the header. One thread.
@@ -89,6 +91,10 @@ final class SplitFiles implements AutoCloseable {
         written = 0;
         if (open != null) {
             open.close();
+            Path file = directory.resolve(ExportFormat.fileName(name, files, ending));
+            try (FileChannel closed = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                closed.force(true); // before the directory's name says that it is complete
+            }
         }
     }
 
