@@ -5,6 +5,7 @@ import io.helenus.engine.util.json.Json;
 import io.helenus.tools.lib.records.Compression;
 import io.helenus.tools.lib.records.CsvDialect;
 import io.helenus.tools.lib.records.FileFormat;
+import io.helenus.tools.lib.records.StandardCsvMark;
 import io.helenus.tools.lib.values.FormulaEscaping;
 import io.helenus.tools.lib.values.LiteralStyle;
 import io.helenus.tools.lib.values.ValueReader;
@@ -65,6 +66,11 @@ final class RowFormat implements ExportFormat {
         return out.append('\n').toString();
     }
 
+    private byte[] header(List<Path> parts) throws IOException {
+        return StandardCsvMark.header(header(), dialect.delimiter(), parts)
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
     @Override
     public String description() {
         return format == InputOptions.Format.JSON
@@ -88,7 +94,7 @@ final class RowFormat implements ExportFormat {
                 OutputStream out =
                         Compression.ofName(fileName)
                                 .compress(target, Compression.plainName(fileName))) {
-            out.write(header().getBytes(StandardCharsets.UTF_8));
+            out.write(header(parts));
             for (Path part : parts) {
                 long _ = Files.copy(part, out);
             }
@@ -102,7 +108,7 @@ final class RowFormat implements ExportFormat {
     public int split(List<Path> parts, Path directory, String name, long fileBytes)
             throws IOException {
         boolean isJson = format == InputOptions.Format.JSON;
-        byte[] header = header().getBytes(StandardCharsets.UTF_8);
+        byte[] header = header(parts);
         try (SplitFiles out =
                 new SplitFiles(
                         directory,

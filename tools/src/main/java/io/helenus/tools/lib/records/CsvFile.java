@@ -43,12 +43,22 @@ public final class CsvFile implements Rows {
     private final int sampleChars;
     private final @Nullable RawRow header;
     private final int fields;
+    private final boolean isMarkedStandard;
     private final List<String> detected = new ArrayList<>();
     private Backslashes backslashes = Backslashes.USUAL;
     private boolean awaitsBackslash;
     private boolean awaitsQuote;
     private boolean hadEmptyField;
     private boolean hasSequenceNulls;
+
+    /// Whether only doubled backslashes and CR LF suggested that `COPY TO` wrote the file.
+    private boolean isCopyGuessed;
+
+    /// Whether `COPY TO` cannot have written one of the records so far.
+    private boolean isFromOtherWriter;
+
+    /// The position of the first record that would have other values as standard CSV.
+    private @Nullable String firstUnescaped;
 
     // At most one warning of each kind.
     private final List<String> warnings = new ArrayList<>();
@@ -81,9 +91,21 @@ public final class CsvFile implements Rows {
         detectLayout(expected);
         header = expected.hasHeader() ? rows.next() : null;
         fields = header == null ? expected.fields() : header.fieldCount();
+        isMarkedStandard =
+                header != null
+                        && !(given.contains(Setting.ESCAPE) && usual.hasEscape())
+                        && !rows.isAtReturn()
+                        && StandardCsvMark.isIn(header, dialect().delimiter());
+        if (isMarkedStandard) {
+            rows.use(dialect().withoutEscape());
+        }
         awaitsBackslash = !given.contains(Setting.ESCAPE);
-        awaitsQuote = !given.contains(Setting.QUOTE) && dialect().delimiter() == '\t';
+        awaitsQuote = !isQuoteKnown() && dialect().delimiter() == '\t';
         detectQuoting(null);
+    }
+
+    private boolean isQuoteKnown() {
+        return isMarkedStandard || given.contains(Setting.QUOTE);
     }
 
     private void detectLayout(Expected expected) throws IOException {
@@ -112,7 +134,10 @@ public final class CsvFile implements Rows {
         int firstChars = first == null ? 0 : first.text().length();
         CsvSample sample = rows.upcoming(Math.max(sampleChars, firstChars + 2));
         QuotingDetector quoting = new QuotingDetector(sample, fields);
-        if (firstChars == 0 && !given.contains(Setting.NULL) && quoting.hasWordNull(dialect())) {
+        if (firstChars == 0
+                && !given.contains(Setting.NULL)
+                && quoting.hasWordNull(dialect())
+                && (!isMarkedStandard || quoting.hasUnquoted("NULL", dialect()))) {
             adopt(dialect().withNullMarker("NULL"), "NULL for null");
         }
         if (awaitsBackslash && isEarly(sample, '\\', firstChars)) {
@@ -148,8 +173,15 @@ public final class CsvFile implements Rows {
     }
 
     private void detectBackslashes(QuotingDetector quoting) throws IOException {
+        if (isMarkedStandard) {
+            return;
+        }
         backslashes =
                 quoting.backslashes(dialect(), hasSequenceNulls, given.contains(Setting.NULL));
+        if (backslashes == Backslashes.COPY && !quoting.hasEscapedQuote()) {
+            isCopyGuessed = !isFromOtherWriter;
+            backslashes = isCopyGuessed ? Backslashes.COPY : Backslashes.USUAL;
+        }
         switch (backslashes) {
             case COPY ->
                     adopt(
@@ -229,7 +261,36 @@ public final class CsvFile implements Rows {
         if (hasBackslash) {
             row = checkBackslashes(row);
         }
+        checkWriter(row);
         return rows.line() > row.line() || row.problem() != null ? checkQuotes(row) : row;
+    }
+
+    /// Any later record can show that earlier backslashes were no escapes.
+    private void checkWriter(RawRow row) throws IOException {
+        isFromOtherWriter = isFromOtherWriter || contradictsCopy(row);
+        if (isCopyGuessed && isFromOtherWriter) {
+            throw new IOException(
+                    "%s: a quote has no backslash here, but earlier backslashes were read as escapes: %s"
+                            .formatted(row.place(), escapeChoice(true)));
+        }
+        if (firstUnescaped != null
+                && !hasBackslashWarning
+                && (isCopyGuessed || isFromOtherWriter || !rows.isAtReturn())) {
+            warnOfBackslashes(firstUnescaped, "were read as escapes: " + escapeChoice(true));
+        }
+    }
+
+    /// `COPY TO` escapes every quote and backslash in a value.
+    private boolean contradictsCopy(RawRow row) {
+        if (row.text().contains("\\")) {
+            return !QuotingDetector.escapesOnly(row.text(), QuotingDetector.COPY_ESCAPES);
+        }
+        for (int i = 0; i < row.fieldCount(); i++) {
+            if (row.isQuoted(i) && row.field(i).indexOf(dialect().quote()) >= 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private RawRow checkBackslashes(RawRow row) throws IOException {
@@ -242,7 +303,10 @@ public final class CsvFile implements Rows {
                             + escapeChoice(isCopy));
         }
         if (backslashes == Backslashes.PROBABLY_USUAL && !hasBackslashWarning) {
-            warnOfBackslashes(row, "may be escapes: " + escapeChoice(false));
+            warnOfBackslashes(row.place(), "may be escapes: " + escapeChoice(false));
+        }
+        if (isCopyGuessed && firstUnescaped == null) {
+            firstUnescaped = row.place();
         }
         if (isCopy || backslashes == Backslashes.SEQUENCES) {
             if (!QuotingDetector.escapesOnly(
@@ -259,16 +323,16 @@ public final class CsvFile implements Rows {
             RawRow literal = rows.reread(row, dialect.withoutEscape());
             return literal.fits(fields) ? literal : rows.reread(literal, dialect);
         } else if (dialect.escaping() == Escaping.DETECTED
-                && !hasBackslashWarning
+                && firstUnescaped == null
                 && mayBeUnescaped(row)) {
-            warnOfBackslashes(row, "were read as escapes: " + escapeChoice(true));
+            firstUnescaped = row.place();
         }
         return row;
     }
 
-    /// Whether a record lacks the line ending of `COPY TO`, and has other values as standard CSV.
+    /// Whether a record has other values as standard CSV.
     private boolean mayBeUnescaped(RawRow row) throws IOException {
-        if (rows.isAtReturn() || !row.text().contains("\\\\") && !row.hasQuotedField()) {
+        if (!row.text().contains("\\\\") && (rows.isAtReturn() || !row.hasQuotedField())) {
             return false;
         }
         RawRow literal = rows.reread(row, dialect().withoutEscape());
@@ -276,9 +340,9 @@ public final class CsvFile implements Rows {
         return literal.fits(fields) && !literal.fields().equals(row.fields());
     }
 
-    private void warnOfBackslashes(RawRow row, String text) {
+    private void warnOfBackslashes(String place, String text) {
         hasBackslashWarning = true;
-        warnings.add("%s: backslashes here and in later records %s".formatted(row.place(), text));
+        warnings.add("%s: backslashes here and in later records %s".formatted(place, text));
     }
 
     private boolean mayEndWithBackslash(RawRow row) {
@@ -298,9 +362,7 @@ public final class CsvFile implements Rows {
 
     private RawRow checkQuotes(RawRow row) {
         CsvDialect dialect = dialect();
-        if (given.contains(Setting.QUOTE)
-                || dialect.quote() == CsvDialect.NONE
-                || !row.hasQuotedField()) {
+        if (isQuoteKnown() || dialect.quote() == CsvDialect.NONE || !row.hasQuotedField()) {
             return row;
         }
         if (row.problem() != null) {

@@ -151,10 +151,17 @@ record QuotingDetector(CsvSample sample, int fields) {
                 .anyMatch(RawRow::hasBackslashInValue);
     }
 
+    boolean hasEscapedQuote() {
+        return sample.text().replace("\\\\", "").contains("\\\"");
+    }
+
+    boolean hasUnquoted(String field, CsvDialect dialect) throws IOException {
+        return sample.text().contains(field)
+                && anyUnquoted(sample.records(dialect.withoutEscape()), field::equals);
+    }
+
     boolean hasSequenceNull(CsvDialect dialect) throws IOException {
-        return sample.text().contains(CsvDialect.SEQUENCE_NULL)
-                && anyUnquoted(
-                        sample.records(dialect.withoutEscape()), CsvDialect.SEQUENCE_NULL::equals);
+        return hasUnquoted(CsvDialect.SEQUENCE_NULL, dialect);
     }
 
     /// Whether `NULL` stands among the numbers or dates of a tab-separated column, as the `mysql` client prints it.

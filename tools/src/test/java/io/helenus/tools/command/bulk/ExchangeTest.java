@@ -178,7 +178,7 @@ class ExchangeTest {
             for (String exporter : tools) {
                 String file = directory.resolve(exporter + "." + format).toString();
                 if (exporter.equals("copy")) {
-                    copy(node, "ks.one TO", file, "");
+                    copy(node, "ks.one TO", file);
                 } else {
                     bulk(
                             node,
@@ -194,9 +194,7 @@ class ExchangeTest {
                 for (String importer : tools) {
                     var _ = node.session().execute("TRUNCATE ks.two");
                     if (importer.equals("copy")) {
-                        // As in cqlsh, two backslashes are one by default.
-                        String escape = exporter.equals("bulk") ? " AND ESCAPE = ''" : "";
-                        copy(node, "ks.two FROM", file, escape);
+                        copy(node, "ks.two FROM", file);
                     } else {
                         bulk(
                                 node,
@@ -235,8 +233,8 @@ class ExchangeTest {
                 .isZero();
     }
 
-    private void copy(ToolNode node, String direction, String file, String options) {
-        String command = "COPY %s '%s' WITH HEADER = true".formatted(direction, file) + options;
+    private void copy(ToolNode node, String direction, String file) {
+        String command = "COPY %s '%s' WITH HEADER = true".formatted(direction, file);
         assertThat(node.shell(directory, command))
                 .as("seed %d: %s: %s", SEED, command, node.err())
                 .isZero();
