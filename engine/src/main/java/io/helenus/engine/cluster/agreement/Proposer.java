@@ -103,6 +103,7 @@ final class Proposer {
     private final UUID hostId;
     private final RandomGenerator random;
     private final long life;
+    private final StateSizeLimit sizeLimit = new StateSizeLimit();
     private final Deque<Proposal> proposals = new ArrayDeque<>();
     private @Nullable Attempt attempt;
     private long highestRound;
@@ -229,6 +230,7 @@ final class Proposer {
             LogEntry entry =
                     new LogEntry(state.epoch() + 1, proposal.id, hostId, ByteBuffer.wrap(bytes));
             state.requireApplicable(entry); // as everybody will apply it
+            sizeLimit.check(state, transformation, entry);
             proposal.entry = entry;
             return new Planned(entry, null);
         } catch (RuntimeException e) { // whatever the planner throws is its answer
@@ -360,6 +362,7 @@ final class Proposer {
 
     /// The log has one more entry.
     void onEntry(LogEntry entry, ClusterState after) {
+        sizeLimit.onEntry(entry);
         Attempt present = attempt;
         if (present != null && present.epoch() <= entry.epoch()) {
             attempt = null;
@@ -377,6 +380,7 @@ final class Proposer {
 
     /// The state has jumped.
     void onSnapshot(long skipped, ClusterState after) {
+        sizeLimit.onSnapshot();
         attempt = null;
         backingOff = false;
         for (Proposal proposal : List.copyOf(proposals)) {
