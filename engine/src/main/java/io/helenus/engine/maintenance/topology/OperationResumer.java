@@ -35,8 +35,44 @@ public final class OperationResumer {
     private final Membership membership;
     private final Predicate<ClusterNode> canDrive;
     private final LongFunction<CompletionStage<?>> decommission;
-    private final BackgroundTask task;
-    private boolean hasResumed; // the last run has; the next one only begins to watch again
+
+    /// Each has a task, because this node's decommission may be waiting for a removal.
+    private final Watch own;
+
+    private final Watch removals;
+
+    /// Resumes one operation at a time, and waits for its end.
+    private final class Watch {
+        private final boolean isForRemovals;
+        private final BackgroundTask task;
+        private boolean hasResumed; // the last run has; the next one only begins to watch again
+
+        Watch(BackgroundTasks tasks, String name, String operations, boolean isForRemovals) {
+            this.isForRemovals = isForRemovals;
+            task =
+                    tasks.define(name, "Resuming an interrupted " + operations)
+                            .retryWith(Backoff.fixed(RETRY_NANOS))
+                            .build(this::check);
+        }
+
+        private Next check() {
+            ClusterState state = cluster.state();
+            ClusterNode node = hasResumed ? null : subject(state);
+            CompletionStage<?> resumed =
+                    node != null && isDue(state, node) ? resume(state, node) : null;
+            hasResumed = resumed != null;
+            if (node == null || resumed == null) {
+                return hasOperation(state) ? Next.after(CHECK_NANOS) : Next.IDLE;
+            }
+            LOG.info("Resuming the {} of node {}", OperationKind.of(state, node), node);
+            return Next.when(resumed.handle((result, failure) -> ended(node, result, failure)));
+        }
+
+        private boolean isDue(ClusterState state, ClusterNode node) {
+            return isForRemovals == (OperationKind.of(state, node) == OperationKind.REMOVAL)
+                    && !membership.isDriving(node.hostId());
+        }
+    }
 
     /// @param canDrive whether a node is up and applies the metadata log
     /// @param decommission resumes this node's decommission, which is in progress at the given epoch
@@ -50,37 +86,21 @@ public final class OperationResumer {
         this.membership = membership;
         this.canDrive = canDrive;
         this.decommission = decommission;
-        task =
-                tasks.define(
-                                "topology_resume",
-                                "Resuming an interrupted decommission, move or removal")
-                        .retryWith(Backoff.fixed(RETRY_NANOS))
-                        .build(this::check);
+        own = new Watch(tasks, "topology_resume", "decommission or move", false);
+        removals = new Watch(tasks, "removal_resume", "removal", true);
     }
 
     /// To be called with the present state, and with each later one.
     public void changed(ClusterState state) {
         if (hasOperation(state)) {
-            task.schedule(CHECK_NANOS);
+            own.task.schedule(CHECK_NANOS);
+            removals.task.schedule(CHECK_NANOS);
         }
     }
 
     private static boolean hasOperation(ClusterState state) {
         // Below level 3 the state does not tell a decommission from a removal.
         return state.featureLevel() >= FeatureLevel.THREE && state.nextToMove() != null;
-    }
-
-    private Next check() {
-        ClusterState state = cluster.state();
-        ClusterNode node = hasResumed ? null : subject(state);
-        CompletionStage<?> resumed =
-                node == null || membership.isDriving(node.hostId()) ? null : resume(state, node);
-        hasResumed = resumed != null;
-        if (node == null || resumed == null) {
-            return hasOperation(state) ? Next.after(CHECK_NANOS) : Next.IDLE;
-        }
-        LOG.info("Resuming the {} of node {}", OperationKind.of(state, node), node);
-        return Next.when(resumed.handle((result, failure) -> ended(node, result, failure)));
     }
 
     /// All members of a leaving group take part at once. They learn of their decommission here.
