@@ -260,6 +260,12 @@ public final class AdminService implements NodeControl {
             throw AdminException.conflict("The node is the only one of its cluster");
         }
         ClusterNode self = state.node(metadata.hostId());
+        if (mode == Mode.DRAINED
+                && state.hasUserTables()
+                && state.ring().member(metadata.hostId()) != null) {
+            throw AdminException.conflict(
+                    "The node has been drained, and cannot stream its data: restart it first");
+        }
         if (self != null && self.state() == NodeState.NORMAL) {
             try {
                 OperationChecks.requireIdle(state, self);
