@@ -102,6 +102,11 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
     }
 
     @Override
+    public long oldestAcknowledged() {
+        return cluster.fence.oldestAcknowledged();
+    }
+
+    @Override
     public void requireUnfenced() {
         cluster.fence.requireLowered();
     }

@@ -7,10 +7,13 @@ import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.gossip.Endpoint;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,12 +25,19 @@ import org.slf4j.LoggerFactory;
 ///
 /// The fence is not stored. A node that restarts, and fails to catch up with the peer that it finds, fences itself.
 ///
-/// `EPOCH_FENCE`, from internode version 7, has the epoch (i64) as its request and an empty response.
+/// A node that counts as down cannot be fenced, and may return with its old ring. So a streaming source also stops
+/// acknowledging writes from earlier epochs, which bypass the pending replicas. That is not stored either: a restarted node
+/// serves no epoch before its own.
+///
+/// `EPOCH_FENCE`, from internode version 7, has the epoch (i64) as its request and an empty response. From version 8, a
+/// further u8 1 addresses the recipient as a streaming source.
 public final class EpochFence {
     private static final Logger LOG = LoggerFactory.getLogger(EpochFence.class);
     private static final int BAD_REQUEST = 256;
+    private static final byte SOURCE = 1;
 
     private final LongSupplier appliedEpoch;
+    private final AtomicLong oldestAcknowledged = new AtomicLong();
     private volatile long requiredEpoch; // written under this
     private volatile @Nullable Messenger messenger;
 
@@ -40,7 +50,14 @@ public final class EpochFence {
         messages.register(
                 Verb.EPOCH_FENCE,
                 (from, request) -> {
-                    Long epoch = EpochPoll.decode(request.payload());
+                    ByteBuffer payload = request.payload().slice();
+                    if (payload.remaining() == Long.BYTES + 1
+                            && payload.get(Long.BYTES) == SOURCE) {
+                        oldestAcknowledged.accumulateAndGet(payload.getLong(), Math::max);
+                        messages.respond(from, request, ByteBuffer.allocate(0));
+                        return;
+                    }
+                    Long epoch = EpochPoll.decode(payload);
                     if (epoch == null) {
                         messages.fail(from, request, BAD_REQUEST, "an epoch has 8 bytes");
                     } else {
@@ -74,6 +91,25 @@ public final class EpochFence {
                     "This node does not coordinate requests: it is at metadata epoch %s, and is fenced until it reaches epoch %s. Use another node"
                             .formatted(appliedEpoch.getAsLong(), requiredEpoch));
         }
+    }
+
+    /// The earliest epoch whose writes this node may acknowledge as a replica.
+    public long oldestAcknowledged() {
+        return oldestAcknowledged.get();
+    }
+
+    /// Makes a streaming source of internode version 8 or later stop acknowledging writes from before an epoch.
+    public static CompletionStage<ByteBuffer> requestOfSource(
+            Messenger messenger, Endpoint source, long epoch) {
+        CompletableFuture<ByteBuffer> result = new CompletableFuture<>();
+        messenger.request(
+                source,
+                Verb.EPOCH_FENCE,
+                MessagingVersion.V8,
+                ByteBuffer.allocate(Long.BYTES + 1).putLong(epoch).put(SOURCE).flip(),
+                Verb.EPOCH_FENCE.lifeNanos(),
+                ResponseHandler.completing(result, failure -> new IOException(failure.text())));
+        return result;
     }
 
     /// Fences another node.

@@ -40,6 +40,11 @@ public interface ClusterEpochs {
     /// behind may go to nodes that have had the rows once.
     long oldestServed();
 
+    /// Writes from earlier epochs must not be acknowledged: they bypass replicas to which this node has begun to stream.
+    default long oldestAcknowledged() {
+        return 0;
+    }
+
     /// Throws the error for a client if this node is too far behind to coordinate requests.
     default void requireUnfenced() {}
 

@@ -2,9 +2,14 @@ package io.helenus.engine.maintenance.streaming;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.health.Capability;
 import io.helenus.engine.cluster.health.Impairment;
+import io.helenus.engine.cluster.metadata.EpochFence;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
+import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.replication.sync.ReplicaSync;
 import io.helenus.engine.replication.sync.ReplicaSyncException;
 import io.helenus.engine.replication.sync.SyncSession;
@@ -24,6 +29,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,12 +76,24 @@ public final class RangeFetch implements AutoCloseable {
     private final Set<Key> paxosDone = new HashSet<>(); // never iterated
     private final Map<Key, TableFetch> fetches = new LinkedHashMap<>();
     private final Map<Key, TableFetch> completed = new HashMap<>(); // never iterated
+    private final Set<UUID> fenced = new HashSet<>(); // sources, in this attempt; never iterated
+    private long fenceEpoch; // 0 if no ownership changes
 
     RangeFetch(Transfers transfers, Transfer transfer) {
         this.transfers = transfers;
         environment = transfers.environment();
         this.transfer = transfer;
         rolledBack = new RolledBackSources(environment);
+    }
+
+    /// Makes each source stop acknowledging writes from before an epoch, before it is read. Call it before [#run].
+    public void fenceSourcesAt(long epoch) {
+        fenceEpoch = epoch;
+    }
+
+    /// Ends the current attempt, and plans again, once the condition is false. It is tested often, on any thread.
+    public void replanUnless(BooleanSupplier isPlanCurrent) {
+        transfer.setPlanCheck(isPlanCurrent);
     }
 
     /// Returns when the ranges are durable on this node. May be called again after it has failed.
@@ -161,6 +179,7 @@ public final class RangeFetch implements AutoCloseable {
                 parts.add(part);
             }
         }
+        fenced.clear();
         SyncSession session = transfers.sync().begin(List.of(environment.cluster().hostId()));
         for (Part part : parts) { // first, so that the rows include every commit that it refers to
             fetchPaxosState(part);
@@ -209,6 +228,7 @@ public final class RangeFetch implements AutoCloseable {
         }
         Set<UUID> here = Set.of(environment.cluster().hostId());
         try (SegmentProgress progress = new SegmentProgress(transfer, 0)) {
+            fenceSources(part);
             transfers
                     .sync()
                     .copyPaxosState(
@@ -223,6 +243,27 @@ public final class RangeFetch implements AutoCloseable {
             throw e.in(SystemSchema.paxos());
         }
         paxosDone.add(key);
+    }
+
+    private void fenceSources(Part part) throws ReplicaSyncException {
+        if (fenceEpoch == 0 || environment.cluster().state().featureLevel() < FeatureLevel.SEVEN) {
+            return;
+        }
+        for (ReplicaNode source : transfers.sync().live(part.from())) {
+            if (!fenced.add(source.member().hostId())) {
+                continue;
+            }
+            Throwable failure =
+                    BlockingWaiter.failureOf(
+                            EpochFence.requestOfSource(
+                                    transfers.messenger(), source.endpoint(), fenceEpoch));
+            if (failure != null) {
+                throw new ReplicaSyncException(
+                        ReplicaSyncException.Reason.UNREACHABLE,
+                        "%s did not respond: %s"
+                                .formatted(source, Callbacks.cause(failure).getMessage()));
+            }
+        }
     }
 
     static ReplicaSync.Pace pace(Transfer transfer, SegmentProgress progress) {

@@ -104,6 +104,7 @@ public final class SSTableReceiver {
                 close(opened.session());
             }
             transfer.requireWanted();
+            transfer.requireCurrentPlan();
             transfer.wrote(incoming.publish());
             progress.complete();
         } catch (IOException e) {

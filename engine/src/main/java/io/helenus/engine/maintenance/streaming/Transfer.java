@@ -5,6 +5,7 @@ import io.helenus.engine.replication.request.BlockingWaiter;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The progress, throttling and cancellation of one operation that streams to this node. It is listed in `netstats`
@@ -13,6 +14,7 @@ public final class Transfer implements AutoCloseable {
     private final Transfers transfers;
     private final String operation;
     private volatile boolean isCancelled;
+    private volatile BooleanSupplier isPlanCurrent = () -> true;
     private volatile @Nullable BlockingWaiter pausing;
 
     // Guarded by this.
@@ -50,6 +52,18 @@ public final class Transfer implements AutoCloseable {
             obstacle = "";
         }
         transfers.received(bytes);
+        requireCurrentPlan();
+    }
+
+    void setPlanCheck(BooleanSupplier isCurrent) {
+        isPlanCurrent = isCurrent;
+    }
+
+    /// @throws IllegalStateException if the attempt must store nothing more, and be planned again
+    void requireCurrentPlan() {
+        if (!isPlanCurrent.getAsBoolean()) {
+            throw new IllegalStateException("token ranges have moved meanwhile");
+        }
     }
 
     synchronized void advance(long bytes) {

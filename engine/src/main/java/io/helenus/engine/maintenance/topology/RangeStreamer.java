@@ -52,6 +52,8 @@ final class RangeStreamer {
                     return parts;
                 };
         fetch = transfers.open(operation);
+        assert 0 < epoch && epoch <= state.epoch() : "a plan for epoch " + epoch + " in " + state;
+        fetch.fenceSourcesAt(epoch);
         workers = transfers.environment().workers();
     }
 

@@ -173,7 +173,22 @@ public final class Rebuild {
         RebuildPlan plan = plan(state, run.request);
         List<RangeFetch.Part> parts = plan.parts(run.fetch::canStreamFrom);
         run.result = result(plan, parts);
+        // Rows that arrive after the cleanup of their range would stay, and outlive their deletion.
+        run.fetch.replanUnless(() -> hasSameReplicas(state, cluster.state()));
         return parts;
+    }
+
+    private static boolean hasSameReplicas(ClusterState planned, ClusterState now) {
+        if (planned.epoch() == now.epoch()) {
+            return true;
+        }
+        for (KeyspaceSchema old : planned.placedKeyspaces()) {
+            KeyspaceSchema keyspace = now.schema().keyspace(old.name());
+            if (keyspace != null && !now.readBy(keyspace).equals(old.replication())) {
+                return false;
+            }
+        }
+        return planned.ring().equals(now.ring());
     }
 
     private static Result result(RebuildPlan plan, List<RangeFetch.Part> parts) {

@@ -68,6 +68,8 @@
 ///
 /// - Streaming starts when all nodes write to the pending replicas and every earlier write has ended. A live node that
 ///   has not applied a step after 30 s must acknowledge an [io.helenus.engine.cluster.metadata.EpochFence] instead.
+/// - A node that was down meanwhile may return with the old ring. So, from feature level 7, a source acknowledges no write
+///   or Paxos request from an earlier epoch once streaming from it begins.
 /// - The number of replicas that lack a write never grows. A new replica streams from the replica that it replaces or, if
 ///   there is none, from a set of replicas that overlaps every quorum.
 /// - Paxos state is streamed in the same way, before the rows of its keyspace.

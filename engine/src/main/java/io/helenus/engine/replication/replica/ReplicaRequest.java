@@ -116,6 +116,15 @@ public final class ReplicaRequest extends ReplicaTask
     }
 
     private void answer(ByteBuffer answer) {
+        // Checked after the write, which may have waited until streaming had read its range.
+        if (message.epoch() < server.epochs().oldestAcknowledged()
+                && (verb == Verb.WRITE || verb == Verb.PAXOS || verb == Verb.EARLY_COMMIT)) {
+            refused(
+                    ReplicaServer.FAILED,
+                    "Coordinator %s is at metadata epoch %s, and token ranges have begun to move since; repeat the write"
+                            .formatted(from, message.epoch()));
+            return;
+        }
         if (message.epoch() < server.writes().oldestEpoch()
                 && (verb == Verb.PAXOS
                         || verb == Verb.EARLY_COMMIT

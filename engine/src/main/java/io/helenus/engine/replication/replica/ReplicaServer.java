@@ -214,6 +214,10 @@ public final class ReplicaServer {
         }
     }
 
+    ClusterEpochs epochs() {
+        return epochs;
+    }
+
     ReplicaWriter writes() {
         return writes;
     }
