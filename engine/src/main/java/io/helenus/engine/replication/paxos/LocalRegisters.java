@@ -15,7 +15,15 @@ public final class LocalRegisters implements AutoCloseable {
     /// What this node has of one register.
     ///
     /// @param uncommitted a later value that it has accepted; null if there is none
-    public record Copy(Register committed, @Nullable RegisterChange uncommitted) {
+    /// @param accepted the ballot of that value
+    public record Copy(Register committed, @Nullable RegisterChange uncommitted, Ballot accepted) {
+        /// Whether it has a proposal without a TTL that may outlive the ballots after it.
+        public boolean hasStaleProposal(long nowMicros) {
+            return uncommitted != null
+                    && uncommitted.isHeld()
+                    && StaleProposals.isOld(accepted, nowMicros);
+        }
+
         public boolean isSettled() {
             return !committed.isHeld() && (uncommitted == null || uncommitted.isPlain());
         }
@@ -52,9 +60,9 @@ public final class LocalRegisters implements AutoCloseable {
 
     private static Copy copy(PaxosState state) {
         Proposal accepted = state.accepted();
-        boolean isLater = accepted != null && accepted.ballot().isAfter(state.committed());
-        return new Copy(
-                state.register(), accepted != null && isLater ? RegisterChange.of(accepted) : null);
+        return accepted != null && accepted.ballot().isAfter(state.committed())
+                ? new Copy(state.register(), RegisterChange.of(accepted), accepted.ballot())
+                : new Copy(state.register(), null, Ballot.NONE);
     }
 
     /// Whether [#inUse] has ever been written.
@@ -92,6 +100,11 @@ public final class LocalRegisters implements AutoCloseable {
     /// A mutation of `system.paxos` that deletes one version of a register, and no later one.
     public static ByteWriter deletion(PaxosKey key, Register stale, long nowSeconds) {
         return new PaxosStateRow().deleteRegister(key, stale.version(), nowSeconds);
+    }
+
+    /// A mutation of `system.paxos` that deletes the proposal of one ballot, and no later one.
+    public static ByteWriter deletion(PaxosKey key, Ballot accepted, long nowSeconds) {
+        return new PaxosStateRow().deleteProposal(key, accepted, nowSeconds);
     }
 
     /// A mutation of `system.paxos` that repeats a held register as it is.

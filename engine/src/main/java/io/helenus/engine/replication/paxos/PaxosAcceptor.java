@@ -352,7 +352,10 @@ public final class PaxosAcceptor {
             Proposal proposal = question.proposal();
             int keptSeconds = question.keptSeconds();
             if (proposal != null) {
-                return rows.accept(question.table(), partition, keptSeconds, proposal, nextPromise);
+                // A proposer below feature level 7 would finish a held proposal that has lost.
+                boolean expires = !question.isExtended() || !RegisterChange.isHeld(proposal);
+                return rows.accept(
+                        question.table(), partition, keptSeconds, proposal, expires, nextPromise);
             }
             return question.isWithdrawal()
                     ? rows.withdraw(question.table(), partition, keptSeconds, question.ballot())

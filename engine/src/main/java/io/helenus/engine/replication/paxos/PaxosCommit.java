@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// Builds the write that commits a decided proposal: its mutation, and the commit marker and register in `system.paxos`.
 final class PaxosCommit {
     /// Acceptors keep their state this long, or as long as the table keeps tombstones.
-    private static final int KEPT_SECONDS_MIN = 3 * 60 * 60;
+    static final int KEPT_SECONDS_MIN = 3 * 60 * 60;
 
     private static final int KEPT_SECONDS_MAX = 20 * 365 * 24 * 60 * 60;
 

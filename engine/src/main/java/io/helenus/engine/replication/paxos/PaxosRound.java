@@ -26,8 +26,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /// Sends one prepare or propose request to a quorum of replicas, nearest first. The other replicas are contacted only
-/// if one of these is slow or fails, or if the proposal can still be accepted. One thread starts and ends the round;
-/// responses arrive on any thread.
+/// if one of these is slow or fails, if the proposal can still be accepted, or for [StaleProposals]. One thread starts
+/// and ends the round; responses arrive on any thread.
 final class PaxosRound
         implements ResponseHandler, ReplicaReader.Requester, SpeculativeRetryTimer.Retryable {
     /// A vote is forced to a disk first.
@@ -56,6 +56,7 @@ final class PaxosRound
     private int granted;
     private @Nullable EarlyCommit earlyCommit;
     private @Nullable ReplicaNode firstAsked;
+    private @Nullable StaleProposals stale; // null if it proposes
     private boolean seeksOwner;
     private boolean isToldOver;
     private boolean isToldComplete;
@@ -117,9 +118,19 @@ final class PaxosRound
         return promised > ended;
     }
 
+    /// Whether a quorum has promised, but a stale proposal needs the responses that are still possible.
+    private synchronized boolean awaitsOthers() {
+        return stale != null
+                && !isToldOver
+                && granted >= required
+                && (open > 0 || !others.isEmpty())
+                && stale.needsMore(answers);
+    }
+
     private void stopSeeking() {
         synchronized (this) {
             seeksOwner = false;
+            isToldOver |= isOver();
         }
         wake.run();
     }
@@ -136,9 +147,11 @@ final class PaxosRound
         boolean asksAll;
         List<ReplicaNode> first = new ArrayList<>(count);
         synchronized (this) {
+            int acceptors = replicas == null ? 1 : 0;
             for (int i = 0; replicas != null && i < replicas.writes(); i++) {
                 ReplicaNode node = replicas.write(i);
                 participants.add(node);
+                acceptors += node.isSelf() || node.countsFor(level) ? 1 : 0;
                 if (node.isSelf()) {
                     asksHere = true;
                 } else if (node.isUp() && node.countsFor(level)) {
@@ -149,6 +162,10 @@ final class PaxosRound
                 if (calls.slowReplicas().isAvoided(node, now) && others.remove(node)) {
                     others.add(node);
                 }
+            }
+            if (!isVote) {
+                int kept = PaxosMessage.decode(question).keptSeconds();
+                stale = new StaleProposals(calls.nowMillis() * 1_000, kept, acceptors, required);
             }
             asked = asksHere ? 1 : 0;
             // A slow local acceptor is still asked, which costs no message, but is not relied on.
@@ -246,6 +263,7 @@ final class PaxosRound
         }
         boolean isNews;
         boolean needsOwner;
+        boolean needsOthers;
         boolean completesQuorum;
         synchronized (this) {
             answers.add(answer);
@@ -254,17 +272,18 @@ final class PaxosRound
             open--;
             isNews = isNews();
             needsOwner = awaitsOwner();
+            needsOthers = awaitsOthers();
             completesQuorum = answers.size() == required;
             seeksOwner &= !isOver(); // a later response must not reopen the round
         }
         if (isVote && from == null && answer.isGranted()) {
             sendEarlyCommit();
         }
-        if (needsOwner) {
+        if (needsOwner || needsOthers) {
             askOthers();
-            if (completesQuorum) {
-                calls.admission().timer().after(OWNER_NANOS, this::stopSeeking);
-            }
+        }
+        if (needsOwner && completesQuorum) {
+            calls.admission().timer().after(OWNER_NANOS, this::stopSeeking);
         }
         if (isNews) {
             wake.run();
@@ -314,6 +333,9 @@ final class PaxosRound
 
     /// Whether enough have said yes, or others are in the way, or nobody is left who could say something.
     synchronized boolean isOver() {
+        if (awaitsOthers()) {
+            return false;
+        }
         int answered = answers.size();
         return granted >= required && !awaitsOwner()
                 || open == 0
@@ -322,11 +344,11 @@ final class PaxosRound
 
     /// Whether enough have said yes, or all have said something. Who has not may have said yes all the same.
     synchronized boolean isComplete() {
-        return granted >= required || open == 0;
+        return (granted >= required || open == 0) && !awaitsOthers();
     }
 
     synchronized List<Promise> answers() {
-        return List.copyOf(answers);
+        return stale == null ? List.copyOf(answers) : stale.filter(answers);
     }
 
     /// Gives the rows that came with promises to who reads them.

@@ -34,6 +34,10 @@ public record PaxosState(
         return new PaxosState(proposal.ballot(), proposal, committed, register, withdrawnMicros);
     }
 
+    PaxosState withoutProposal() {
+        return new PaxosState(promised, null, committed, register, withdrawnMicros);
+    }
+
     public PaxosState commit(Ballot ballot) {
         return new PaxosState(
                 promised, accepted, Ballot.latest(committed, ballot), register, withdrawnMicros);

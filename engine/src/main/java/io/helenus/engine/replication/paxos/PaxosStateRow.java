@@ -208,17 +208,29 @@ public final class PaxosStateRow {
 
     /// A mutation that notes what was accepted.
     ///
+    /// @param expires false to keep the proposal until a later one or its commit replaces it
     /// @param next is promised with it; none for no such promise
     ByteWriter accept(
-            UUID table, byte[] partition, int keptSeconds, Proposal proposal, Ballot next) {
+            UUID table,
+            byte[] partition,
+            int keptSeconds,
+            Proposal proposal,
+            boolean expires,
+            Ballot next) {
         Ballot ballot = proposal.ballot();
         begin(ballot);
         add(PROMISED, Ballot.latest(ballot, next), keptSeconds);
         cell.clear();
         proposal.origin().write(cell);
         cell.writeBytes(proposal.change());
-        addCell(PROPOSAL, ballot, keptSeconds);
-        add(PROPOSED, ballot, keptSeconds);
+        if (expires) {
+            addCell(PROPOSAL, ballot, keptSeconds);
+            add(PROPOSED, ballot, keptSeconds);
+        } else {
+            writer.cell(PROPOSAL, ballot.micros(), cell.array(), 0, cell.length());
+            ballot.write(cell.clear());
+            writer.cell(PROPOSED, ballot.micros(), cell.array(), 0, cell.length());
+        }
         return end(table, partition);
     }
 
@@ -235,6 +247,8 @@ public final class PaxosStateRow {
             addCell(REGISTER, ballot, keptSeconds);
         }
         add(COMMITTED, ballot, keptSeconds);
+        // An earlier proposal that outlived this marker would look unfinished.
+        addProposalTombstones(ballot.micros() - 1, ballot.micros() / MICROS);
         return end(instance.table(), instance.partition());
     }
 
@@ -260,6 +274,17 @@ public final class PaxosStateRow {
                 writer.beginRow(value.clear(), version)
                         .tombstone(REGISTER, version, (int) nowSeconds);
         return end(instance.table(), instance.partition());
+    }
+
+    ByteWriter deleteProposal(PaxosKey instance, Ballot ballot, long nowSeconds) {
+        begin(ballot);
+        addProposalTombstones(ballot.micros(), nowSeconds);
+        return end(instance.table(), instance.partition());
+    }
+
+    private void addProposalTombstones(long timestamp, long seconds) {
+        writer.tombstone(PROPOSAL, timestamp, (int) seconds);
+        writer.tombstone(PROPOSED, timestamp, (int) seconds);
     }
 
     /// A mutation that notes up to which ballot promises are not forced.

@@ -45,6 +45,10 @@ public record RegisterChange(
         return isValueOf(proposal) && (proposal.change()[1] & PLAIN) == 0;
     }
 
+    static boolean isHeld(Proposal proposal) {
+        return isValueOf(proposal) && (proposal.change()[1] & HELD) != 0;
+    }
+
     static boolean isValueOf(Proposal proposal) {
         return proposal.change().length >= VALUE_AT
                 && (proposal.change()[0] == TAG || proposal.change()[0] == TAG_2);

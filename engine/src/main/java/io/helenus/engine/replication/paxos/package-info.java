@@ -14,6 +14,7 @@
 /// | `PaxosAcceptor` | the replica's side of prepare and propose |
 /// | `PaxosState`, `PaxosStateRow` | an acceptor's state for one partition, and its row |
 /// | `PromiseLimit` | a persisted upper bound on promised ballots, which saves an fsync per promise |
+/// | `StaleProposals` | finds the void ones among proposals that may have outlived the later ballots |
 /// | `PaxosRules` | the safety checks, which simulations override to inject bugs |
 /// | `Ballot`, `Ballots`, `OpenBallot` | a ballot; its generator; a ballot that needs no prepare |
 /// | `Promise`, `Proposal`, `PaxosMessage` | the messages, and the wire format of the verb `PAXOS` |
@@ -65,6 +66,23 @@
 ///
 /// When A returns, every quorum has ballot 20, so its proposal is void. Had C found that proposal, it would have finished it. It
 /// contains `v = 1` because it has replaced proposal 10 on A, which might have been the only copy in C's quorum.
+///
+/// # Expiry
+///
+/// A ballot's state expires after the table's `gc_grace_seconds`, but at least three hours. A held register has no TTL, and from
+/// feature level 7 neither has its proposal, so that a transaction can be finished after an outage of any length.
+///
+/// A proposal that has lost can therefore outlive the commit marker that shows it, as it can when `gc_grace_seconds` is lowered. So
+/// a commit deletes the earlier proposals. For replicas that miss the commit, a proposal is *stale* after three hours. It is also
+/// stale if its ballot is in the future, because `PromiseLimit` drops such promises. Before a proposer finishes a stale proposal,
+/// it asks more acceptors. Any later decision has replaced the proposal on a quorum, and Paxos may use any quorum:
+///
+/// | stale proposal | the proposer |
+/// |---|---|
+/// | past the table's present TTL, and not held | ignores it |
+/// | a quorum lacks it | ignores it; recovery deletes a held one |
+/// | no quorum can lack it | finishes it |
+/// | too few acceptors respond to tell | finishes it within the TTL; past that, retries until they do |
 ///
 /// # Invariants
 ///

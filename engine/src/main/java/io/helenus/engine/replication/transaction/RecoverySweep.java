@@ -361,6 +361,11 @@ final class RecoverySweep {
         if (stale.isHeld()) {
             writeLocally(LocalRegisters.deletion(key, stale, services.calls().nowSeconds()));
         }
+        LocalRegisters.Copy copy = suspect.copy();
+        if (copy.hasStaleProposal(services.wallMicros())) { // finished by now, or void
+            writeLocally(
+                    LocalRegisters.deletion(key, copy.accepted(), services.calls().nowSeconds()));
+        }
     }
 
     /// Without an intact copy it gives up until the next scan. Too few replicas are a reason to retry.
