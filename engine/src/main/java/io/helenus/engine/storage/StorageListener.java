@@ -16,7 +16,7 @@ public interface StorageListener {
     /// Memtables have become an SSTable.
     default void onFlushed(TableStore table, SSTable added) {}
 
-    /// Files have come into a table that were written elsewhere.
+    /// Files have come into a table that were written elsewhere. Called on the importing thread, which may block.
     default void onImported(TableStore table) {}
 
     /// A flush failed; its memtable stays, and the flush is tried again with the next tick.

@@ -128,7 +128,11 @@ public final class ViewBuilds implements AutoCloseable {
                 outdated.add(Objects.requireNonNull(view.view()).baseId());
             }
         }
-        outdated.forEach(this::again);
+        for (UUID base : outdated) {
+            if (reset(base)) {
+                saveLater();
+            }
+        }
         next();
     }
 
@@ -162,8 +166,17 @@ public final class ViewBuilds implements AutoCloseable {
                 .toList();
     }
 
-    /// Begins anew with the views of a table that has got rows which nobody has written.
-    public synchronized void again(UUID base) {
+    /// Restarts the builds of a table's views, after rows have bypassed the write path. Blocks until the restart is
+    /// durable, so that a crash cannot leave the views marked as built.
+    public void again(UUID base) {
+        if (reset(base)) {
+            save();
+            next();
+        }
+    }
+
+    /// @return whether the table has a view
+    private synchronized boolean reset(UUID base) {
         boolean isAny = false;
         for (Progress each : List.copyOf(all.values())) {
             if (each.isOf(base)) {
@@ -175,10 +188,7 @@ public final class ViewBuilds implements AutoCloseable {
                 }
             }
         }
-        if (isAny) {
-            saveLater();
-            next();
-        }
+        return isAny;
     }
 
     /// Of all views, by keyspace and name.
@@ -331,6 +341,7 @@ public final class ViewBuilds implements AutoCloseable {
     }
 
     private void save() {
+        assert !Thread.holdsLock(this) : "The store's lock is taken first";
         synchronized (store) { // one after the other, and nobody else waits for the disk
             try {
                 store.write(kept());

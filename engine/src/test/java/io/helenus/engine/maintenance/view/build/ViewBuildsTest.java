@@ -191,6 +191,16 @@ final class ViewBuildsTest implements BaseRowSource {
     }
 
     @Test
+    void aRebuildSurvivesACrashBeforeItsFirstStep() throws IOException {
+        create("a");
+        ViewBuilds builds = start();
+        work(Integer.MAX_VALUE);
+        builds.again(requireNonNull(ddl.schema().table("ks", "t")).id());
+        work.clear();
+        assertThat(built(start())).isEmpty();
+    }
+
+    @Test
     void aColumnThatReturnsStartsItOver() throws IOException {
         ddl.run("ALTER TABLE ks.t ADD w int");
         ddl.run("ALTER TABLE ks.t DROP w");
