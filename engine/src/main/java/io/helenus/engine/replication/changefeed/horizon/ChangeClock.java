@@ -56,6 +56,7 @@ final class ChangeClock implements IssuedTimes {
     /// Issues a time after all that were issued or seen.
     synchronized long issue() {
         long time = Math.max(latest + 1, wallMicros.getAsLong());
+        assert time > fence : "A new change time is already closed";
         latest = time;
         return time;
     }

@@ -152,6 +152,8 @@ public final class ChangeRead implements AutoCloseable {
                 // After a ring change, a former replica may have discarded its streams.
                 if (calls.epoch() == epoch) {
                     if (change != null) {
+                        assert scanned == 0 || reached.isBefore(change) : "Changes out of order";
+                        assert change.time <= query.horizon() : "A change is beyond the horizon";
                         reached.setId(change.time, change.origin, change.index);
                         scanned++;
                     }

@@ -232,6 +232,7 @@ public final class ViewUpdateSender {
             boolean isWritten;
             Runnable then;
             synchronized (this) {
+                assert open > 0 : "A view replica was counted twice";
                 isLost |= !isSafe;
                 if (--open > 0) {
                     return;
