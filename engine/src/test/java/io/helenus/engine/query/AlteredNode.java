@@ -85,10 +85,18 @@ final class AlteredNode implements AutoCloseable {
     }
 
     void compact(String table) {
+        rewrite(table, "/v1/compact");
+    }
+
+    void collectGarbage(String table) {
+        rewrite(table, "/v1/garbagecollect");
+    }
+
+    private void rewrite(String table, String route) {
         flush(table);
         String body = "{\"keyspace\":\"%s\",\"tables\":[\"%s\"]}".formatted(KEYSPACE, table);
         for (Helenus node : cluster.nodes()) {
-            Json.Members _ = EmbeddedCluster.request(node, "/v1/compact", body);
+            Json.Members _ = EmbeddedCluster.request(node, route, body);
         }
     }
 

@@ -55,7 +55,7 @@ abstract class FilterCursor extends ValueCursor {
     }
 
     @Override
-    public final int keyLength() {
+    public int keyLength() {
         return source.keyLength();
     }
 

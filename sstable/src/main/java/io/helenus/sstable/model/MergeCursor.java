@@ -75,6 +75,7 @@ public final class MergeCursor extends AbstractCursor {
     private @Nullable LongConsumer largeEntryListener;
     private boolean hasSeenLargeEntry;
 
+    private final ShadowedSpelling spelling = new ShadowedSpelling();
     private RowReconciler reconciler = new RowReconciler();
     private RowView row = new RowView();
     private ByteWriter merged = new ByteWriter(256);
@@ -107,6 +108,7 @@ public final class MergeCursor extends AbstractCursor {
         rowDeletedTo = NO_DELETION;
         columnDeletedTo = NO_DELETION;
         stepsLeft = Long.MAX_VALUE;
+        spelling.reset();
         return this;
     }
 
@@ -294,6 +296,7 @@ public final class MergeCursor extends AbstractCursor {
     }
 
     private boolean emitBoundary() {
+        spelling.reset();
         deletionInForce(false);
         long timestamp = afterTimestamp;
         int time = afterTime;
@@ -356,8 +359,16 @@ public final class MergeCursor extends AbstractCursor {
                 case ALL -> {}
                 case SOME -> takeScratch();
                 case NONE -> {
-                    return false;
+                    if (kind != Kind.ROW || !spelling.replaces(this, reversed, row)) {
+                        return false;
+                    }
+                    current = spelling;
                 }
+            }
+            if (kind != Kind.ROW && spelling.precedes(this, reversed)) {
+                current = spelling;
+                kind = Kind.ROW;
+                emittedCount = 0; // the next step merges the element again
             }
         }
         if (!reversed) {
@@ -486,6 +497,9 @@ public final class MergeCursor extends AbstractCursor {
 
     @Override
     public void skipTo(byte[] key, int offset, int length) {
+        if (!reversed) {
+            spelling.reset();
+        }
         int count = started ? emittedCount : sourceCount;
         while (head + count < sourceCount && precedes(queue[head + count], key, offset, length)) {
             count++;
@@ -506,7 +520,7 @@ public final class MergeCursor extends AbstractCursor {
 
     /// How many sources had the current item.
     public int sourcesMerged() {
-        return emittedCount;
+        return Math.max(1, emittedCount);
     }
 
     @Override

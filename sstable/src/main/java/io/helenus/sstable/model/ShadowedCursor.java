@@ -13,6 +13,11 @@ public final class ShadowedCursor extends FilterCursor {
     private final ByteWriter deletedRow = new ByteWriter();
     private final ByteWriter deletedColumn = new ByteWriter();
     private final ByteWriter scratch = new ByteWriter(256);
+    private final ShadowedSpelling spelling = new ShadowedSpelling();
+
+    /// Whether the current item is `spelling`. The source is then already at the next item.
+    private boolean isAtSpelling;
+
     private boolean started;
     private long rowDeletedTo = NO_DELETION;
     private long columnDeletedTo = NO_DELETION;
@@ -29,12 +34,19 @@ public final class ShadowedCursor extends FilterCursor {
 
     @Override
     public boolean nextWithin(int items) {
+        if (isAtSpelling) {
+            isAtSpelling = false;
+            takeKindAndDeletions();
+            takeValue();
+            return true;
+        }
         for (int left = items; left > 0; left--) {
             if (!source.nextWithin(left)) {
                 return false;
             }
             takeKindAndDeletions();
             if (kind == Kind.END || kind == Kind.BOUNDARY) {
+                spelling.reset();
                 takeValue();
                 return true;
             }
@@ -67,10 +79,24 @@ public final class ShadowedCursor extends FilterCursor {
             case ALL -> {}
             case SOME -> takeRewritten();
             case NONE -> {
-                return false;
+                return kind == Kind.ROW && spelling.replaces(this, false, row);
             }
         }
-        return !overwritten || !found || dropOverwritten();
+        if (overwritten && found && !dropOverwritten()) {
+            return false;
+        }
+        if (kind != Kind.ROW && spelling.precedes(this, false)) {
+            isAtSpelling = true;
+            kind = Kind.ROW;
+            setValue(spelling.valueArray, 0, spelling.valueLength);
+        }
+        return true;
+    }
+
+    /// The key of a row is a prefix of the keys of its elements.
+    @Override
+    public int keyLength() {
+        return isAtSpelling ? spelling.keyLength : source.keyLength();
     }
 
     /// Moves the other cursor to the key or behind it, and notes deletions that it passes.

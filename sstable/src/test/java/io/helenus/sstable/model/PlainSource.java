@@ -168,6 +168,12 @@ final class PlainSource {
             Entry kept = Plain.drop(entry.getValue(), deletedTo);
             if (kept != null) {
                 left.put(key, kept);
+                if (entries.get(rowKey(key)) instanceof Plain.Row row && row.spelling() != null) {
+                    left.putIfAbsent(
+                            rowKey(key),
+                            new Plain.Row(
+                                    null, Plain.Deletion.NONE, new TreeMap<>(), row.spelling()));
+                }
             }
         }
         return left;

@@ -5,6 +5,7 @@ import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.storage.read.RowResult;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowReconciler;
@@ -24,6 +25,7 @@ final class InheritedSpellings {
     private final Consumer<ByteWriter> baseWrites;
     private final RowReconciler reconciler = new RowReconciler();
     private final RowView row = new RowView();
+    private final ElementView element = new ElementView();
     private @Nullable MutationWriter mutation;
 
     /// @param baseWrites receives the mutations that store inherited spellings
@@ -35,24 +37,44 @@ final class InheritedSpellings {
     /// @return the write with the spelling that its row will have. Repeating the call changes nothing
     RowChange apply(RowChange write, byte[] partition, ReadView view, ReadMode mode) {
         BaseRow change = write.change();
-        // A write that is deleted already still changes the spelling of the stored content.
-        boolean isShadowed = write.added() == null;
-        byte[] content = isShadowed ? write.after() : write.added();
-        if (change.entry == null || content == null || !hasData(content)) {
+        BaseRow old = write.old();
+        boolean addsData = hasData(write.added()) || newestElement(change, write) != null;
+        byte[] written = spelling(change.entry);
+        if (!addsData && written == null) {
             return write;
         }
-        byte[] own = spelling(content);
-        byte[] stored = storedEntry(write.old(), partition, view, mode);
-        byte[] inherited = greater(spelling(stored), spelling(change.entry));
+        // A write that is deleted already still changes the spelling of the stored content.
+        byte[] keptEntry = !addsData && hasData(write.after()) ? write.after() : null;
+        BaseRow.Element keptElement = addsData ? null : newestElement(old, write);
+        if (!addsData && keptEntry == null && keptElement == null) {
+            return write;
+        }
+        byte[] inherited = greater(spelling(storedEntry(old, partition, view, mode)), written);
+        byte[] own = addsData ? written : spelling(old.entry);
         if (inherited == null || Arrays.equals(inherited, own)) {
             return write;
         }
-        byte[] entry = entryOf(inherited, wrap(content).timestamp());
-        add(partition, change, entry);
-        if (isShadowed) {
-            add(partition, change, content);
+        add(partition, change, entryOf(inherited, change.newestTimestamp()));
+        if (keptEntry != null) {
+            add(partition, change, keptEntry);
         }
-        return RowChange.of(write.old(), change, reconciler);
+        if (keptElement != null) {
+            add(partition, change, keptElement);
+        }
+        return RowChange.of(old, change, reconciler);
+    }
+
+    /// Null if the write's range deletion shadows all elements of the row.
+    private BaseRow.@Nullable Element newestElement(BaseRow of, RowChange write) {
+        BaseRow.Element newest = null;
+        long timestamp = write.deletion().timestamp();
+        for (BaseRow.Element each : of.elements) {
+            if (element.wrap(each.value(), 0, each.value().length).timestamp() > timestamp) {
+                timestamp = element.timestamp();
+                newest = each;
+            }
+        }
+        return newest;
     }
 
     /// Passes on the entries that were collected for the current partition.
@@ -77,6 +99,19 @@ final class InheritedSpellings {
     }
 
     private void add(byte[] partition, BaseRow change, byte[] entry) {
+        byte[] position = change.position;
+        mutation(partition).entry(position, 0, position.length, entry, 0, entry.length);
+        change.add(entry, reconciler);
+    }
+
+    private void add(byte[] partition, BaseRow change, BaseRow.Element kept) {
+        ByteWriter key = new ByteWriter(64).writeBytes(change.position).writeBytes(kept.suffix());
+        byte[] value = kept.value();
+        mutation(partition).entry(key.array(), 0, key.length(), value, 0, value.length);
+        change.elements.add(kept);
+    }
+
+    private MutationWriter mutation(byte[] partition) {
         if (mutation == null) {
             mutation =
                     new MutationWriter()
@@ -87,12 +122,11 @@ final class InheritedSpellings {
                                     RowKeys.PARTITION_KEY_OFFSET,
                                     RowKeys.partitionKeyLength(partition, 0));
         }
-        mutation.entry(change.position, 0, change.position.length, entry, 0, entry.length);
-        change.add(entry, reconciler);
+        return mutation;
     }
 
-    private boolean hasData(byte[] entry) {
-        return wrap(entry).hasLiveness() || row.cellCount() > 0;
+    private boolean hasData(byte @Nullable [] entry) {
+        return entry != null && (wrap(entry).hasLiveness() || row.cellCount() > 0);
     }
 
     private byte @Nullable [] spelling(byte @Nullable [] entry) {

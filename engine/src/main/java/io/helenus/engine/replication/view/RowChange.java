@@ -2,6 +2,8 @@ package io.helenus.engine.replication.view;
 
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowReconciler;
+import io.helenus.sstable.model.RowView;
+import io.helenus.sstable.model.RowWriter;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -28,7 +30,23 @@ record RowChange(
         Deletion deletion = old.deletion.or(change.deletion);
         byte[] added = unshadowed(change.entry, deletion, reconciler);
         byte[] kept = unshadowed(old.entry, change.deletion, reconciler);
-        return new RowChange(old, change, deletion, added, merge(kept, added, reconciler));
+        byte[] after = merge(kept, added, reconciler);
+        if (!deletion.isNone() && !(old.elements.isEmpty() && change.elements.isEmpty())) {
+            // Elements keep the spelling of a deleted entry.
+            after = merge(after, kept == null ? spellingOnly(old.entry) : null, reconciler);
+            after = merge(after, added == null ? spellingOnly(change.entry) : null, reconciler);
+        }
+        return new RowChange(old, change, deletion, added, after);
+    }
+
+    private static byte @Nullable [] spellingOnly(byte @Nullable [] entry) {
+        RowView row = new RowView();
+        if (entry == null || !row.wrap(entry, 0, entry.length).hasSpelling()) {
+            return null;
+        }
+        ByteWriter out = new ByteWriter(32);
+        new RowWriter().beginAs(out, entry, row, false, false).end();
+        return out.toArray();
     }
 
     /// The entry that has the row's clustering values as they were written, even if a range deletion removes it.

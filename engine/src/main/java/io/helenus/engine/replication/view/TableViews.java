@@ -81,9 +81,12 @@ public final class TableViews implements AttachedViews {
                     view.cursor(from, 0, from.length, null, 0, 0, false, ReadMode.SCAN)) {
                 var _ = reader.read(cursor, rows);
             }
+            // Unlike a point read, this keeps the spelling of a row that has only elements left.
+            BaseRows entries = new BaseRows(0);
+            byte[] first = BaseRows.FIRST_ELEMENT;
             List<Write> writes =
                     rows.writes((partition, position) ->
-                            reader.read(view, partition, position, ReadMode.FILL));
+                            entries.readElements(view, partition, position, first, ReadMode.FILL));
             return new Existing(writes, rows.partitions(), reader.next());
         }
     }
