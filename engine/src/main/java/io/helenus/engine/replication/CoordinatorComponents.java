@@ -111,7 +111,9 @@ final class CoordinatorComponents {
 
         // Replicated writes.
         calls = newReplicaClient();
-        ReplayWriter replays = new ReplayWriter(calls, environment.tables(), wallMicros);
+        ReplayWriter replays =
+                new ReplayWriter(
+                        calls, environment.tables(), environment.epochs()::hasTable, wallMicros);
         hintSender =
                 new HintSender(
                         storage,

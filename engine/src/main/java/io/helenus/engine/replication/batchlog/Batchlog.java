@@ -166,7 +166,7 @@ public final class Batchlog {
 
         @Override
         public void failed(Throwable failure) {
-            scanNanos = nanoTime.getAsLong() + RETRY_NANOS;
+            scheduleScan();
             callback.failed(failure);
         }
     }

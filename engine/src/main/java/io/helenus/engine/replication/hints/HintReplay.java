@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.util.binary.Binary;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -141,6 +142,10 @@ final class HintReplay {
             open =
                     HintReader.open(
                             context.environment().files(), from, host.host, context.counts());
+        } catch (NoSuchFileException _) {
+            LOG.warn("Hint file {} is missing; its hints are lost", from.path);
+            context.counts().reportLoss(host.host);
+            return null;
         } catch (DamagedHintsException e) {
             host.log.setAside(from, e);
             context.counts().reportLoss(host.host);

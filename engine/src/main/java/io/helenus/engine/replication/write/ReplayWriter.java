@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,15 +45,18 @@ public final class ReplayWriter {
 
     private final ReplicaClient calls;
     private final Function<UUID, @Nullable ReplicatedTable> tables;
+    private final Predicate<UUID> isInSchema;
     private final WallClock wallMicros;
 
-    /// @param tables by id; null for one that is gone
+    /// @param tables by id; null for one that is gone, or that this node has not opened
     public ReplayWriter(
             ReplicaClient calls,
             Function<UUID, @Nullable ReplicatedTable> tables,
+            Predicate<UUID> isInSchema,
             WallClock wallMicros) {
         this.calls = calls;
         this.tables = tables;
+        this.isInSchema = isInSchema;
         this.wallMicros = wallMicros;
     }
 
@@ -112,6 +116,10 @@ public final class ReplayWriter {
     public void write(ByteBuffer payload, long begunMicros, Consumer<Outcome> end) {
         Parts parts = new Parts(WritePayload.isForced(payload), begunMicros);
         WritePayload.forEach(payload, parts);
+        if (parts.hasUnopenedTable) {
+            end.accept(Outcome.NOT_YET);
+            return;
+        }
         int age = age(begunMicros);
         List<WriteGroup> groups = parts.groups;
         if (groups.isEmpty() || groups.stream().anyMatch(each -> each.graceSeconds() <= age)) {
@@ -146,6 +154,7 @@ public final class ReplayWriter {
     /// Puts together what has the same replicas.
     private final class Parts implements WritePayload.Visitor {
         final List<WriteGroup> groups = new ArrayList<>();
+        boolean hasUnopenedTable;
         private final boolean isForced;
         private final long begunMicros;
         private @Nullable WriteGroup last;
@@ -164,6 +173,7 @@ public final class ReplayWriter {
                 return;
             }
             ReplicatedTable table = tables.apply(id);
+            hasUnopenedTable |= table == null && isInSchema.test(id);
             if (table == null || table.store().legacyTruncatedAtMicros() >= begunMicros) {
                 last = null;
                 return;

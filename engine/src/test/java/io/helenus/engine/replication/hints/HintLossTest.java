@@ -66,6 +66,23 @@ class HintLossTest {
     }
 
     @Test
+    void aDeletedFileHoldsUpNoLaterHints() throws IOException {
+        assertThat(world.store(ADA, "deleted")).isTrue();
+        world.pass(1, TimeUnit.SECONDS);
+        world.restart();
+        world.hints.onLoss(reported::add);
+        world.disk.delete(world.disk.list(HintWorld.DIRECTORY).getFirst());
+        assertThat(world.store(ADA, "later")).isTrue();
+
+        world.setUp(ADA, true);
+        world.pass(5, TimeUnit.MINUTES);
+
+        assertThat(world.hints.statistics().delivered()).isOne();
+        assertThat(world.hints.isEmpty()).isTrue();
+        assertThat(reported).containsExactly(ADA);
+    }
+
+    @Test
     void theCleanupOfExpiredHintsIsReported() {
         world.hints.onLoss(reported::add);
         assertThat(keep(ADA, new byte[1])).isTrue();

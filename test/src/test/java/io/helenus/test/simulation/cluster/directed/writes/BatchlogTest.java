@@ -6,11 +6,13 @@ import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import io.helenus.test.simulation.cluster.directed.ScriptedFaults;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +49,34 @@ final class BatchlogTest {
                         IntStream.rangeClosed(1, MOMENTS)
                                 .map(k -> script.execute(ONE, SELECT, k, -k).size()))
                 .containsOnly(0, 2);
+    }
+
+    @Tag("ci")
+    @Test
+    void aFailedReplayIsRetriedWhileLaterOnesKeepFailing(Script script) {
+        script.disableHints();
+        script.start(3);
+        script.topology.alter(1);
+        SimulatedNode full = script.node(0);
+        int[] keys = new int[3]; // one of each node
+        for (int k = 0; k < 100; k++) {
+            keys[script.nodes().indexOf(script.topology.replicas(k).getFirst())] = k;
+        }
+        try (var _ = script.faults.fail(frame -> frame.verb() == Verb.WRITE)) {
+            script.failure(full, ONE, BATCH, keys[1], keys[2]);
+            script.sleep(6 * SECOND);
+        }
+        Object first = script.value(script.node(1), ONE, "SELECT id FROM system.batches");
+
+        try (var _ = script.faults.rejectWrites(full)) {
+            for (int i = 0; i < 15; i++) {
+                script.failure(full, ONE, BATCH, keys[0], keys[1]);
+                script.sleep(2 * SECOND);
+            }
+            assertThat(script.execute(script.node(1), ONE, "SELECT id FROM system.batches"))
+                    .hasSize(15)
+                    .noneMatch(row -> row.contains(first));
+        }
     }
 
     @ParameterizedTest
