@@ -239,7 +239,7 @@ public final class CompactionManager implements Compactions {
                 if (start(each.table, plan, whole, memory, each)) {
                     return true;
                 }
-                // A file has gone meanwhile: there is nothing left to do for it.
+                each.noteSkipped(plan);
             }
         } catch (RuntimeException e) {
             each.failure = e;

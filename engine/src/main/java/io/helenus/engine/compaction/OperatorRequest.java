@@ -65,6 +65,15 @@ final class OperatorRequest {
         remaining = new ArrayDeque<>();
     }
 
+    /// The files of a compaction could not be reserved. It counts as stopped unless they have left the table.
+    void noteSkipped(CompactionJob.Plan plan) {
+        List<Long> generations = plan.all().stream().map(SSTable::generation).toList();
+        if (table.store.sstables().stream()
+                .anyMatch(file -> generations.contains(file.generation()))) {
+            outcome = outcome.plus(new Outcome(0, 1, 0, 0));
+        }
+    }
+
     /// Counts a compaction that has ended, and queues what it has left to do.
     ///
     /// @param whole the compaction of which the job may have been only a part

@@ -186,6 +186,16 @@ class CompactionManagerTest extends CompactionManagerFixture {
     }
 
     @Test
+    void aRequestThatSkipsAReservedSSTableCountsAsStopped() {
+        files(2);
+        assertThat(t.table().reserve(t.table().sstables())).isTrue();
+        var asked = t.compactions().major(t.table(), false);
+        t.node.runExecutor();
+        t.table().unreserve(t.table().sstables());
+        assertThat(asked).isCompletedWithValueMatching(outcome -> outcome.stopped() == 1);
+    }
+
+    @Test
     void anAlterationIsLookedAtAtOnce() {
         t.compactions().tick();
         files(2);

@@ -22,6 +22,7 @@ import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -195,7 +196,12 @@ final class AutomaticCleanup {
                                     .map(TableOwnership::range)
                                     .toList();
             KeyspaceSchema keyspace = Objects.requireNonNull(state.schema().keyspace(name));
-            boolean _ = cleanUp(keyspace, ranges, begun, table -> compactions.cleanup(table, kept));
+            List<TableSchema> left =
+                    cleanUp(keyspace, ranges, begun, table -> compactions.cleanup(table, kept));
+            if (!left.isEmpty()) {
+                throw new IOException(
+                        "tables %s have a corrupt SSTable or are not open".formatted(left));
+            }
             TopologyChangeDriver.awaitWrites(state, environment.timer(), environment.timeouts());
             synchronized (this) {
                 if (!isCurrent(begun)) {
@@ -243,18 +249,18 @@ final class AutomaticCleanup {
             return Next.IDLE; // the end of its own operation schedules it again
         }
         try {
+            Set<String> incomplete = new HashSet<>();
             for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
-                if (!SchemaNames.isSystem(keyspace.name())
-                        && OperationChecks.hasReplicas(state.ring(), keyspace.replication())
-                        && !cleanUp(
-                                keyspace,
-                                owned(state, keyspace).complement(),
-                                scheduled,
-                                compactions::cleanup)) {
-                    return Next.IDLE;
+                if (SchemaNames.isSystem(keyspace.name())
+                        || !OperationChecks.hasReplicas(state.ring(), keyspace.replication())) {
+                    continue;
+                }
+                RangeSet foreign = owned(state, keyspace).complement();
+                if (!cleanUp(keyspace, foreign, scheduled, compactions::cleanup).isEmpty()) {
+                    incomplete.add(keyspace.name());
                 }
             }
-            finish(state, scheduled);
+            finish(state, scheduled, incomplete);
         } catch (IOException | RuntimeException e) {
             if (isCurrent(scheduled)) {
                 LOG.warn(
@@ -266,18 +272,28 @@ final class AutomaticCleanup {
         return Next.IDLE;
     }
 
-    /// @return false if ranges have moved meanwhile
-    private boolean cleanUp(
+    /// Does nothing more once ranges have moved again.
+    ///
+    /// @return the tables that may still have foreign rows, because cleanup could not read them
+    private List<TableSchema> cleanUp(
             KeyspaceSchema keyspace,
             RangeSet foreign,
             long scheduled,
             Function<TableStore, CompletableFuture<Compactions.Outcome>> cleanup)
             throws IOException {
+        List<TableSchema> left = new ArrayList<>();
         for (TableSchema schema : keyspace.storedTables()) {
+            if (foreign.isEmpty() || !isCurrent(scheduled)) {
+                break;
+            }
             TableStore table = environment.storage().table(schema.id());
-            if (table == null || foreign.isEmpty() || !isCurrent(scheduled)) {
+            if (table == null) {
+                if (environment.cluster().state().schema().table(schema.id()) != null) {
+                    left.add(schema);
+                }
                 continue;
             }
+            long lapses = table.verification().lapses();
             var _ = TopologyChangeDriver.await(table.flush());
             if (hasDataIn(table, foreign) && isCurrent(scheduled)) {
                 Compactions.Outcome outcome = TopologyChangeDriver.await(cleanup.apply(table));
@@ -289,8 +305,18 @@ final class AutomaticCleanup {
                         table,
                         Math.max(0, outcome.bytesIn() - outcome.bytesOut()));
             }
+            // Healing copies the intact blocks of a corrupt SSTable, and then causes a lapse.
+            if (hasDamageIn(table, foreign) || table.verification().lapses() != lapses) {
+                left.add(schema);
+            }
         }
-        return isCurrent(scheduled);
+        return left;
+    }
+
+    private static boolean hasDamageIn(TableStore table, RangeSet ranges) {
+        return table.sstables().stream()
+                .filter(SSTable::isDamaged)
+                .anyMatch(file -> !SSTableSlice.span(file).intersect(ranges).isEmpty());
     }
 
     /// Cleanup holds up the other compactions of the table, so it is skipped where it would remove nothing.
@@ -304,9 +330,11 @@ final class AutomaticCleanup {
         }
     }
 
-    private synchronized void finish(ClusterState state, long scheduled) throws IOException {
+    /// @param incomplete keyspaces whose ranges stay stale, for the cleanup after the next restart or change of the ring
+    private synchronized void finish(ClusterState state, long scheduled, Set<String> incomplete)
+            throws IOException {
         if (isCurrent(scheduled)) {
-            stale.retain((keyspace, _) -> regained(state, keyspace));
+            stale.retain((name, all) -> incomplete.contains(name) ? all : regained(state, name));
         }
     }
 }
