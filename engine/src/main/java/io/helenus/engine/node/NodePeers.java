@@ -116,6 +116,7 @@ final class NodePeers implements NodeService {
                         messenger,
                         List.copyOf(allListeners));
         moves.fetcher().compareWith(repairs::pull);
+        moves.fetcher().checkVerificationWith(repairs::sharesVerification);
         messenger.onStart(() -> node.hints().deliverWith(coordinator::deliver));
         driveReplicationChanges(node, moves);
         isAlone = !agreed.hasOthers();

@@ -30,6 +30,7 @@ import io.helenus.engine.replication.sync.RepairTopology;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.StorageEnvironment;
 import io.helenus.engine.storage.StorageOptions;
+import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.files.DiskReadLimiter;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.engine.storage.files.StorageFiles;
@@ -177,6 +178,12 @@ final class NodeStorage {
 
     /// Opens the commit log and applies what it holds. Takes writes from then on.
     void replay() throws IOException {
+        if (options.settings().get(Setting.COMMITLOG_IGNORE_REPLAY_ERRORS)) {
+            // Repair has counted the rows in memtables as durable, and would not look for them.
+            for (TableStore table : engine.tables()) {
+                table.verification().lapse();
+            }
+        }
         MonotonicClock nanoTime = environment.nanoTime();
         CommitLog log =
                 CommitLog.open(

@@ -14,9 +14,11 @@ import io.helenus.engine.maintenance.streaming.Transfer;
 import io.helenus.engine.maintenance.streaming.TransferException;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
 import io.helenus.engine.maintenance.streaming.Transfers;
+import io.helenus.engine.replication.sync.ReplicaSyncException;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.verification.VerifiedRange;
 import io.helenus.gossip.ring.Member;
 import io.helenus.gossip.ring.Placement;
 import java.util.ArrayList;
@@ -59,6 +61,23 @@ final class ReplicaRefetch {
         do {
             planAndFetch(state, keyspace, lost, isLossAccepted);
         } while (rolledBack.refresh());
+    }
+
+    /// Those of some tokens that were received from a replica that still has all their verified rows.
+    RangeSet restored(VerifiedRange verified, RangeSet tokens) throws TransferException {
+        RangeSet left = tokens;
+        for (UUID source : verified.replicas()) {
+            RangeSet sent = left.intersect(received.getOrDefault(source, RangeSet.EMPTY));
+            try {
+                if (!sent.isEmpty()
+                        && transfers.verification().isShared(table.name().id(), verified, source)) {
+                    left = left.minus(sent);
+                }
+            } catch (ReplicaSyncException e) {
+                throw new TransferException(Reason.TRANSIENT, String.valueOf(e.getMessage()), e);
+            }
+        }
+        return tokens.minus(left);
     }
 
     private void planAndFetch(

@@ -34,6 +34,7 @@ final class TableHealing implements AutoCloseable {
     private final List<MissingRanges.Entry> discarded;
     private final Transfer transfer;
     private final ReplicaRefetch refetch;
+    private final ShadowedRows shadowed;
     private @Nullable List<SSTableDamage> verified;
 
     TableHealing(Transfers transfers, TableStore table) {
@@ -44,6 +45,7 @@ final class TableHealing implements AutoCloseable {
         transfer = transfers.track("Healing of table " + table);
         transfer.setTablesLeft(1);
         refetch = new ReplicaRefetch(transfers, transfer, table);
+        shadowed = new ShadowedRows(transfers, transfer, table);
     }
 
     static boolean isNeeded(TableStore table) {
@@ -87,7 +89,15 @@ final class TableHealing implements AutoCloseable {
                     "Table {}: the ranges of discarded SSTables have been streamed from other replicas",
                     table);
         }
-        refetch.fetch(state, keyspace, corrupt, false);
+        List<SSTable> reserved =
+                shadowed.reserve(
+                        files.stream().filter(each -> mayHavePurgedData(each.file())).toList());
+        try {
+            refetch.fetch(state, keyspace, corrupt, false);
+            shadowed.remove(refetch);
+        } finally {
+            table.unreserve(reserved);
+        }
         for (SSTableDamage each : files) {
             retire(each);
         }

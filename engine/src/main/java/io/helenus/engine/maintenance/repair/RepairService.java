@@ -16,6 +16,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import io.helenus.engine.storage.verification.ReplicatedRange;
+import io.helenus.engine.storage.verification.VerifiedRange;
 import io.helenus.gossip.ring.TokenRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +91,12 @@ public final class RepairService {
                 new SegmentRepair.Mode(true, false, false, Long.MAX_VALUE, 0);
         new SegmentRepair(server, segment, everything, new RepairCounters(), () -> isClosed)
                 .pull(pace);
+    }
+
+    /// Whether a replica is up, can read a range, and has the same verification of it as this node. Blocks.
+    public boolean sharesVerification(UUID table, VerifiedRange range, UUID replica)
+            throws ReplicaSyncException {
+        return SegmentRepair.sharesVerification(server, table, range, replica);
     }
 
     /// Resumes the jobs that the last process did not finish, and begins automatic repair.

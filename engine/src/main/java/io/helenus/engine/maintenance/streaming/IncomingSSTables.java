@@ -125,6 +125,13 @@ public final class IncomingSSTables implements AutoCloseable {
         return partitions;
     }
 
+    /// Puts the files in the place of the reserved SSTables that they were copied from, durably.
+    public void replace(List<SSTable> originals) throws IOException {
+        List<SSTable> files = List.copyOf(finished);
+        finished.clear(); // the table owns them from here on, even if this fails
+        table.replace(originals, files);
+    }
+
     @Override
     public void close() throws IOException {
         table.giveUp(finished);

@@ -50,6 +50,7 @@ public final class Transfers implements AutoCloseable {
     private final AtomicLong bytesReceived = new AtomicLong();
     private final Messenger messenger;
     private volatile @Nullable RowPuller puller;
+    private volatile VerificationCheck verification = (_, _, _) -> false;
     private volatile boolean isClosed;
 
     public Transfers(TransferEnvironment environment, ReplicaSync sync) {
@@ -74,6 +75,14 @@ public final class Transfers implements AutoCloseable {
     /// Without this, ranges are compared by digests of whole pages.
     public void compareWith(RowPuller merkleTrees) {
         puller = merkleTrees;
+    }
+
+    public void checkVerificationWith(VerificationCheck check) {
+        verification = check;
+    }
+
+    public VerificationCheck verification() {
+        return verification;
     }
 
     @Nullable RowPuller puller() {

@@ -132,7 +132,7 @@ final class ReplicaSession {
     }
 
     /// Equal on replicas whose last verification of every token was the same repair, however they have split the ranges.
-    private static long fingerprint(List<VerifiedRange> verified) {
+    static long fingerprint(List<VerifiedRange> verified) {
         long sum = 0;
         for (VerifiedRange range : verified) {
             if (!range.isVerified()) {

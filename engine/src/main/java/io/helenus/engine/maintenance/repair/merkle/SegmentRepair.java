@@ -11,6 +11,7 @@ import io.helenus.engine.replication.sync.RowExchange;
 import io.helenus.engine.replication.sync.SyncRanges;
 import io.helenus.engine.replication.sync.SyncSession;
 import io.helenus.engine.storage.verification.ReplicatedRange;
+import io.helenus.engine.storage.verification.VerifiedRange;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.engine.util.throttle.Throttle;
 import io.helenus.gossip.ring.TokenRange;
@@ -177,15 +178,50 @@ public final class SegmentRepair {
         }
     }
 
+    /// Opens a session on one other replica, only to compare its verification of a range with this node's.
+    public static boolean sharesVerification(
+            RepairServer server, UUID table, VerifiedRange range, UUID replica)
+            throws ReplicaSyncException {
+        assert range.isVerified();
+        ReplicaNode node = server.environment().replicas().node(replica);
+        if (node == null || !node.isUp()) {
+            return false;
+        }
+        SessionClient client = new SessionClient(server, server.messenger(), new RepairCounters());
+        ReplicatedRange tokens =
+                new ReplicatedRange(range.left(), range.right(), range.replicas(), false);
+        ByteWriter request = beginOpen(client, table, range.replicas(), List.of(tokens));
+        try {
+            ByteBuffer in =
+                    client.call(node, request.writeByte(Wire.READS_ALL).writeLong(Long.MAX_VALUE));
+            long fingerprint = in.getLong(2 * Long.BYTES); // after the clock and the truncation
+            return fingerprint == ReplicaSession.fingerprint(List.of(range));
+        } catch (ReplicaSyncException e) {
+            if (e.reason() == Reason.UNREACHABLE) {
+                throw e;
+            }
+            return false; // as with a corrupt SSTable of its own
+        } finally {
+            client.close(List.of(node));
+        }
+    }
+
+    /// An `OPEN` request up to its flags.
+    private static ByteWriter beginOpen(
+            SessionClient client, UUID table, List<UUID> hostIds, List<ReplicatedRange> ranges) {
+        ByteWriter request = client.request(Wire.OPEN);
+        Binary.writeUuid(request, table);
+        request.writeVarint(hostIds.size());
+        hostIds.forEach(host -> Binary.writeUuid(request, host));
+        request.writeVarint(ranges.size());
+        ranges.forEach(range -> request.writeLong(range.left()).writeLong(range.right()));
+        return request;
+    }
+
     /// @return the keys to compare, ascending
     private List<KeyRange> open(SessionClient client, List<UUID> hostIds)
             throws ReplicaSyncException {
-        ByteWriter request = client.request(Wire.OPEN);
-        Binary.writeUuid(request, segment.table().id());
-        request.writeVarint(hostIds.size());
-        hostIds.forEach(host -> Binary.writeUuid(request, host));
-        request.writeVarint(segment.ranges().size());
-        segment.ranges().forEach(range -> request.writeLong(range.left()).writeLong(range.right()));
+        ByteWriter request = beginOpen(client, segment.table().id(), hostIds, segment.ranges());
         boolean verifiesCold = environment.topology().verifiesCold(segment.table().id());
         // The option needs feature level 4, so every replica knows this flag.
         boolean trustsCold =
