@@ -4,6 +4,7 @@ import io.helenus.cql.CqlHighlighter.Kind;
 import io.helenus.cql.CqlHighlighter.Span;
 import io.helenus.cql.ast.AuthStatement;
 import io.helenus.cql.ast.CqlStatement;
+import io.helenus.cql.ast.Position;
 import io.helenus.cql.ast.Select;
 import java.util.regex.Pattern;
 
@@ -22,6 +23,8 @@ public final class PasswordRedaction {
 
     /// What takes the place of a password.
     public static final String MASK = "'" + STARS + "'";
+
+    private static final int BOUNDED_TOKENS_MAX = 8_192;
 
     private static final Pattern BCRYPT_HASH =
             Pattern.compile("\\$2[abxy]?\\$\\d\\d\\$[./A-Za-z0-9]{22,}");
@@ -46,13 +49,30 @@ public final class PasswordRedaction {
 
     /// The text without passwords; the same instance if it has none.
     public static String redact(String cql) {
+        return redact(cql, () -> {});
+    }
+
+    /// Like [#redact], for a text that may be too large to parse in the available memory. A statement with very many
+    /// tokens is cut off like an invalid one.
+    public static String redactBounded(String cql) {
+        int[] tokens = {0};
+        return redact(
+                cql,
+                () -> {
+                    if (++tokens[0] > BOUNDED_TOKENS_MAX) {
+                        throw new CqlSyntaxException(new Position(1, 0, 0), "too many tokens");
+                    }
+                });
+    }
+
+    private static String redact(String cql, Runnable onToken) {
         String text = withoutHashes(cql);
         int start = PasswordScanner.anyPasswordStart(text);
         if (start == PasswordScanner.NONE && !PasswordScanner.hasRoleStatement(text)) {
             return text;
         }
         try {
-            return redactValid(text, CqlParser.parse(text));
+            return redactValid(text, CqlParser.parseWithMarkers(text, onToken).statement());
         } catch (CqlSyntaxException e) {
             // Quotes may be unbalanced, so the end of the password is unknown.
             return start == PasswordScanner.NONE

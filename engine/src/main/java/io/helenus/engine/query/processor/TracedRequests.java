@@ -59,7 +59,7 @@ public final class TracedRequests implements RequestHandler {
 
     /// A trace outlives its request and its account, so its size is bounded.
     private static String shown(String statement) {
-        String text = PasswordRedaction.redact(statement);
+        String text = PasswordRedaction.redactBounded(statement);
         return text.length() <= STATEMENT_CHARS_MAX
                 ? text
                 : text.substring(0, STATEMENT_CHARS_MAX) + "...";

@@ -132,6 +132,23 @@ public final class StatementBinder {
         }
     }
 
+    /// Parses within the request's budget, for a caller that does not keep the syntax tree.
+    ///
+    /// @throws CqlSyntaxException if the text is not a statement
+    public static CqlStatement parseTemporarily(String text) {
+        long[] charged = {0};
+        Runnable onToken =
+                () -> {
+                    Charge.memory(TOKEN_BYTES + TREE_BYTES, PARSED);
+                    charged[0] += TOKEN_BYTES + TREE_BYTES;
+                };
+        try {
+            return CqlParser.parseWithMarkers(text, onToken).statement();
+        } finally {
+            Charge.refund(charged[0]);
+        }
+    }
+
     public static Statement.Bound bind(
             Schema schema,
             Tables tables,

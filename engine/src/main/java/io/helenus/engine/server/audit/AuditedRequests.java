@@ -1,6 +1,5 @@
 package io.helenus.engine.server.audit;
 
-import io.helenus.cql.CqlParser;
 import io.helenus.cql.CqlSyntaxException;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
@@ -8,6 +7,7 @@ import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.PrefetchQueue;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
+import io.helenus.engine.query.statement.StatementBinder;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// Records CQL requests in the audit log when they end, before the client receives the response. An attempt that
 /// has to be repeated on another thread records nothing. Any thread.
 public final class AuditedRequests implements RequestHandler {
+    private static final int UNPARSED_CHARS_MAX = 4_096;
+
     /// A statement of a request.
     private record Operation(String text, List<AuditTarget> targets) {}
 
@@ -117,12 +119,18 @@ public final class AuditedRequests implements RequestHandler {
                 .run(ioAllowed, end -> handler.batch(kind, entries, request, body, ioAllowed, end));
     }
 
-    private static Operation operation(String text, Request request) {
+    private Operation operation(String text, Request request) {
         try {
-            return new Operation(
-                    text, AuditTarget.of(CqlParser.parse(text), request.effectiveKeyspace()));
+            var statement = StatementBinder.parseTemporarily(text);
+            return new Operation(text, AuditTarget.of(statement, request.effectiveKeyspace()));
         } catch (CqlSyntaxException e) {
             return new Operation(text, AuditTarget.UNKNOWN);
+        } catch (CqlException overBudget) {
+            // The log's writer may parse the text again, to remove passwords.
+            String start = text.substring(0, Math.min(text.length(), UNPARSED_CHARS_MAX));
+            Operation refused = new Operation(start, AuditTarget.UNKNOWN);
+            record(List.of(refused), null, request.client, overBudget);
+            throw overBudget;
         }
     }
 

@@ -34,11 +34,11 @@ final class RequestText {
         ConsistencyLevel consistency = request.consistency;
         return () ->
                 "QUERY %s [pageSize = %s] at consistency %s"
-                        .formatted(PasswordRedaction.redact(text), pageSize, consistency);
+                        .formatted(PasswordRedaction.redactBounded(text), pageSize, consistency);
     }
 
     static Supplier<String> prepare(String text) {
-        return () -> "PREPARE " + PasswordRedaction.redact(text);
+        return () -> "PREPARE " + PasswordRedaction.redactBounded(text);
     }
 
     private static Supplier<String> execute(Prepared prepared, Request request) {
@@ -63,7 +63,7 @@ final class RequestText {
                         "%s with %s values"
                                 .formatted(
                                         prepared == null
-                                                ? PasswordRedaction.redact(
+                                                ? PasswordRedaction.redactBounded(
                                                         String.valueOf(entry.text()))
                                                 : id(prepared),
                                         values[i]));
