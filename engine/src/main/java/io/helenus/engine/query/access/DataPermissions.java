@@ -13,12 +13,14 @@ import io.helenus.engine.query.modification.IfClause;
 import io.helenus.engine.query.modification.ModificationPlan;
 import io.helenus.engine.query.plan.Relations;
 import io.helenus.engine.query.select.SelectPlan;
+import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.ViewSchema;
 import io.helenus.engine.schema.system.SystemSchema;
+import io.helenus.engine.types.NativeType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -69,8 +71,8 @@ public final class DataPermissions {
         IfClause condition = plan.condition();
         List<Requirement> all = new ArrayList<>();
         all.add(Requirement.of(MODIFY, resource));
-        if (condition != null || !views.isEmpty()) {
-            all.add(Requirement.of(SELECT, resource)); // both read the row first
+        if (condition != null || !views.isEmpty() || hasSumThatCanFail(plan)) {
+            all.add(Requirement.of(SELECT, resource)); // all read the row first
         }
         views.forEach(view -> all.add(Requirement.of(MODIFY, resource(view))));
         functions.forEach(function -> all.add(Requirement.of(EXECUTE, function)));
@@ -78,6 +80,26 @@ public final class DataPermissions {
             all.add(MaskPermissions.write(plan));
         }
         return Requirement.all(all);
+    }
+
+    /// Its error would reveal the stored value or its size. As in Cassandra, list operations need only MODIFY.
+    private static boolean hasSumThatCanFail(ModificationPlan plan) {
+        for (ColumnSchema column : plan.readColumns()) {
+            if (!column.type().isCollection() && !sumsAlwaysSucceed(column)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Whether `+=` and `-=` succeed whatever the column's stored value is.
+    static boolean sumsAlwaysSucceed(ColumnSchema column) {
+        return column.attributes().constraints().isEmpty()
+                && column.type() instanceof NativeType type
+                && switch (type) {
+                    case TINYINT, SMALLINT, INT, BIGINT, FLOAT, DOUBLE -> true;
+                    default -> false;
+                };
     }
 
     public static Requirement truncate(TableSchema table) {

@@ -9,7 +9,6 @@ import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.MaskSchema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.types.NativeType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -62,12 +61,7 @@ public final class MaskPermissions {
         MaskSchema mask = column.mask();
         return mask != null
                 && mask.keyspace().equals(SchemaNames.SYSTEM)
-                && column.attributes().constraints().isEmpty()
-                && column.type() instanceof NativeType type
-                && switch (type) {
-                    case TINYINT, SMALLINT, INT, BIGINT, FLOAT, DOUBLE -> true;
-                    default -> false;
-                };
+                && DataPermissions.sumsAlwaysSucceed(column);
     }
 
     private static List<String> maskedNames(Collection<ColumnSchema> columns) {
