@@ -237,6 +237,9 @@ step_backup() { test/cluster/backup.py s3; }
 step backups-1.0 900 'restores a backup and an archive that release 1.0 wrote'
 step_backups_1.0() { test/cluster/old_backups.py --release 1.0 127.0.35.; }
 
+extended_step masked-paging 900 'pages through masked keys during an upgrade from 1.0'
+step_masked_paging() { test/cluster/masked_paging.py; }
+
 extended_step backups-0.3 900 'restores a backup and an archive that release 0.3 wrote'
 step_backups_0.3() { test/cluster/old_backups.py --release 0.3 127.0.33.; }
 

@@ -13,6 +13,7 @@ import io.helenus.engine.cluster.ClusterTransformation.RemoveMember;
 import io.helenus.engine.cluster.ClusterTransformation.StartLeave;
 import io.helenus.engine.cluster.ClusterTransformation.TakeOver;
 import io.helenus.engine.cluster.ClusterTransformation.Update;
+import io.helenus.engine.cluster.auth.PagingKey;
 import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.NewerVersionException;
@@ -44,6 +45,7 @@ public final class ClusterCodec {
     public static final int ENTRY_HEADER_BYTES = 8 + 16 + 16 + 4;
 
     private static final int FORMAT = 1; // of transformations
+    private static final int PAGING_KEY_STATE_FORMAT = 6;
     private static final int STATE_FORMAT = 5;
     private static final int LEVEL_THREE_STATE_FORMAT = 4;
     private static final int LEVEL_TWO_STATE_FORMAT = 3;
@@ -182,7 +184,10 @@ public final class ClusterCodec {
 
     /// The result is in a format that every release of the state's feature level reads.
     public static byte[] encode(ClusterState state) {
-        ClusterOutput all = new ClusterOutput().u8(stateFormat(state.featureLevel()));
+        PagingKey key = state.roles().pagingKey();
+        assert key == null || state.featureLevel() >= FeatureLevel.SEVEN;
+        int format = key == null ? stateFormat(state.featureLevel()) : PAGING_KEY_STATE_FORMAT;
+        ClusterOutput all = new ClusterOutput().u8(format);
         if (state.featureLevel() > FeatureLevel.INITIAL) {
             all.i64(state.featureLevel());
         }
@@ -202,6 +207,9 @@ public final class ClusterCodec {
         }
         if (state.featureLevel() >= FeatureLevel.SIX) {
             TopologyCodec.writeAutomation(all, state.automation());
+        }
+        if (key != null) {
+            RoleCodec.write(all, key);
         }
         return all.toBytes();
     }
@@ -230,12 +238,14 @@ public final class ClusterCodec {
     /// @throws ClusterFormatException if the bytes are no state that this release knows
     public static ClusterState decodeState(ByteBuffer bytes, Collection<TableSchema> views) {
         ClusterInput in = new ClusterInput(bytes);
-        int format = format(in, STATE_FORMAT);
+        int format = format(in, PAGING_KEY_STATE_FORMAT);
         int featureLevel = format > INITIAL_STATE_FORMAT ? featureLevel(in) : FeatureLevel.INITIAL;
         boolean lacksAutomation =
                 format == LEVEL_THREE_STATE_FORMAT && featureLevel == FeatureLevel.SIX;
+        boolean hasKey = format == PAGING_KEY_STATE_FORMAT && featureLevel >= FeatureLevel.SEVEN;
         if (format > INITIAL_STATE_FORMAT
                 && format != stateFormat(featureLevel)
+                && !hasKey
                 && !lacksAutomation) {
             throw in.wrong(
                     "ends feature level %s, which format %s cannot hold"
@@ -267,7 +277,10 @@ public final class ClusterCodec {
                 isLevelThree ? TopologyCodec.readOperations(in) : TopologyOperations.NONE;
         RoleCatalog roles = isLevelThree ? RoleCodec.readCatalog(in) : RoleCatalog.EMPTY;
         Automation automation =
-                format == STATE_FORMAT ? TopologyCodec.readAutomation(in) : Automation.NONE;
+                format >= STATE_FORMAT ? TopologyCodec.readAutomation(in) : Automation.NONE;
+        if (hasKey) {
+            roles = roles.apply(List.of(RoleCodec.readPagingKey(in)));
+        }
         in.expectEnd();
         TreeMap<UUID, ClusterNode> byId = new TreeMap<>();
         nodes.forEach(node -> byId.put(node.hostId(), node));

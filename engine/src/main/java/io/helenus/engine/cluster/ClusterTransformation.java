@@ -64,7 +64,9 @@ public sealed interface ClusterTransformation {
 
         @Override
         public int requiredFeatureLevel() {
-            return FeatureLevel.THREE;
+            return changes.stream().anyMatch(RoleChange.PutPagingKey.class::isInstance)
+                    ? FeatureLevel.SEVEN
+                    : FeatureLevel.THREE;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.helenus.engine.cluster;
 
 import io.helenus.engine.cluster.auth.Cidr;
+import io.helenus.engine.cluster.auth.PagingKey;
 import io.helenus.engine.cluster.auth.Permission;
 import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.cluster.auth.Role;
@@ -35,6 +36,7 @@ import java.util.function.Supplier;
 /// | 9 put group, 10 drop group | group; text name |
 /// | 11 put service level, 12 drop service level | service level; text name |
 /// | 13 attach, 14 detach | text service level · text role; text role |
+/// | 15 put paging key, from feature level 7 | paging key: u128 secret · i64 activation time in µs. The cluster state stores it apart from the catalog |
 public final class RoleCodec {
     private static final int ITEMS_MAX = 1 << 22;
     private static final int TEXT_BYTES_MAX = 0xFFFF;
@@ -117,7 +119,17 @@ public final class RoleCodec {
             case RoleChange.AttachServiceLevel(String level, String role) ->
                     out.u8(13).text(level).text(role);
             case RoleChange.DetachServiceLevel(String role) -> out.u8(14).text(role);
+            case RoleChange.PutPagingKey(PagingKey key) -> write(out.u8(15), key);
         }
+    }
+
+    static void write(ClusterOutput out, PagingKey key) {
+        out.i64(key.high()).i64(key.low()).i64(key.activeFromMicros());
+    }
+
+    static RoleChange readPagingKey(ClusterInput in) {
+        return new RoleChange.PutPagingKey(
+                new PagingKey(in.i64("a key"), in.i64("a key"), in.i64("an activation time")));
     }
 
     private static RoleChange change(ClusterInput in) {
@@ -137,7 +149,8 @@ public final class RoleCodec {
             case 12 -> new RoleChange.DropServiceLevel(text(in));
             case 13 -> new RoleChange.AttachServiceLevel(text(in), text(in));
             case 14 -> new RoleChange.DetachServiceLevel(text(in));
-            default -> throw in.wrong("ends role change %s, known are 1 to 14".formatted(kind));
+            case 15 -> readPagingKey(in);
+            default -> throw in.wrong("ends role change %s, known are 1 to 15".formatted(kind));
         };
     }
 

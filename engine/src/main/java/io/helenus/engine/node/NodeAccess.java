@@ -3,6 +3,7 @@ package io.helenus.engine.node;
 import io.helenus.engine.cluster.auth.AuthTables;
 import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.cluster.auth.PasswordHashes;
+import io.helenus.engine.cluster.auth.service.PagingKeyUpgrade;
 import io.helenus.engine.cluster.auth.service.RoleService;
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.error.CqlException;
@@ -13,6 +14,7 @@ import io.helenus.engine.node.service.ServingStop;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.access.RoleStatements;
+import io.helenus.engine.query.select.PagingCipher;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.server.admin.AdminGuard;
@@ -29,6 +31,7 @@ import io.helenus.engine.server.authentication.AuthenticatorKind;
 import io.helenus.engine.server.authentication.RoleAuthenticator;
 import io.helenus.engine.server.authentication.SuperuserSetup;
 import io.helenus.engine.server.bulkload.StreamSecurity;
+import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.tls.TlsOptions;
@@ -69,6 +72,8 @@ final class NodeAccess implements NodeService {
     private final SecureRandom random;
     private final WallClock wallMicros;
     private final LogLimiter logLimiter;
+    private final PagingKeyUpgrade pagingKeyUpgrade;
+    private final BackgroundTasks tasks;
     private final AuditLog auditLog;
     private final Authenticator authenticator;
     private @Nullable SuperuserSetup unfinished;
@@ -87,7 +92,10 @@ final class NodeAccess implements NodeService {
         random = environment.random();
         threads = environment.executors().onDemand("helenus-access", IDLE_SECONDS);
         RoleService service =
-                new RoleService(opened.agreed().service(), opened.agreed().timer(), nanoTime);
+                new RoleService(
+                        opened.agreed().service(), opened.agreed().timer(), nanoTime, random);
+        pagingKeyUpgrade = new PagingKeyUpgrade(opened.agreed().service(), random, wallMicros);
+        tasks = opened.tasks();
         authorizer =
                 new Authorizer(
                         options.settings().authorization(),
@@ -120,6 +128,17 @@ final class NodeAccess implements NodeService {
                                 nanoTime,
                                 logLimiter::permits)
                         : Authenticator.ALLOW_ALL;
+    }
+
+    @Override
+    public void start() {
+        if (authorizer.checksPermissions()) {
+            pagingKeyUpgrade.start(tasks);
+        }
+    }
+
+    PagingCipher pagingCipher() {
+        return new PagingCipher(() -> authorizer.roles().catalog().pagingKey(), random, wallMicros);
     }
 
     Authenticator authenticator() {

@@ -63,6 +63,7 @@ final class NodeQueries implements NodeService {
                 new QueryProcessor(
                         preparation,
                         access.roles(),
+                        access.pagingCipher(),
                         restorer,
                         node.coordinator(),
                         new DescribeResult.Cluster(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.cluster.auth.Cidr;
+import io.helenus.engine.cluster.auth.PagingKey;
 import io.helenus.engine.cluster.auth.Permission;
 import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.cluster.auth.Role;
@@ -96,6 +97,22 @@ class RoleCodecTest {
                                 + UUID.nameUUIDFromBytes(catalog))
                 .isEqualTo(
                         "f98a6087-a4fa-3e4f-a95f-de063f56d6cf c2d06bdd-f5a9-3acc-b541-6bd4dfba4cb5");
+    }
+
+    @Test
+    void onlyAStateWithAPagingKeyHasFormatSix() {
+        PagingKey key = new PagingKey(1, 2, 3);
+        var put = new ClusterTransformation.ChangeRoles(List.of(new RoleChange.PutPagingKey(key)));
+        byte[] bytes = ClusterCodec.encode(ClusterFixture.apply(withRoles(), put));
+
+        assertThat(ClusterCodec.encode(withRoles())).startsWith(5);
+        assertThat(bytes)
+                .startsWith(6)
+                .endsWith(ByteBuffer.allocate(24).putLong(1).putLong(2).putLong(3).array());
+        assertThat(ClusterCodec.decodeState(ByteBuffer.wrap(bytes), List.of()).roles().pagingKey())
+                .isEqualTo(key);
+        assertThatThrownBy(() -> ClusterFixture.apply(ClusterFixture.first(), put))
+                .hasMessageContaining("requires feature level 7");
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Builds the next [RoleCatalog] from changes. Deterministic; for one thread.
 final class CatalogEdit {
@@ -15,6 +16,7 @@ final class CatalogEdit {
     private final Map<String, ServiceLevel> serviceLevels;
     private final Map<String, String> attachments;
     private long lastId;
+    private @Nullable PagingKey pagingKey;
 
     CatalogEdit(RoleCatalog before) {
         roles = new TreeMap<>(before.roles());
@@ -23,10 +25,12 @@ final class CatalogEdit {
         serviceLevels = new TreeMap<>(before.serviceLevels());
         attachments = new TreeMap<>(before.attachments());
         lastId = before.lastId();
+        pagingKey = before.pagingKey();
     }
 
     RoleCatalog toCatalog() {
-        return new RoleCatalog(lastId, roles, identities, cidrGroups, serviceLevels, attachments);
+        return new RoleCatalog(
+                lastId, roles, identities, cidrGroups, serviceLevels, attachments, pagingKey);
     }
 
     void apply(RoleChange change) {
@@ -61,6 +65,10 @@ final class CatalogEdit {
                 attachments.put(require(role).name(), level);
             }
             case RoleChange.DetachServiceLevel(String role) -> attachments.remove(role);
+            case RoleChange.PutPagingKey(PagingKey key) -> {
+                assert pagingKey == null : "Replacing the key would invalidate paging states";
+                pagingKey = key;
+            }
         }
     }
 

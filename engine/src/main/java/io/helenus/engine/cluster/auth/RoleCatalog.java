@@ -33,6 +33,7 @@ public final class RoleCatalog {
     private final SortedMap<String, List<Cidr>> cidrGroups;
     private final SortedMap<String, ServiceLevel> serviceLevels;
     private final SortedMap<String, String> attachments;
+    private final @Nullable PagingKey pagingKey;
     private final Map<String, RoleAccess> accessByRole = new ConcurrentHashMap<>();
 
     public RoleCatalog(
@@ -42,6 +43,18 @@ public final class RoleCatalog {
             Map<String, List<Cidr>> cidrGroups,
             Map<String, ServiceLevel> serviceLevels,
             Map<String, String> attachments) {
+        this(lastId, roles, identities, cidrGroups, serviceLevels, attachments, null);
+    }
+
+    RoleCatalog(
+            long lastId,
+            Map<String, Role> roles,
+            Map<String, String> identities,
+            Map<String, List<Cidr>> cidrGroups,
+            Map<String, ServiceLevel> serviceLevels,
+            Map<String, String> attachments,
+            @Nullable PagingKey pagingKey) {
+        this.pagingKey = pagingKey;
         this.lastId = lastId;
         this.roles = Collections.unmodifiableSortedMap(new TreeMap<>(roles));
         this.identities = Collections.unmodifiableSortedMap(new TreeMap<>(identities));
@@ -53,6 +66,11 @@ public final class RoleCatalog {
     /// The id of the role that was created last; 0 if there has never been one.
     public long lastId() {
         return lastId;
+    }
+
+    /// Null below feature level 7, and until the first role is created.
+    public @Nullable PagingKey pagingKey() {
+        return pagingKey;
     }
 
     /// Whether there is no role.

@@ -64,6 +64,9 @@ public sealed interface RoleChange {
     /// Attaches a service level to a role, in place of the one that it has.
     record AttachServiceLevel(String level, String role) implements RoleChange {}
 
+    /// Sets the paging key of a catalog that has none.
+    record PutPagingKey(PagingKey key) implements RoleChange {}
+
     /// Detaches the service level of a role.
     record DetachServiceLevel(String role) implements RoleChange {}
 }

@@ -6,6 +6,7 @@ import io.helenus.engine.query.Request;
 import io.helenus.engine.query.modification.MutationCollector;
 import io.helenus.engine.query.modification.WriteTimes;
 import io.helenus.engine.query.plan.Workspace;
+import io.helenus.engine.query.select.PagingCipher;
 import io.helenus.engine.query.select.ReadLimits;
 import io.helenus.engine.query.select.SelectExecution;
 import io.helenus.engine.query.select.SpareBuffers;
@@ -54,12 +55,13 @@ public final class Worker implements AutoCloseable {
             BatchLimits batchLimits,
             InetSocketAddress self,
             SpareBuffers spares,
+            PagingCipher pagingCipher,
             int slot) {
         this.reads = reads;
         this.slot = slot;
         batches = new BatchGuard(batchLimits);
         workspace = new Workspace(timeUuids);
-        select = new SelectExecution(workspace, limits, self, spares);
+        select = new SelectExecution(workspace, limits, self, spares, pagingCipher);
     }
 
     /// The values in the order of the markers. If they have names, they are copied to [#reordered], until

@@ -18,6 +18,7 @@ import io.helenus.engine.query.execution.Worker;
 import io.helenus.engine.query.execution.WorkerPool;
 import io.helenus.engine.query.guardrails.Guardrails;
 import io.helenus.engine.query.restore.TableRestorer;
+import io.helenus.engine.query.select.PagingCipher;
 import io.helenus.engine.query.select.ReadLimits;
 import io.helenus.engine.query.select.SpareBuffers;
 import io.helenus.engine.query.statement.BatchKinds;
@@ -74,6 +75,7 @@ public final class QueryProcessor implements RequestHandler {
     public QueryProcessor(
             Preparation preparation,
             RoleStatements roles,
+            PagingCipher pagingCipher,
             TableRestorer restorer,
             Coordinator coordinator,
             DescribeResult.Cluster cluster,
@@ -104,6 +106,7 @@ public final class QueryProcessor implements RequestHandler {
                                 batchLimits,
                                 coordinator.environment().self(),
                                 spares,
+                                pagingCipher,
                                 slot);
         workers = new WorkerPool(meter, newWorker);
         var partitions = new PartitionAdmission(coordinator.rateLimiter(), metrics.topPartitions());

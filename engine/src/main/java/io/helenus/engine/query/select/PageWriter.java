@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class PageWriter {
     private final long bytesMax;
     private final SpareBuffers spares;
+    private final PagingCipher cipher;
     private @Nullable SelectPlan plan;
     private final ByteWriter rows = new ByteWriter(1024, this::chargeGrowth);
 
@@ -57,7 +58,8 @@ final class PageWriter {
     private long sortedBytes;
 
     /// @param limit of a page's bytes, beyond which the read fails
-    PageWriter(Evaluation evaluation, long limit, SpareBuffers spares) {
+    PageWriter(Evaluation evaluation, long limit, SpareBuffers spares, PagingCipher cipher) {
+        this.cipher = cipher;
         group = new RowGroup(evaluation);
         bytesMax = limit;
         this.spares = spares;
@@ -397,6 +399,7 @@ final class PageWriter {
                             lastKeyIndex,
                             lastKey.array(),
                             lastKey.length());
+            state = cipher.encrypt(state, plan().table());
         }
         body.writeInt(ResultKind.ROWS);
         plan().metadata().write(body, protocolVersion, skipMetadata, state, changedMetadataId);

@@ -139,12 +139,15 @@ final class ReadGuard {
     private void warnOfTombstones(SelectPlan plan, Request request, ByteWriter partition) {
         String statement = statement(plan, request, partition);
         long token = partition.length() == 0 ? Long.MIN_VALUE : RowKeys.token(partition.array(), 0);
+        // A short or guessable key can be computed from its token.
+        boolean isMasked = plan.masksKey() && PagingCipher.hasMask(plan.table().partitionKey());
         warnings.add(
                 UserText.around(
                         "Read %s live rows and %s tombstone cells for query "
                                 .formatted(tally.liveRows(), tally.tombstones()),
                         statement.substring(0, Math.min(statement.length(), STATEMENT_CHARS_MAX)),
-                        "; token %s (see tombstone_warn_threshold)".formatted(token)));
+                        "; token %s (see tombstone_warn_threshold)"
+                                .formatted(isMasked ? "****" : token)));
     }
 
     /// Ends a request that is answered: its client and the log get the warnings.

@@ -159,7 +159,17 @@ public final class SelectAnalyzer {
                 grouping,
                 aggregateFunctions,
                 returnsRowsAsStored && readsOneEntry(where),
+                select.changes() == null && masksKey(),
                 fingerprint(select, text));
+    }
+
+    private boolean masksKey() {
+        for (ColumnSchema column : table.columns()) {
+            if (column.isPrimaryKey() && masks.appliesTo(column)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private WhereClause where(

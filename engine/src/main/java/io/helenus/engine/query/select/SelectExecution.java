@@ -54,11 +54,15 @@ public final class SelectExecution {
     /// @param self the node's address, for clients whose reads fail
     /// @param spares for large answers
     public SelectExecution(
-            Workspace workspace, ReadLimits limits, InetSocketAddress self, SpareBuffers spares) {
+            Workspace workspace,
+            ReadLimits limits,
+            InetSocketAddress self,
+            SpareBuffers spares,
+            PagingCipher cipher) {
         this.workspace = workspace;
         guard = new ReadGuard(limits, self, reader.tally());
-        page = new PageWriter(workspace.evaluation, guard.pageBytesMax(), spares);
-        values = new SelectValues(workspace.evaluation);
+        page = new PageWriter(workspace.evaluation, guard.pageBytesMax(), spares, cipher);
+        values = new SelectValues(workspace.evaluation, cipher);
         commands = new CommandWriter(workspace);
         rows = new RowScanner(workspace.evaluation, reader, values, budget, guard, page);
         partitions = new PartitionsRead(rows, reader, budget, guard, page);

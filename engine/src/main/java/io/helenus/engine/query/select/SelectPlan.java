@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param nearest the ANN ordering, or null
 /// @param grouping how rows are grouped, or null if they are not
 /// @param simpleRow whether it reads one row by its full key and needs nothing else
+/// @param masksKey whether its paging position is a primary key that is masked for the client
 public record SelectPlan(
         TableSchema table,
         WhereClause where,
@@ -46,6 +47,7 @@ public record SelectPlan(
         @Nullable Grouping grouping,
         List<Aggregate> aggregateFunctions,
         boolean simpleRow,
+        boolean masksKey,
         long fingerprint) {
     public SelectPlan {
         selectors = List.copyOf(selectors);
@@ -78,6 +80,7 @@ public record SelectPlan(
                 grouping,
                 aggregateFunctions,
                 false,
+                masksKey,
                 fingerprint);
     }
 

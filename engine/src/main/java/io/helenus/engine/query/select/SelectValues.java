@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// thread-safe.
 final class SelectValues {
     private final Evaluation evaluation;
+    private final PagingCipher cipher;
     private final Slice slice = new Slice();
     private final List<RowFilter.Check> checks = new ArrayList<>();
     private int perPartitionLimit;
@@ -51,7 +52,8 @@ final class SelectValues {
         }
     }
 
-    SelectValues(Evaluation evaluation) {
+    SelectValues(Evaluation evaluation, PagingCipher cipher) {
+        this.cipher = cipher;
         this.evaluation = evaluation;
     }
 
@@ -88,7 +90,8 @@ final class SelectValues {
             wantedVector = nearest.bind(evaluation, slice);
             checkNearest(limit(plan.limit()), request);
         }
-        PagingState state = PagingState.decode(request.pagingState, fingerprint, plan.sorted());
+        byte[] plain = cipher.decrypt(request.pagingState, plan.table(), plan.masksKey());
+        PagingState state = PagingState.decode(plain, fingerprint, plan.sorted());
         resumed = plan.sorted() ? null : state;
         resumedSort = plan.sorted() ? state : null;
     }

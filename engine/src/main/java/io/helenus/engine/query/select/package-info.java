@@ -33,6 +33,16 @@
 /// | last key          | u32 n, n | row key of the last row; after one of a partition alone `60` |
 /// |                   |          | instead of its position; after a group a bound behind it     |
 /// | checksum          | u32      | CRC32C of all before                                         |
+///
+/// If the table has a masked primary key column, `PagingCipher` encrypts that state with AES-GCM. The AES key is the
+/// HMAC-SHA256 of the version, the salt and the table's id under the [io.helenus.engine.cluster.auth.PagingKey].
+///
+/// | field      | type | meaning                                                                        |
+/// |------------|------|--------------------------------------------------------------------------------|
+/// | version    | u8   | 3                                                                              |
+/// | salt       | u128 | random                                                                         |
+/// | ciphertext |      | of i32 length and the state, padded with zeros to a power of two, at least 256 |
+/// | tag        | u128 |                                                                                |
 @NullMarked
 package io.helenus.engine.query.select;
 

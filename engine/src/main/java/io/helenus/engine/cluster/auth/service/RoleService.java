@@ -6,6 +6,7 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.RoleCodec;
+import io.helenus.engine.cluster.auth.PagingKey;
 import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.cluster.auth.RoleChange;
 import io.helenus.engine.cluster.auth.Roles;
@@ -15,7 +16,9 @@ import io.helenus.engine.cluster.proposal.StatementProposer;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.util.clock.MonotonicClock;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -40,8 +43,11 @@ public final class RoleService implements Roles {
     private final StatementProposer proposer;
     private final Timer timer;
     private final MonotonicClock nanoTime;
+    private final SecureRandom random;
 
-    public RoleService(ClusterMetadata metadata, Timer timer, MonotonicClock nanoTime) {
+    public RoleService(
+            ClusterMetadata metadata, Timer timer, MonotonicClock nanoTime, SecureRandom random) {
+        this.random = random;
         this.metadata = metadata;
         proposer =
                 new StatementProposer(
@@ -78,7 +84,7 @@ public final class RoleService implements Roles {
     }
 
     /// Plans the changes again for each state that they are tried on.
-    private static final class Proposal implements ClusterPlanner {
+    private final class Proposal implements ClusterPlanner {
         private final Function<RoleCatalog, List<RoleChange>> planner;
         private volatile boolean revokesNothing;
 
@@ -109,6 +115,11 @@ public final class RoleService implements Roles {
             }
             requireWithinLimit(catalog, changes);
             revokesNothing = changes.stream().allMatch(change -> revokesNothing(change, catalog));
+            if (catalog.isEmpty() && PagingKeyUpgrade.lacksKey(state)) {
+                // Nodes get the key together with the first role, so it can be active at once.
+                changes = new ArrayList<>(changes);
+                changes.add(new RoleChange.PutPagingKey(PagingKey.generate(random, 0)));
+            }
             return new ClusterTransformation.ChangeRoles(changes);
         }
 
