@@ -63,7 +63,7 @@ public final class CommitLog implements AutoCloseable {
         this.preparer = preparer;
         recordBytesMax = options.recordBytesMax();
         tagBytes = first.cipher == null ? 0 : RecordCipher.TAG_BYTES;
-        reader = new LogReader(environment.files(), lock, found);
+        reader = new LogReader(environment.files(), lock, found, preparer.listed);
         segments = found.toArray(new Segment[found.size() + 1]);
         segments[found.size()] = first;
         active = first;
@@ -386,9 +386,9 @@ public final class CommitLog implements AutoCloseable {
         return segment.id >= retainedFromSegment;
     }
 
-    /// Whether the segment of a position is still in the log, and replay has found no damage from there on.
+    /// Whether the segment of a position is still in the log, and none from there on is missing or damaged.
     public boolean isReadableFrom(long position) {
-        return LogReader.isReadableFrom(segments, position);
+        return reader.isReadableFrom(segments, position);
     }
 
     /// The size of the log after a position, counting all segments but the active one as full.
@@ -411,16 +411,18 @@ public final class CommitLog implements AutoCloseable {
     /// appends may already go on. What a process has written and not forced when it ended is forced now:
     /// from here on it is read, so a loss of power must not take it back.
     ///
-    /// @throws CorruptSegmentException if forced bytes are damaged and the options say to stop
+    /// @throws CorruptSegmentException if a segment is missing or its fsynced bytes are damaged, and the options say to stop
     public ReplayReport replay(ReplayVisitor visitor, ReplayOptions replayOptions)
             throws IOException {
-        ReplayReport report = reader.replay(visitor, replayOptions);
+        ReplayReport report = reader.replay(options.directory(), visitor, replayOptions);
         preparer.wake();
         return report;
     }
 
     public CommitLogStats stats() {
-        return syncer.stats(totalBytes(), segments.length, options.segmentBytes());
+        Segment next = spare;
+        long totalBytes = liveBytes() + (next == null ? 0 : next.capacity);
+        return syncer.stats(totalBytes, segments.length, options.segmentBytes());
     }
 
     /// Forces what is there, tells who waits, and closes. Waits for a running force and must not be
@@ -541,11 +543,20 @@ public final class CommitLog implements AutoCloseable {
         }
     }
 
+    boolean isFlushed(Segment segment) {
+        lock.lock();
+        try {
+            return !segment.awaitsReplay && segment.dirty.isEmpty();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /// Takes a segment out of the log if nothing in it is needed.
     boolean release(Segment segment) {
         lock.lock();
         try {
-            if (segment.awaitsReplay || !segment.dirty.isEmpty() || isRetained(segment)) {
+            if (!isFlushed(segment) || isRetained(segment)) {
                 return false;
             }
             segments =
@@ -578,17 +589,8 @@ public final class CommitLog implements AutoCloseable {
         return List.copyOf(tables);
     }
 
-    private long totalBytes() {
-        Segment next = spare;
-        return liveBytes() + (next == null ? 0 : next.capacity);
-    }
-
     /// Size of all segments that hold records, or may soon.
     long liveBytes() {
-        long bytes = 0;
-        for (Segment segment : segments) {
-            bytes += segment.capacity;
-        }
-        return bytes;
+        return Arrays.stream(segments).mapToLong(segment -> segment.capacity).sum();
     }
 }

@@ -3,6 +3,7 @@ package io.helenus.commitlog;
 import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.LogFiles;
 import io.helenus.commitlog.files.SegmentFormat;
+import io.helenus.commitlog.files.SegmentList;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,19 +17,22 @@ final class LogReader {
     private final LogFiles files;
     private final Lock lock;
     private final List<Segment> segmentsToReplay;
+    private final SegmentList listed;
     private boolean replayed; // of the replaying thread
 
-    LogReader(LogFiles files, Lock lock, List<Segment> segmentsToReplay) {
+    LogReader(LogFiles files, Lock lock, List<Segment> segmentsToReplay, SegmentList listed) {
+        this.listed = listed;
         this.files = files;
         this.lock = lock;
         this.segmentsToReplay = segmentsToReplay;
     }
 
-    static boolean isReadableFrom(Segment[] segments, long position) {
+    boolean isReadableFrom(Segment[] segments, long position) {
         long first = LogPosition.segmentId(position);
         List<Segment> later = Arrays.stream(segments).filter(each -> each.id >= first).toList();
         return !later.isEmpty()
                 && later.getFirst().id == first
+                && !listed.hasGapAfter(first)
                 && later.stream().noneMatch(each -> each.damaged);
     }
 
@@ -65,9 +69,19 @@ final class LogReader {
         }
     }
 
-    ReplayReport replay(ReplayVisitor visitor, ReplayOptions replayOptions) throws IOException {
+    ReplayReport replay(Path directory, ReplayVisitor visitor, ReplayOptions replayOptions)
+            throws IOException {
         if (replayed) {
             throw new IllegalStateException("The commit log has been replayed");
+        }
+        List<CorruptSegmentException> damages = new ArrayList<>();
+        for (long id : listed.lost()) {
+            Path path = SegmentName.of(directory, id, SegmentName.LOG);
+            damages.add(CorruptSegmentException.missing(path));
+        }
+        // Before any record: after a flush, replay would skip the segment if it were put back.
+        if (!damages.isEmpty() && replayOptions.onDamage() == ReplayOptions.OnDamage.STOP) {
+            throw damages.getFirst();
         }
         List<Path> paths = new ArrayList<>();
         for (Segment segment : segmentsToReplay) {
@@ -80,6 +94,7 @@ final class LogReader {
                 file.force();
             }
         }
+        listed.acceptLoss();
         replayed = true;
         lock.lock();
         try {
@@ -92,7 +107,8 @@ final class LogReader {
         } finally {
             lock.unlock();
         }
-        return report;
+        damages.addAll(report.damages());
+        return new ReplayReport(report.segments(), report.records(), report.bytes(), damages);
     }
 
     private void retain(int index, ReplayedRecord record, ReplayVisitor visitor) {

@@ -4,12 +4,14 @@ import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.LogFiles;
 import io.helenus.commitlog.files.SegmentFormat;
 import io.helenus.commitlog.files.SegmentKeys;
+import io.helenus.commitlog.files.SegmentList;
 import io.helenus.commitlog.memory.SegmentMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -51,6 +53,7 @@ final class Preparer implements LogAgent {
     private final CommitLogOptions options;
     private final CommitLogEnvironment environment;
     private final LogFiles files;
+    final SegmentList listed;
     private final ByteBuffer zeros = ByteBuffer.allocateDirect(ZEROS_BYTES);
     private @Nullable CommitLog attached;
 
@@ -83,6 +86,7 @@ final class Preparer implements LogAgent {
         this.options = options;
         this.environment = environment;
         files = environment.files();
+        listed = new SegmentList(files, options.directory());
         isKindNew = options.segmentKind() != options.firstSegmentKind();
     }
 
@@ -151,21 +155,24 @@ final class Preparer implements LogAgent {
         files.createDirectories(directory);
         List<Path> present = files.list(directory);
         for (Path file : present) {
-            requireKnownVersion(file); // before anything is changed
+            if (CommitLogReplay.isSegment(file)) { // before anything is changed
+                SegmentHeader.requireKnownVersion(file, SegmentHeader.readStart(files, file));
+            }
         }
         List<Segment> found = new ArrayList<>();
         for (Path file : present) {
-            if (SegmentName.matches(file, SegmentName.TEMPORARY)) {
+            if (SegmentName.matches(file, SegmentName.TEMPORARY)
+                    && !file.endsWith(SegmentList.FILE_NAME)) {
                 files.delete(file);
             } else if (SegmentName.matches(file, SegmentName.RECYCLE)) {
                 lastId = Math.max(lastId, SegmentName.segmentId(file));
-                putIntoPool(file, sizeOf(file));
+                putIntoPool(file, files.size(file));
             } else if (SegmentName.matches(file, SegmentName.LOG)) {
                 long id = SegmentName.segmentId(file);
                 lastId = Math.max(lastId, id);
-                long bytes = Math.min(sizeOf(file), Integer.MAX_VALUE);
+                long bytes = Math.min(files.size(file), Integer.MAX_VALUE);
                 Segment segment = new Segment(id, file, (int) bytes);
-                segment.recyclable = isRecyclable(file);
+                segment.recyclable = SegmentHeader.isRecyclable(files, file);
                 found.add(segment); // names sort as ids do
             } else if (SegmentName.matches(file, SegmentName.DAMAGED)
                     || SegmentName.matches(file, SegmentName.UNKNOWN)) {
@@ -177,27 +184,9 @@ final class Preparer implements LogAgent {
                     environment.wallMicros().getAsLong() / MICROS_PER_SECOND - ID_EPOCH_SECONDS;
             lastId = Math.max(0, Math.min(seconds, Integer.MAX_VALUE / 2));
         }
+        lastId = Math.max(lastId, listed.load(found.stream().map(each -> each.id).toList()));
         lastId = Math.max(lastId, LogPosition.segmentId(options.startAfter()));
         return found;
-    }
-
-    private void requireKnownVersion(Path file) throws IOException {
-        if (SegmentName.matches(file, SegmentName.LOG)
-                || SegmentName.matches(file, SegmentName.RECYCLE)) {
-            SegmentHeader.requireKnownVersion(file, SegmentHeader.readStart(files, file));
-        }
-    }
-
-    /// A recycled file keeps its stale records, so only one that is encrypted as new ones are may be recycled.
-    private boolean isRecyclable(Path file) throws IOException {
-        return files.keys()
-                .isCurrent(file, SegmentHeader.envelope(SegmentHeader.readStart(files, file)));
-    }
-
-    private long sizeOf(Path file) throws IOException {
-        try (LogFile open = files.openForRead(file)) {
-            return open.size();
-        }
     }
 
     synchronized Segment createFirst() throws IOException {
@@ -389,6 +378,7 @@ final class Preparer implements LogAgent {
             SegmentMemory memory = Segment.openMemory(kind, path, bytes, file);
             Segment segment = new Segment(id, path, bytes, memory, file, readyTo);
             segment.cipher = cipher;
+            listed.add(id);
             return segment;
         } catch (IOException | RuntimeException | LinkageError e) {
             discard(file, temporary, path);
@@ -418,6 +408,11 @@ final class Preparer implements LogAgent {
     /// @return whether more may be ready for release
     private boolean retire(@Nullable Segment kept, long bytesMax) {
         archiveFailed = false;
+        listed.markFlushed(
+                Arrays.stream(log().segments())
+                        .filter(each -> each.complete && log().isFlushed(each))
+                        .map(each -> each.id)
+                        .toList());
         long released = 0;
         for (Segment segment : log().segments()) {
             if (segment.sealed && SegmentMemory.FORCE_COVERS_MAPPINGS) {
@@ -472,6 +467,7 @@ final class Preparer implements LogAgent {
 
     private void putAway(Segment segment) throws IOException {
         Path directory = options.directory();
+        listed.remove(segment.id);
         if (segment.damaged) {
             files.move(segment.path, SegmentName.of(directory, segment.id, SegmentName.DAMAGED));
             return;
@@ -496,7 +492,7 @@ final class Preparer implements LogAgent {
     private void putIntoPool(Path file, long bytes) throws IOException {
         if (pool.size() < options.pooledSegmentsMax()
                 && bytes == options.segmentBytes()
-                && isRecyclable(file)) {
+                && SegmentHeader.isRecyclable(files, file)) {
             pool.add(file);
             return;
         }
@@ -579,6 +575,7 @@ final class Preparer implements LogAgent {
 
     private @Nullable IOException deleteUnused(Segment segment, @Nullable IOException before) {
         try {
+            listed.remove(segment.id);
             files.delete(segment.path);
             return before;
         } catch (IOException e) {

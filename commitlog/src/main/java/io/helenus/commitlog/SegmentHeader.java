@@ -1,6 +1,5 @@
 package io.helenus.commitlog;
 
-import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.LogFiles;
 import io.helenus.commitlog.files.SegmentFormat;
 import io.helenus.commitlog.files.SegmentKeys;
@@ -92,14 +91,12 @@ record SegmentHeader(long segmentId, int segmentBytes, long createdAtMicros) {
 
     /// The header and the envelope of a file, or as much of them as it has.
     static ByteBuffer readStart(LogFiles files, Path file) throws IOException {
-        ByteBuffer start = ByteBuffer.allocate(ENVELOPE_END);
-        try (LogFile open = files.openForRead(file)) {
-            int count = 0;
-            while (start.hasRemaining() && count >= 0) {
-                count = open.read(start, start.position());
-            }
-        }
-        return start.flip();
+        return files.readStart(file, ENVELOPE_END);
+    }
+
+    /// A recycled file keeps its stale records, so only one that is encrypted as new ones are may be recycled.
+    static boolean isRecyclable(LogFiles files, Path file) throws IOException {
+        return files.keys().isCurrent(file, envelope(readStart(files, file)));
     }
 
     /// The envelope of an encrypted segment's key; null if the segment is plain or its header is damaged.

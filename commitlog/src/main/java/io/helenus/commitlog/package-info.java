@@ -40,6 +40,9 @@
 /// | `.damaged` | a corrupt segment that replay was configured to ignore; never deleted |
 /// | `.unknown` | a segment with records that replay did not recognize; never deleted   |
 ///
+/// `commitlog-0000000000.tmp` is the [io.helenus.commitlog.files.SegmentList]. Replay treats a missing segment that it
+/// lists as unflushed like a corrupt one.
+///
 /// **A segment** is a header page, then records, then zeros (or, in a recycled segment, stale records). All
 /// integers are big-endian.
 ///

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.commitlog.LogHarness.Replayed;
 import io.helenus.commitlog.files.NioLogFiles;
+import io.helenus.commitlog.files.SegmentList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,10 @@ class RecyclingTest {
 
     private List<String> names() throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString().substring(10)).sorted().toList();
+            return files.filter(file -> !file.endsWith(SegmentList.FILE_NAME))
+                    .map(file -> file.getFileName().toString().substring(10))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.helenus.commitlog.files;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -11,6 +12,24 @@ public interface LogFiles {
     LogFile openForWrite(Path path) throws IOException;
 
     LogFile openForRead(Path path) throws IOException;
+
+    default long size(Path path) throws IOException {
+        try (LogFile file = openForRead(path)) {
+            return file.size();
+        }
+    }
+
+    /// The first bytes of a file, or as many as it has.
+    default ByteBuffer readStart(Path path, int bytes) throws IOException {
+        ByteBuffer start = ByteBuffer.allocate(bytes);
+        try (LogFile file = openForRead(path)) {
+            int count = 0;
+            while (start.hasRemaining() && count >= 0) {
+                count = file.read(start, start.position());
+            }
+        }
+        return start.flip();
+    }
 
     /// Files of a directory, sorted by name.
     List<Path> list(Path directory) throws IOException;

@@ -3,6 +3,7 @@ package io.helenus.test.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.helenus.commitlog.files.SegmentList;
 import io.helenus.engine.util.json.Json;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.ChannelFiles;
@@ -152,7 +153,10 @@ final class NodeDisk {
     private @Nullable String leftOver(World world, Set<String> mayBePutAside) throws IOException {
         Map<String, Long> counts = sstableCounts(world);
         try (Stream<Path> all = Files.walk(node)) {
-            List<Path> temporary = all.filter(path -> name(path).endsWith(".tmp")).toList();
+            List<Path> temporary =
+                    all.filter(path -> name(path).endsWith(".tmp"))
+                            .filter(path -> !path.endsWith(SegmentList.FILE_NAME))
+                            .toList();
             if (!temporary.isEmpty()) {
                 return temporary.toString();
             }

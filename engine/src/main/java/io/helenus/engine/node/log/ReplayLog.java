@@ -58,6 +58,10 @@ public final class ReplayLog implements ReplayProgress {
                 report.segments(),
                 String.format(Locale.ROOT, "%.1f", (nanoClock.getAsLong() - begunNanos) / NANOS));
         for (CorruptSegmentException damage : report.damages()) {
+            if (damage.isMissing()) {
+                LOG.error("commitlog_ignore_replay_errors: {}. They are lost", damage.getMessage());
+                continue;
+            }
             LOG.error(
                     "commitlog_ignore_replay_errors: {}. The remaining records of this segment are lost; the file is"
                             + " kept, and renamed to end in .damaged once the rest of it is flushed",

@@ -39,10 +39,11 @@ public final class StartFailure {
     public static String text(Throwable failure, Path dataDirectory) {
         String text = text(failure);
         for (@Nullable Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CorruptSegmentException) {
+            if (cause instanceof CorruptSegmentException damage) {
                 return text
                         + ". With --set commitlog_ignore_replay_errors=true the node starts"
-                        + " without what follows in this segment";
+                        + " without "
+                        + (damage.isMissing() ? "them" : "what follows in this segment");
             }
         }
         return text.equals(NO_ROOM)
