@@ -85,6 +85,9 @@ public final class TableFlusher {
                 fresh.forEach(sstable -> edit.add(sstable.file()));
                 isAnnounced = true;
                 tracker.manifest().append(edit);
+                if (!fresh.isEmpty()) {
+                    tracker.manifest().pad();
+                }
                 gone.forEach(SSTable::remove);
                 tracker.swap(goneMemtables, gone, fresh);
                 written = List.of(); // the View's now

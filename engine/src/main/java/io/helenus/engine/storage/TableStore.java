@@ -115,6 +115,9 @@ public final class TableStore extends TableStoreCompatibility {
                     throw newer;
                 }
             }
+            if (remains.mayHaveLostRows(manifest)) {
+                verification.lapse(); // so that automatic repair compares all rows
+            }
             engine.reportUnknown(name, remains.tidy(manifest, engine.generations()));
             verification.load(opened);
         } catch (IOException | RuntimeException e) {

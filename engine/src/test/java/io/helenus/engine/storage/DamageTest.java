@@ -184,7 +184,11 @@ class DamageTest {
             int cutSample = file.getKey().toString().endsWith(".sst") ? CUT_SAMPLE : 1;
             for (int at = 0; at < bytes.length; at += isLog ? 1 : Effort.stride()) {
                 boolean isZero = bytes[at] == 0 && at > 0 && bytes[at - 1] == 0;
-                int sample = isZero ? EMPTY_SAMPLE : isLog ? RECORD_SAMPLE : 1;
+                boolean isPadding =
+                        file.getKey().endsWith("manifest")
+                                && at >= 8
+                                && Arrays.equals(bytes, at - 8, at - 1, bytes, at - 6, at + 1);
+                int sample = isZero || isPadding ? EMPTY_SAMPLE : isLog ? RECORD_SAMPLE : 1;
                 if (at % sample > 0 && !THOROUGH) {
                     continue;
                 }

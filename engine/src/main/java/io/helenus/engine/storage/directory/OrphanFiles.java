@@ -101,6 +101,17 @@ public final class OrphanFiles {
         }
     }
 
+    /// Before [#tidy]: whether the directory has an SSTable that the lost end of the manifest may have added.
+    public boolean mayHaveLostRows(Manifest manifest) throws IOException {
+        if (!manifest.wasTorn()) {
+            return false;
+        }
+        Set<Long> known = new HashSet<>(manifest.removed());
+        manifest.files().forEach(file -> known.add(file.generation()));
+        return files.list(directory).stream()
+                .anyMatch(path -> generation(path) > 0 && !known.contains(generation(path)));
+    }
+
     /// At the start of a table: deletes temporary files, components that the manifest does not know, and what the last process had retired and not
     /// deleted yet. All other SSTables that the manifest does not know are put aside: somebody may have copied
     /// them here, under whatever names.
@@ -147,11 +158,23 @@ public final class OrphanFiles {
 
     /// Damage to the last edit can look like a torn write. The file is then the only copy of a flush.
     private void keepUnconfirmed(Path path) throws IOException {
-        Path kept = putAside(path, UNCONFIRMED_ENDING);
+        Path kept;
+        try {
+            kept = putAside(path, UNCONFIRMED_ENDING);
+        } catch (IOException e) {
+            if (!files.exists(path)) {
+                throw e;
+            }
+            // A full disk has no space for another directory.
+            kept = path.resolveSibling(path.getFileName() + UNCONFIRMED_ENDING);
+            files.move(path, kept);
+            files.forceDirectory(directory);
+        }
         LOG.warn(
                 "The last manifest edit is incomplete; moved its SSTable to {}. After a power loss or a"
                         + " full disk, delete that file. Otherwise the manifest was damaged and rows are"
-                        + " missing: rename the file to {} and run 'nodetool refresh'",
+                        + " missing until repair copies them from other replicas. To restore them at once,"
+                        + " rename the file to {} and run 'nodetool refresh'",
                 kept,
                 path.getFileName());
     }

@@ -216,6 +216,10 @@ public final class Tracker {
             doubtful.addAll(added);
             throw e;
         }
+        // The loss of a compaction's edit is noticed by its missing inputs.
+        if (gone.isEmpty()) {
+            manifest.pad();
+        }
         doubtful.forEach(this::delete);
         doubtful.clear();
         gone.forEach(TableFile::remove);

@@ -21,6 +21,7 @@ public final class Manifest implements AutoCloseable {
     private static final int BYTES_MAX = 256 << 20;
     private static final int REWRITTEN_FROM_BYTES = 64 << 10;
     private static final int REWRITTEN_FROM_RATIO = 4;
+    private static final int PADDING_BYTES = 512;
 
     private final StorageFiles files;
     private final Path directory;
@@ -40,7 +41,7 @@ public final class Manifest implements AutoCloseable {
     private long bytes;
     private long rewrittenBytes; // size when it was last new
 
-    /// An append failed: which file, and what its end is, is unknown. Or an earlier release wrote it.
+    /// An append failed: which file, and what its end is, is unknown. Or it is torn, or of an earlier release.
     private boolean mustRewrite;
 
     /// Reads a table's manifest, or makes one if the table is new.
@@ -75,12 +76,13 @@ public final class Manifest implements AutoCloseable {
         number = read.edits();
         bytes = read.validBytes();
         rewrittenBytes = bytes;
-        mustRewrite = !read.isPresentVersion();
-        boolean isTorn = read.validBytes() < content.length;
-        wasTorn = isTorn || files.hidesTornEnd(path);
-        if (adoptIncarnation(initial) || isTorn) {
+        wasTorn = read.validBytes() < content.length || files.hidesTornEnd(path);
+        // A torn end stays until the next edit: the disk may be full, and if this start fails, the
+        // next one must not take the SSTables of that edit for unfinished ones.
+        mustRewrite = wasTorn || !read.isPresentVersion();
+        if (adoptIncarnation(initial)) {
             rewrite(state);
-        } else {
+        } else if (!wasTorn) {
             sync();
         }
     }
@@ -89,6 +91,9 @@ public final class Manifest implements AutoCloseable {
     private void sync() throws IOException {
         try (BlockFile file = files.openToAppend(path)) {
             file.force();
+        }
+        if (number == 1 && (state.replayPosition != 0 || !state.files.isEmpty())) {
+            files.forceDirectory(directory); // that edit was a rewrite
         }
     }
 
@@ -171,6 +176,21 @@ public final class Manifest implements AutoCloseable {
         mustRewrite = false;
         forgotten.clear();
         truncatedAtMicros = state.truncatedAtMicros;
+    }
+
+    /// Follows an edit that added the only copy of some rows with a sector's worth of items that change nothing. Damage to
+    /// the last edit looks like a torn write, which is ignored; damage to an earlier one is reported as corruption.
+    public synchronized void pad() {
+        ManifestEdit padding = new ManifestEdit();
+        while (padding.items().length() < PADDING_BYTES) {
+            padding.nextGeneration(1);
+        }
+        try {
+            append(padding);
+        } catch (IOException _) {
+            // The edit before is durable, so its caller has succeeded. The next edit rewrites the
+            // manifest, and reports the failure if it lasts.
+        }
     }
 
     private static void apply(ManifestState to, ManifestEdit edit) {

@@ -44,13 +44,15 @@
 /// [io.helenus.engine.storage.manifest.MissingRanges] is a separate file with the token ranges of discarded SSTables.
 ///
 /// A new manifest consists of the header and one edit with the full state. It is written under a temporary name,
-/// fsynced and renamed. The manifest is rewritten when it has grown long, when its last edit is torn, before
-/// the first change to a version 1 file, and when it gets its first incarnation.
+/// fsynced and renamed. The manifest is rewritten when it has grown long, with
+/// the first change to a torn or version 1 file, and when it gets its first incarnation.
 ///
 /// **Torn writes.** A crash can leave the last edit incomplete: either the file ends inside it, or one of its
 /// 512-byte sectors was never written and reads as zeros. Such an edit was never acknowledged and is ignored. Any
 /// other inconsistency is corruption, and the table is not opened. That includes zeros before a later edit. Damage to
-/// the end of the file can look like a torn write, so announced SSTables then go to `lost+found` instead of being deleted.
+/// the end of the file can look like a torn write, so an edit that adds new rows is followed by 512 bytes of padding.
+/// In case more than that is lost, the announced SSTables of a torn manifest go to `lost+found` instead of being deleted,
+/// and the table's repair verifications lapse.
 @NullMarked
 package io.helenus.engine.storage.manifest;
 

@@ -3,14 +3,17 @@ package io.helenus.engine.storage.encryption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.helenus.engine.storage.SimulatedDisk;
 import io.helenus.engine.storage.directory.Generations;
 import io.helenus.engine.storage.directory.OrphanFiles;
+import io.helenus.engine.storage.files.ForwardingFiles;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.manifest.Manifest;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.manifest.ManifestException;
 import io.helenus.engine.storage.manifest.ManifestFile;
+import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,10 +74,7 @@ class ManifestDamageTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theSSTableOfALostLastEditIsKept(boolean isEncrypted) throws IOException {
-        StorageFiles files = files(isEncrypted);
+    private void cutAddingEdit(StorageFiles files) throws IOException {
         byte[] key = {1};
         try (Manifest manifest = open(files)) {
             manifest.append(new ManifestEdit().announce(1));
@@ -83,6 +84,57 @@ class ManifestDamageTest {
         }
         Path path = directory.resolve(Manifest.FILE_NAME);
         Files.write(path, Arrays.copyOf(Files.readAllBytes(path), (int) Files.size(path) - 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTornManifestOpensOnAFullDisk(boolean isEncrypted) throws IOException {
+        StorageFiles files = files(isEncrypted);
+        cutAddingEdit(files);
+
+        recover(
+                new ForwardingFiles(files) {
+                    @Override
+                    public BlockFile create(Path path) throws IOException {
+                        throw new IOException("No space left on device");
+                    }
+
+                    @Override
+                    public void createDirectories(Path path) throws IOException {
+                        throw new IOException("No space left on device");
+                    }
+                });
+        recover(files);
+
+        assertThat(directory.resolve("1.sst.unconfirmed")).hasContent("rows");
+    }
+
+    @Test
+    void aRewriteThatAKilledProcessLeftUnsyncedSurvivesAPowerLoss() throws IOException {
+        SimulatedDisk disk = new SimulatedDisk(new Random(1));
+        disk.createDirectories(directory);
+        try (Manifest manifest = open(disk)) {
+            disk.failAtForce(1, false); // of the directory
+            ManifestEdit rewriting = new ManifestEdit().incarnation(1).replayPosition(7);
+            assertThatExceptionOfType(IOException.class)
+                    .isThrownBy(() -> manifest.append(rewriting));
+        }
+        assertThat(disk.heal()).isTrue();
+
+        for (int start = 0; start < 2; start++) {
+            try (Manifest manifest = open(disk)) {
+                assertThat(manifest.replayPosition()).as("start %d", start).isEqualTo(7);
+            }
+            disk.crashToForced();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSSTableOfALostLastEditIsKept(boolean isEncrypted) throws IOException {
+        StorageFiles files = files(isEncrypted);
+        cutAddingEdit(files);
+        open(files).close(); // a start that ends early
 
         recover(files);
 
