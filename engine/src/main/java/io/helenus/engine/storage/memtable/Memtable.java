@@ -33,10 +33,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// **Trimming version chains.** A version is superseded once a newer one is published, and is freed when no reader is
 /// at an older sequence. Readers publish their sequence in a pin ([StripePin]). The holder checks all pins and trims
-/// the chains once per 32 superseded versions or 32 KiB of them.
+/// the chains once per 32 superseded versions or 32 KiB of them. It then also unlinks [ShadowedElements].
 ///
 /// **Memory.** Partitions, entries and versions are records in large arrays ([StripeMemory]), and only range deletions
-/// are objects, so the collector has almost nothing to trace or move. Only superseded versions are ever removed, and
+/// are objects, so the collector has almost nothing to trace or move. Only superseded versions are ever freed, and
 /// newer ones reuse their space. All chunks return to the node's [ChunkPool] when the last View with this memtable is
 /// unpinned ([#free]). [#bytes] counts chunks and objects.
 ///

@@ -3,9 +3,9 @@ package io.helenus.engine.storage.memtable;
 import java.util.Arrays;
 
 /// The entries of a partition that has more than one: a doubly linked skip list in the words of a [StripeMemory]. Only
-/// the stripe's holder changes it, and nothing is removed. Readers take no lock. A reader's sequence was published
+/// the stripe's holder changes it. Readers take no lock. A reader's sequence was published
 /// after all entries visible to it had been linked in both directions and on all levels, so a link that it misses leads
-/// only to entries that it must not see.
+/// only to entries that it must not see. An unlinked node keeps its own links, so a reader that is at it can continue.
 ///
 /// | record | words      | meaning                                                                |
 /// |--------|------------|------------------------------------------------------------------------|
@@ -207,6 +207,33 @@ final class RowList {
             path[level] = before;
         }
         return equal ? notBefore : 0;
+    }
+
+    /// Removes a node other than the first. Its memory is not reused.
+    void unlink(int list, int node) {
+        int block = memory.word(node);
+        byte[] key = memory.chunk(block);
+        int offset = memory.bytesOffset(block);
+        int length = memory.bytesLength(block);
+        int capacity = memory.word(list + CAPACITY);
+        int before = list;
+        for (int level = memory.word(list) - 1; level >= 0; level--) {
+            int next = memory.word(linkWord(list, before, level));
+            while (next != 0 && memory.comparePosition(next, key, offset, length) < 0) {
+                before = next;
+                next = memory.word(linkWord(list, before, level));
+            }
+            if (next == node) {
+                int after = memory.word(linkWord(list, node, level));
+                memory.setWordRelease(linkWord(list, before, level), after);
+                if (after == 0) {
+                    memory.setWord(last(list, capacity, level), before);
+                } else if (level == 0) {
+                    memory.setWordRelease(after + PREVIOUS, before);
+                }
+            }
+        }
+        assert before != list : "the first node was unlinked";
     }
 
     private void link(int list, int node, int level) {

@@ -1,5 +1,7 @@
 package io.helenus.engine.storage.memtable;
 
+import io.helenus.sstable.model.ElementView;
+import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.sstable.model.ByteWriter;
@@ -85,6 +87,7 @@ final class Stripe {
     private volatile @Nullable Queued queue;
 
     // The holder's.
+    private @Nullable ShadowedElements shadowed; // null until a collection is overwritten
     private int deletionsCount;
     private long[] supersededAt = new long[8]; // sequences
     private int[] superseding = new int[8]; // versions of entries
@@ -305,11 +308,13 @@ final class Stripe {
         }
         int level = randomLevel();
         int list = lists.withRoom(rows, level);
-        putVersion(
-                scratch,
-                lists.findOrInsert(list, mutation, offset, length, level),
-                mutation,
-                sequence);
+        int node = lists.findOrInsert(list, mutation, offset, length, level);
+        if (memory.head(node) != 0
+                && ElementView.kind(mutation, reader.valueOffset()) == Kind.COLUMN_DELETION) {
+            shadowed = shadowed == null ? new ShadowedElements(memory, lists) : shadowed;
+            shadowed.add(partition, node);
+        }
+        putVersion(scratch, node, mutation, sequence);
         if (list != memory.rows(partition)) {
             memory.setRows(partition, list);
         }
@@ -473,6 +478,9 @@ final class Stripe {
     private void trim() {
         VarHandle.fullFence(); // what was published is to be seen before the pins are looked at
         long oldest = memtable.readers().oldestSequence(this, published);
+        if (shadowed != null) {
+            shadowed.unlink(oldest);
+        }
         int cut = 0;
         while (cut < supersedingCount && supersededAt[cut] <= oldest) {
             cut(superseding[cut++]);
