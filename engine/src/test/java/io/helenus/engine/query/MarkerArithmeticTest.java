@@ -1,14 +1,12 @@
 package io.helenus.engine.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,17 +14,16 @@ import org.junit.jupiter.api.io.TempDir;
 /// The types of bind markers and literals in a chain of operators.
 final class MarkerArithmeticTest {
     @Test
-    void aLargeLiteralAsksForATypeHintInsteadOfFailingAsATinyint(@TempDir Path directory)
+    void aLargeLiteralIsNotATinyint(@TempDir Path directory)
             throws IOException {
         try (Helenus node = Helenus.embedded().dataDirectory(directory).start()) {
             EmbeddedSession session = node.session();
             session.execute("CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy'}");
             session.execute("CREATE TABLE ks.t (k int PRIMARY KEY, n varint)");
-            assertThatThrownBy(() ->
-                            session.execute(
-                                    "UPDATE ks.t SET n = :n + 99999 + 1 WHERE k = 1",
-                                    BigInteger.ONE))
-                    .hasMessageContaining("use type hint");
+            // A varint column takes the result of int arithmetic as it is.
+            session.execute("UPDATE ks.t SET n = :n + 99999 + 1 WHERE k = 1", 500);
+            assertThat(session.execute("SELECT n FROM ks.t").rows().getFirst().get("n"))
+                    .isEqualTo(BigInteger.valueOf(100_500));
             session.execute(
                     "UPDATE ks.t SET n = (varint) :n + 99999 + 1 WHERE k = 1", BigInteger.ONE);
             assertThat(session.execute("SELECT n FROM ks.t").rows().getFirst().get("n"))
@@ -48,10 +45,13 @@ final class MarkerArithmeticTest {
     @Test
     void aMarkerIsATinyintOnlyIfTheStatementImpliesIt(@TempDir Path directory) throws IOException {
         try (Helenus node = withNumbers(directory)) {
-            for (String term : List.of("? * 100 + 1", "? + 1 + 99999", "? + 1 + 1 + 1")) {
-                assertThatThrownBy(() -> assertThat(stored(node, "i", term, (byte) 5)).isNull())
-                        .hasMessageContaining("use type hint");
-            }
+            assertThat(stored(node, "i", "? * 100 + 1", 5)).isEqualTo(501);
+            assertThat(stored(node, "b", "1 + (? * 100)", 5L)).isEqualTo(501L);
+            assertThat(stored(node, "i", "? + 1 + 99999", 500)).isEqualTo(100_500);
+            assertThat(stored(node, "i", "? + 1 + 1 + 1", 500)).isEqualTo(503);
+            assertThat(stored(node, "b", "? * 100 + 1", 1L << 40)).isEqualTo((100L << 40) + 1);
+            assertThat(stored(node, "d", "? * 100 + 1", 0.5)).isEqualTo(51.0);
+            assertThat(stored(node, "s", "? * 100 + 1", (short) 5)).isEqualTo((short) 501);
             assertThat(stored(node, "i", "(int) ? * 100 + 1", 5)).isEqualTo(501);
             assertThat(stored(node, "y", "? + 1 + 1", (byte) 5)).isEqualTo((byte) 7);
         }

@@ -1,5 +1,7 @@
 package io.helenus.engine.query.function;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.cluster.auth.Resource;
@@ -26,6 +28,9 @@ public final class Functions {
     private final @Nullable UserFunctions users;
     private boolean callsUsers;
     private boolean isPure = true;
+
+    /// The terms that were seen as operands of an operator.
+    private final Set<Term> operands = Collections.newSetFromMap(new IdentityHashMap<>(0));
     private final List<Resource> called = new ArrayList<>();
 
     /// @param partitionKeyTypes of the statement's table: the arguments of `token`; empty if the
@@ -148,6 +153,9 @@ public final class Functions {
 
     private ScalarFunction choose(Term call, @Nullable CqlType expected, ArgumentTypes types) {
         List<Term> arguments = arguments(call);
+        if (call instanceof Term.Arithmetic) {
+            arguments.forEach(operand -> operands.add(withoutParentheses(operand)));
+        }
         List<ScalarFunction> all = candidates(call, arguments, expected, types);
         if (all.isEmpty()) {
             throw unknown(call, expected, types);
@@ -355,7 +363,7 @@ public final class Functions {
                         .formatted(name(call, all), signatures(all)));
     }
 
-    private static ScalarFunction ambiguous(
+    private ScalarFunction ambiguous(
             Term call,
             List<Term> arguments,
             List<ScalarFunction> fitting,
@@ -363,7 +371,8 @@ public final class Functions {
             ArgumentTypes types) {
         if (call instanceof Term.Arithmetic(_, var operator, _)) {
             boolean anyMarker = arguments.stream().anyMatch(Term.BindMarker.class::isInstance);
-            if (expected != null && !anyMarker) {
+            // If it were ambiguous within `? * 100 + 1`, only a tinyint would remain, and overflow.
+            if (expected != null && (!anyMarker || operands.contains(call))) {
                 for (ScalarFunction function : fitting) {
                     if (function.argumentTypes().stream().allMatch(expected::equals)) {
                         return function;
