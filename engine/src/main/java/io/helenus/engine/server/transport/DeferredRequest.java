@@ -438,9 +438,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
     private void giveBackTaken() {
         long had = taken;
         taken = 0;
-        if (had > 0) {
-            connection().results().giveBack(had);
-        }
+        connection().results().exchange(had, 0);
     }
 
     /// Any thread: [#run] found no room for its result, and there may be some now.
@@ -497,8 +495,8 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
             return false;
         }
         connection().onItsWay(length);
-        connection().results().take(length);
-        giveBackTaken();
+        connection().results().exchange(taken, length);
+        taken = 0;
         return true;
     }
 
@@ -537,12 +535,13 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
 
     private void deliver() {
         connection().onItsWay(-bodyLength);
+        connection().results().beginTransfer(bodyLength);
         try {
             sendOrClose();
         } finally {
             poolBody();
             body = NOTHING;
-            connection().results().giveBack(bodyLength);
+            connection().results().endTransfer();
         }
     }
 

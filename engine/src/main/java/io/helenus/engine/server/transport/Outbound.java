@@ -67,19 +67,19 @@ final class Outbound {
             int length) {
         int total = Math.addExact(prefix.length(), length);
         long header = header(version, flags, stream, opcode);
+        BodyCompression with = compression;
         if (framed) {
             sendInSegment(header, total, prefix, body, length);
-            return;
+        } else if (with == null
+                || total < COMPRESSED_BYTES_MIN
+                || !sendCompressed(with, header, total, prefix, body, length)) {
+            ByteBuf out = room(Protocol.HEADER_BYTES + total);
+            writeHeader(out, header, total);
+            writeBody(out, prefix, body, length);
         }
-        BodyCompression with = compression;
-        if (with != null
-                && total >= COMPRESSED_BYTES_MIN
-                && sendCompressed(with, header, total, prefix, body, length)) {
-            return;
+        if (total > ResultMemory.PAGE_BYTES_MIN) {
+            push(); // which charges the buffer before the body's charge is released
         }
-        ByteBuf out = room(Protocol.HEADER_BYTES + total);
-        writeHeader(out, header, total);
-        writeBody(out, prefix, body, length);
     }
 
     /// The same for one whose end some drivers do not know. In a segment with others they take that for the next
@@ -273,7 +273,7 @@ final class Outbound {
         pushedBytes += bytes;
         unflushed = true;
         if (bytes > ResultMemory.PAGE_BYTES_MIN) {
-            results.take(bytes);
+            results.takeForBuffer(bytes);
             var _ = context.write(out).addListener(_ -> results.giveBack(bytes));
         } else {
             var _ = context.write(out, context.voidPromise());

@@ -8,6 +8,9 @@ final class ResultShare {
     private final ResultMemory memory;
     private final AtomicLong bytes = new AtomicLong();
 
+    /// The charge of the response that the loop is copying to the socket's buffer. Confined to that loop.
+    private long inTransfer;
+
     ResultShare(ResultMemory memory) {
         this.memory = memory;
     }
@@ -18,7 +21,7 @@ final class ResultShare {
     }
 
     /// Takes memory if the client may have so much more.
-    boolean tryTake(long more) {
+    synchronized boolean tryTake(long more) {
         if (!memory.tryAdd(bytes.get(), more)) {
             return false;
         }
@@ -30,6 +33,34 @@ final class ResultShare {
     void take(long more) {
         bytes.addAndGet(more);
         memory.add(more);
+    }
+
+    /// Replaces a charge in one step. Counted twice, a result would cut other clients' pages short; and while it is
+    /// not counted, others could take its memory.
+    void exchange(long before, long after) {
+        if (after > before) {
+            take(after - before);
+        } else if (after < before) {
+            giveBack(before - after);
+        }
+    }
+
+    /// Offers a response's charge to [#takeForBuffer], until [#endTransfer]. On the loop.
+    void beginTransfer(long charged) {
+        inTransfer += charged;
+    }
+
+    /// Charges a buffer that waits for the socket. On the loop.
+    void takeForBuffer(long size) {
+        long transferred = Math.min(inTransfer, size);
+        inTransfer -= transferred;
+        exchange(transferred, size);
+    }
+
+    void endTransfer() {
+        long rest = inTransfer;
+        inTransfer = 0;
+        giveBack(rest);
     }
 
     void giveBack(long less) {
