@@ -176,7 +176,7 @@ public final class SegmentList {
 
     private static int checksum(ByteBuffer bytes, int length) {
         CRC32C crc = new CRC32C();
-        crc.update(bytes.array(), 0, length);
+        crc.update(bytes.array(), bytes.arrayOffset(), length);
         return (int) crc.getValue();
     }
 }

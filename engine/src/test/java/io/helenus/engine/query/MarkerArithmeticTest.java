@@ -14,8 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The types of bind markers and literals in a chain of operators.
 final class MarkerArithmeticTest {
     @Test
-    void aLargeLiteralIsNotATinyint(@TempDir Path directory)
-            throws IOException {
+    void aLargeLiteralIsNotATinyint(@TempDir Path directory) throws IOException {
         try (Helenus node = Helenus.embedded().dataDirectory(directory).start()) {
             EmbeddedSession session = node.session();
             session.execute("CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy'}");

@@ -91,7 +91,8 @@ final class ViewKeyValuesTest {
         execute(
                 """
                 BEGIN BATCH DELETE FROM base USING TIMESTAMP 2 WHERE p = 1;
-                INSERT INTO base (p, c, v) VALUES (1, 10.5, 'a') USING TIMESTAMP 3; APPLY BATCH""");
+                INSERT INTO base (p, c, v) VALUES (1, 10.5, 'a') USING TIMESTAMP 3; APPLY BATCH\
+                """);
         assertViewsMatch(1);
         execute("DELETE FROM base WHERE p = 1");
         assertViewsMatch(0);

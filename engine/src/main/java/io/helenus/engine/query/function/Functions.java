@@ -1,7 +1,5 @@
 package io.helenus.engine.query.function;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.cluster.auth.Resource;
@@ -9,7 +7,9 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.types.CqlType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +31,7 @@ public final class Functions {
 
     /// The terms that were seen as operands of an operator.
     private final Set<Term> operands = Collections.newSetFromMap(new IdentityHashMap<>(0));
+
     private final List<Resource> called = new ArrayList<>();
 
     /// @param partitionKeyTypes of the statement's table: the arguments of `token`; empty if the

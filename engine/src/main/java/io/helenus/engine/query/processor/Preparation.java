@@ -26,7 +26,6 @@ public final class Preparation {
     /// The native protocol counts the values of a request in 16 bits. Embedded sessions have no such limit.
     private static final int MARKERS_MAX = 0xffff;
 
-
     final SchemaAuthority schemas;
     final Tables tables;
     private final PreparedStatements prepared;

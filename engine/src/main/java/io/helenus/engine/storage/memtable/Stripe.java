@@ -1,10 +1,10 @@
 package io.helenus.engine.storage.memtable;
 
-import io.helenus.sstable.model.ElementView;
-import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.ElementView;
+import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowReconciler;
 import java.lang.invoke.MethodHandles;

@@ -172,7 +172,8 @@ final class PipelinedResponsesTest {
 
     @Test
     void aStatementWithMoreMarkersThanARequestHasValuesIsRejected() throws IOException {
-        try (Helenus node = start("request_memory_budget", "128MiB", "max_request_memory", "96MiB");
+        try (Helenus node =
+                        start("request_memory_budget", "128MiB", "max_request_memory", "96MiB");
                 TestClient client = connect(node, 4)) {
             String select = "SELECT v FROM a.t WHERE k IN (?" + ",?".repeat(65_534);
             assertThat(client.ask(new Prepare(select + ")"))).isNotInstanceOf(Error.class);

@@ -119,7 +119,13 @@ final class ShadowedElementsTest {
         ByteWriter mutation =
                 new MutationWriter()
                         .begin(1, 5, new byte[] {1}, 0, 1)
-                        .entry(position.array(), 0, position.length(), value.array(), 0, value.length())
+                        .entry(
+                                position.array(),
+                                0,
+                                position.length(),
+                                value.array(),
+                                0,
+                                value.length())
                         .finish();
         assertThat(memtable.group().enter()).isTrue();
         assertThat(memtable.apply(mutation.array(), 0, mutation.length(), UNCONTENDED)).isTrue();

@@ -186,7 +186,9 @@ final class RestoreSafetyTest {
     @Test
     void aConflictingTypeIsFoundBeforeAnyTableIsCreated() throws Exception {
         BackupNode node =
-                start(TABLE + "CREATE TYPE k.p (x int); CREATE TABLE k.u (id int PRIMARY KEY, v p)");
+                start(
+                        TABLE
+                                + "CREATE TYPE k.p (x int); CREATE TABLE k.u (id int PRIMARY KEY, v p)");
         var _ = node.run(0, "create --name b");
         node.execute("DROP TABLE k.t; DROP TABLE k.u; DROP TYPE k.p; CREATE TYPE k.p (x text)");
 
@@ -264,7 +266,9 @@ final class RestoreSafetyTest {
         var _ = node.run(0, "create --name b");
         node.execute("DROP TABLE k.large");
         Json.Members request = Json.object().put("name", "b").put("rate", 1_000);
-        var _ = node.admin().post("/v1/restores", request.put("keyspace", "k").put("table", "large"));
+        var _ =
+                node.admin()
+                        .post("/v1/restores", request.put("keyspace", "k").put("table", "large"));
         BackupNode.await(
                 "the restore waits for its rate limit",
                 () ->
@@ -273,7 +277,8 @@ final class RestoreSafetyTest {
                                 .anyMatch(frame -> frame.getClassName().endsWith("restore.Pace")));
 
         StorageEngine storage = node.node().storage();
-        try (var job = storage.blockReservation(Job.STREAMING, storage.tables().iterator().next())) {
+        try (var job =
+                storage.blockReservation(Job.STREAMING, storage.tables().iterator().next())) {
             job.cover(storage.options().heapBytes() / 64); // its copies take the whole budget
             assertThat(job.isHeld()).isTrue();
         }

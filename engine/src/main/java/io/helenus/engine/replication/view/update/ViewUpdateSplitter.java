@@ -1,9 +1,9 @@
 package io.helenus.engine.replication.view.update;
 
+import io.helenus.engine.replication.replica.protocol.MutationSplitter;
 import io.helenus.engine.schema.view.HiddenCells;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationReader.Operation;
-import io.helenus.engine.replication.replica.protocol.MutationSplitter;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CellView;

@@ -111,7 +111,10 @@ final class StateExpiryTest {
         Directed.assertExposes(
                 bug, "rows of each table", getClass(), "aReplicaThatReturnsLateChangesNoOutcome");
         Directed.assertExposes(
-                bug, "the winner", getClass(), "aProposalFromWrongClocksDoesNotReplaceALaterWinner");
+                bug,
+                "the winner",
+                getClass(),
+                "aProposalFromWrongClocksDoesNotReplaceALaterWinner");
     }
 
     @Test
