@@ -120,6 +120,12 @@ record CallTransform(AllowedCalls allowed, CodeRules rules) {
             boolean isWide = TypeKind.from(signature.parameterType(0)).slotSize() == 2;
             var _ = isWide ? to.dup2() : to.dup();
             to.invokestatic(GUARDS, guard.getName(), desc(guard));
+        } else {
+            Class<?> owner = Exception.class.isAssignableFrom(type) ? Exception.class : type;
+            Method toll = allowed.toll(owner, ConstantDescs.INIT_NAME, signature.parameterList());
+            if (toll != null) {
+                pay(to, toll, signature.parameterList());
+            }
         }
         to.with(call);
     }

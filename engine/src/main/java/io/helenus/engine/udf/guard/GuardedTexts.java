@@ -232,6 +232,9 @@ public final class GuardedTexts {
 
     public static Matcher matcher(Pattern self, CharSequence text) {
         budget().allocate(8L * (Budget.BYTES_OF_OBJECT + self.pattern().length()));
+        if (!(text instanceof String)) {
+            Guards.made(text); // the matcher holds a copy
+        }
         return budget().patterns.matcher(self, text.toString());
     }
 

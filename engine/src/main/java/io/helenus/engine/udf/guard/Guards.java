@@ -3,6 +3,7 @@ package io.helenus.engine.udf.guard;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.format.DateTimeParseException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
@@ -31,7 +32,8 @@ public final class Guards {
 
     public static void array(int length, int innerLength, int elementBytes) {
         long inner = Math.max(0, innerLength) * (long) elementBytes + 16 + SLOT;
-        Budget.current().allocate(Math.max(0, length) * inner + 16);
+        // The cap is above every budget, and keeps the product from overflowing.
+        Budget.current().allocate(Math.max(0, length) * Math.min(inner, Integer.MAX_VALUE) + 16);
     }
 
     /// Pays for what a method has made. Numbers that are too long for arithmetic are refused.
@@ -79,7 +81,12 @@ public final class Guards {
         if (thrown instanceof Error error) {
             throw error;
         }
-        Budget.current().allocate(EXCEPTION);
+        // The library's exceptions hold a copy of the input that they reject.
+        String text =
+                thrown instanceof DateTimeParseException unparsed
+                        ? unparsed.getParsedString()
+                        : thrown.getMessage();
+        Budget.current().allocate(Math.max(EXCEPTION, text == null ? 0 : 2L * text.length()));
     }
 
     static void requireDigits(long digits) {
@@ -132,6 +139,7 @@ public final class Guards {
 
     public static void newBigInteger(byte[] bytes) {
         requireDigits(8L * bytes.length);
+        Budget.current().allocate(bytes.length);
     }
 
     public static void newBigDecimal(String digits) {

@@ -84,6 +84,23 @@ public final class Tolls {
         budget().work(self.length() * Weight.of(part) >> 3);
     }
 
+    public static void String_toUpperCase(String self) {
+        budget().work(CaseConversionCost.ofUpperCase(self));
+    }
+
+    public static void String_toLowerCase(String self) {
+        String_toLowerCase(self, Locale.getDefault());
+    }
+
+    public static void String_toLowerCase(String self, Locale locale) {
+        budget().work(CaseConversionCost.ofLowerCase(self, locale));
+    }
+
+    /// Applies to all exceptions: the message is a copy of the cause's text.
+    public static void Exception_new(@Nullable Throwable cause) {
+        payText(cause);
+    }
+
     public static void StringBuilder_new(CharSequence text) {
         payText(text);
     }
@@ -207,6 +224,15 @@ public final class Tolls {
         }
     }
 
+    public static void SimpleDateFormat_new(String pattern) {
+        budget().allocate((long) SLOT * pattern.length());
+    }
+
+    /// Each character can become an object.
+    public static void DateTimeFormatter_ofPattern(String pattern) {
+        budget().allocate((long) Budget.BYTES_OF_OBJECT * pattern.length());
+    }
+
     public static void DecimalFormat_new(String pattern) {
         requireFormat(pattern.length());
         payText(pattern);
@@ -246,7 +272,6 @@ public final class Tolls {
     }
 
     public static void BigInteger_new(int sign, byte[] magnitude) {
-        budget().allocate(magnitude.length);
         Guards.newBigInteger(magnitude);
     }
 
@@ -340,7 +365,8 @@ public final class Tolls {
     }
 
     public static void Arrays_copyOfRange(Object array, int from, int to) {
-        Arrays_copyOf(array, to);
+        // The library allocates `to - from` elements, even after an overflow, before it checks `from`.
+        Arrays_copyOf(array, Math.max(to, to - from));
     }
 
     public static void Arrays_equals(@Nullable Object array) {

@@ -1,11 +1,17 @@
 package io.helenus.engine.udf.guard;
 
 import java.lang.reflect.Array;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.text.Format;
+import java.time.format.DateTimeFormatter;
+import java.util.Calendar;
 import java.util.Collection;
+import java.util.DoubleSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.TimeZone;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class Weight {
     private static final int DEPTH_MAX = 64;
     private static final int OF_NUMBER = 16;
+
+    /// Of an object whose text lists all its fields.
+    private static final int OF_FIELD_LIST = 1_024;
 
     private Weight() {}
 
@@ -64,6 +73,12 @@ final class Weight {
             case Matcher matcher ->
                     weight += (long) matcher.pattern().pattern().length() + matcher.regionEnd();
             case ByteBuffer bytes -> weight += bytes.remaining();
+            case Calendar _, TimeZone _, DoubleSummaryStatistics _ -> weight += OF_FIELD_LIST;
+            case Format _, DateTimeFormatter _, InetAddress _ -> {
+                int length = value.toString().length(); // has a pattern or host name of any length
+                budget.work(length);
+                weight += length;
+            }
             case null -> {}
             default -> weight += value.getClass().isArray() ? Array.getLength(value) : 0;
         }
