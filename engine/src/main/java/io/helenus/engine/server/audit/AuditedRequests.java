@@ -66,8 +66,8 @@ public final class AuditedRequests implements RequestHandler {
             Prepared prepared = handler.prepare(text, request, body);
             record(operations, null, request.client, null);
             return prepared;
-        } catch (CqlException e) {
-            record(operations, null, request.client, e);
+        } catch (RuntimeException | Error e) {
+            record(operations, null, request.client, asClientError(e));
             throw e;
         }
     }
@@ -186,6 +186,12 @@ public final class AuditedRequests implements RequestHandler {
         }
     }
 
+    private static CqlException asClientError(Throwable thrown) {
+        return thrown instanceof CqlException known
+                ? known
+                : new CqlException(ErrorCode.SERVER_ERROR, thrown.toString());
+    }
+
     private static AuditType type(AuditType onSuccess, @Nullable CqlException failure) {
         if (failure == null) {
             return onSuccess;
@@ -226,8 +232,8 @@ public final class AuditedRequests implements RequestHandler {
                     record(operations, kind, client, null);
                 }
                 return outcome;
-            } catch (CqlException e) {
-                record(operations, kind, client, e);
+            } catch (RuntimeException | Error e) {
+                record(operations, kind, client, asClientError(e));
                 throw e;
             }
         }
