@@ -399,7 +399,7 @@ final class PageWriter {
                             lastKeyIndex,
                             lastKey.array(),
                             lastKey.length());
-            state = cipher.encrypt(state, plan().table());
+            state = cipher.encrypt(state, plan());
         }
         body.writeInt(ResultKind.ROWS);
         plan().metadata().write(body, protocolVersion, skipMetadata, state, changedMetadataId);

@@ -46,7 +46,8 @@ public final class PagingCipher {
     }
 
     /// @return the paging state for the client
-    byte[] encrypt(byte[] state, TableSchema table) {
+    byte[] encrypt(byte[] state, SelectPlan plan) {
+        TableSchema table = plan.table();
         PagingKey key = clusterKey.get();
         if (key == null
                 || !(hasMask(table.partitionKey()) || hasMask(table.clustering()))
@@ -60,7 +61,7 @@ public final class PagingCipher {
         random.nextBytes(header);
         header[0] = VERSION;
         try {
-            byte[] body = cipher(Cipher.ENCRYPT_MODE, key, header, table).doFinal(padded);
+            byte[] body = cipher(Cipher.ENCRYPT_MODE, key, header, plan).doFinal(padded);
             return ByteBuffer.allocate(HEADER_BYTES + body.length).put(header).put(body).array();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Encrypting a paging state failed", e);
@@ -76,19 +77,20 @@ public final class PagingCipher {
         return false;
     }
 
-    /// @param masksKey whether the client sees a primary key column masked. It could find the value by bisection with
-    ///     paging states of its own making, so those are refused.
+    /// A client that sees a primary key column masked could find the value by bisection with paging states of its own
+    /// making, so those are refused.
+    ///
     /// @return the input of [PagingState#decode]
-    byte @Nullable [] decrypt(byte @Nullable [] state, TableSchema table, boolean masksKey) {
+    byte @Nullable [] decrypt(byte @Nullable [] state, SelectPlan plan) {
         if (state == null) {
             return null;
         }
         PagingKey key = clusterKey.get();
         if (state.length < HEADER_BYTES + PADDED_BYTES_MIN + TAG_BYTES || state[0] != VERSION) {
-            if (masksKey && key != null && key.isRequired(wallMicros.getAsLong())) {
+            if (plan.masksKey() && key != null && key.isRequired(wallMicros.getAsLong())) {
                 throw CqlException.invalid(
                         "Invalid value for the paging state: it is not encrypted, but %s has a masked primary key column; start the query again"
-                                .formatted(table));
+                                .formatted(plan.table()));
             }
             return state;
         }
@@ -99,25 +101,29 @@ public final class PagingCipher {
         }
         try {
             byte[] padded =
-                    cipher(Cipher.DECRYPT_MODE, key, state, table)
+                    cipher(Cipher.DECRYPT_MODE, key, state, plan)
                             .doFinal(state, HEADER_BYTES, state.length - HEADER_BYTES);
             return Arrays.copyOfRange(
                     padded, Integer.BYTES, Integer.BYTES + ByteWriter.getInt(padded, 0));
         } catch (AEADBadTagException _) {
             throw CqlException.protocol(
-                    "Invalid value for the paging state: it is damaged, or belongs to another table");
+                    "Invalid value for the paging state: it is damaged, or belongs to another table or ORDER BY");
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Decrypting a paging state failed", e);
         }
     }
 
-    /// The key depends on the table. Otherwise a client could see where the state resumes in a table of its own.
-    private static Cipher cipher(int mode, PagingKey key, byte[] header, TableSchema table)
+    /// The key depends on the table and the layout of the sort key. Otherwise a client could see where the state
+    /// resumes among values that it knows.
+    private static Cipher cipher(int mode, PagingKey key, byte[] header, SelectPlan plan)
             throws GeneralSecurityException {
         Mac mac = Mac.getInstance(HMAC);
         mac.init(new SecretKeySpec(key.secret(), HMAC));
         mac.update(header, 0, HEADER_BYTES);
-        byte[] derived = mac.doFinal(table.id().toString().getBytes(StandardCharsets.UTF_8));
+        ColumnOrdering ordering = plan.ordering();
+        String order = ordering == null ? String.valueOf(plan.sortedColumns()) : ordering.toString();
+        String scope = plan.table().id() + order;
+        byte[] derived = mac.doFinal(scope.getBytes(StandardCharsets.UTF_8));
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, new SecretKeySpec(derived, "AES"), NONCE);
         return cipher;

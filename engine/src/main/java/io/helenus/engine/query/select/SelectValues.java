@@ -90,7 +90,7 @@ final class SelectValues {
             wantedVector = nearest.bind(evaluation, slice);
             checkNearest(limit(plan.limit()), request);
         }
-        byte[] plain = cipher.decrypt(request.pagingState, plan.table(), plan.masksKey());
+        byte[] plain = cipher.decrypt(request.pagingState, plan);
         PagingState state = PagingState.decode(plain, fingerprint, plan.sorted());
         resumed = plan.sorted() ? null : state;
         resumedSort = plan.sorted() ? state : null;

@@ -35,7 +35,8 @@
 /// | checksum          | u32      | CRC32C of all before                                         |
 ///
 /// If the table has a masked primary key column, `PagingCipher` encrypts that state with AES-GCM. The AES key is the
-/// HMAC-SHA256 of the version, the salt and the table's id under the [io.helenus.engine.cluster.auth.PagingKey].
+/// HMAC-SHA256 of the version, the salt, the table's id and the columns that the coordinator sorts by, under the
+/// [io.helenus.engine.cluster.auth.PagingKey].
 ///
 /// | field      | type | meaning                                                                        |
 /// |------------|------|--------------------------------------------------------------------------------|

@@ -114,6 +114,23 @@ final class MaskedKeysTest {
         assertThat(app.page(SCAN, plain).lines().getFirst()).contains("it is not encrypted");
     }
 
+    /// A sort key ends with the row key, which another order would compare with visible values.
+    @Test
+    void aStateIsRefusedInAnotherOrder() throws IOException {
+        administer(
+                node,
+                "CREATE TABLE ks.u (k int, c int MASKED WITH DEFAULT, v int, w int, PRIMARY KEY (k, c))",
+                "INSERT INTO ks.u (k, c, v) VALUES (1, 42, 41)",
+                "INSERT INTO ks.u (k, c, v) VALUES (1, 98, 43)",
+                "INSERT INTO ks.u (k, c, v) VALUES (1, 99, 45)");
+        String select = "SELECT v FROM ks.u WHERE k IN (1, 2) ORDER BY ";
+        String byValue = select + "v LIMIT 9 ALLOW FILTERING";
+        for (String order : List.of("c", "w LIMIT 9 ALLOW FILTERING")) {
+            byte[] state = app.page(select + order, null).pagingState();
+            assertThat(app.page(byValue, state).lines().getLast()).contains("another");
+        }
+    }
+
     @Test
     void theTombstoneWarningHasTheTokenOnlyWithUnmask() throws IOException {
         administer(
