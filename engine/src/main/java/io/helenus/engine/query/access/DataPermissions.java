@@ -13,6 +13,7 @@ import io.helenus.engine.query.modification.IfClause;
 import io.helenus.engine.query.modification.ModificationPlan;
 import io.helenus.engine.query.plan.Relations;
 import io.helenus.engine.query.select.SelectPlan;
+import io.helenus.engine.schema.ColumnConstraint;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
@@ -82,7 +83,8 @@ public final class DataPermissions {
         return Requirement.all(all);
     }
 
-    /// Its error would reveal the stored value or its size. As in Cassandra, list operations need only MODIFY.
+    /// Its error would reveal the stored value or its size. A sum of variable size needs no constraint for that:
+    /// the limit on a transaction's bytes shows when it grows. As in Cassandra, list operations need only MODIFY.
     private static boolean hasSumThatCanFail(ModificationPlan plan) {
         for (ColumnSchema column : plan.readColumns()) {
             if (!column.type().isCollection() && !sumsAlwaysSucceed(column)) {
@@ -92,9 +94,10 @@ public final class DataPermissions {
         return false;
     }
 
-    /// Whether `+=` and `-=` succeed whatever the column's stored value is.
+    /// Whether `+=` and `-=` succeed whatever the column's stored value is. `NOT NULL` reveals only that there is one.
     static boolean sumsAlwaysSucceed(ColumnSchema column) {
-        return column.attributes().constraints().isEmpty()
+        return column.attributes().constraints().stream()
+                        .allMatch(each -> each.kind() == ColumnConstraint.Kind.NOT_NULL)
                 && column.type() instanceof NativeType type
                 && switch (type) {
                     case TINYINT, SMALLINT, INT, BIGINT, FLOAT, DOUBLE -> true;

@@ -42,6 +42,10 @@ final class WriteOnlyRoleTest {
                 }
                 assertThat(update(app, "n = 9, free += 1, l[0] = 2")).isEqualTo("done");
 
+                administer(node, "ALTER TABLE ks.t ALTER free CHECK NOT NULL");
+                assertThat(update(app, "free += 1")).isEqualTo("done");
+                administer(node, "ALTER TABLE ks.t ALTER free DROP CHECK");
+
                 administer(node, "GRANT SELECT ON ks.t TO app");
                 assertThat(update(app, "n -= 10")).contains("It should be n >= 0");
                 assertThat(update(app, "n -= 9")).isEqualTo("done");
