@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,8 @@ final class MarkerArithmeticTest {
             EmbeddedSession session = node.session();
             session.execute("CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy'}");
             session.execute("CREATE TABLE ks.t (k int PRIMARY KEY, n varint)");
-            // A varint column takes the result of int arithmetic as it is.
-            session.execute("UPDATE ks.t SET n = :n + 99999 + 1 WHERE k = 1", 500);
+            session.execute(
+                    "UPDATE ks.t SET n = :n + 99999 + 1 WHERE k = 1", BigInteger.valueOf(500));
             assertThat(session.execute("SELECT n FROM ks.t").rows().getFirst().get("n"))
                     .isEqualTo(BigInteger.valueOf(100_500));
             session.execute(
@@ -56,12 +57,23 @@ final class MarkerArithmeticTest {
         }
     }
 
+    @Test
+    void aMarkerForAColumnOfArbitraryPrecisionHasItsType(@TempDir Path directory)
+            throws IOException {
+        try (Helenus node = withNumbers(directory)) {
+            assertThat(stored(node, "n", "? * 100 + 1", BigInteger.valueOf(2_000_000_000)))
+                    .isEqualTo(BigInteger.valueOf(200_000_000_001L));
+            assertThat(stored(node, "e", "? * 3 + 1.5", new BigDecimal("0.25")))
+                    .isEqualTo(new BigDecimal("2.25"));
+        }
+    }
+
     private static Helenus withNumbers(Path directory) throws IOException {
         Helenus node = Helenus.embedded().dataDirectory(directory).start();
         node.session().execute("CREATE KEYSPACE ks");
         node.session()
                 .execute(
-                        "CREATE TABLE ks.t (k int PRIMARY KEY, y tinyint, s smallint, i int, b bigint, d double)");
+                        "CREATE TABLE ks.t (k int PRIMARY KEY, y tinyint, s smallint, i int, b bigint, d double, n varint, e decimal)");
         return node;
     }
 

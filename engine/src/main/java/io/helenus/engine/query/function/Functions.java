@@ -183,6 +183,10 @@ public final class Functions {
         if (!exact.isEmpty()) {
             if (call instanceof Term.Arithmetic && exact.size() > 1) {
                 exact.sort(Comparator.comparingInt(operator -> rank(operator, expected)));
+                if (expected != null && hasUntypedOperand(arguments, types)) {
+                    // A varint also accepts an int result, but `? * 100` would overflow as an int.
+                    exact.sort(Comparator.comparing(f -> !f.argumentTypes().contains(expected)));
+                }
             }
             return mostNatural(exact, arguments, types);
         }
@@ -192,6 +196,11 @@ public final class Functions {
         return weak.isEmpty()
                 ? none(call, arguments, all, types)
                 : ambiguous(call, arguments, weak, expected, types);
+    }
+
+    private static boolean hasUntypedOperand(List<Term> arguments, ArgumentTypes types) {
+        return arguments.stream()
+                .anyMatch(operand -> types.exactType(withoutParentheses(operand)) == null);
     }
 
     /// Ranks first the overloads whose operands have the type of the result. A narrower operand could overflow.
