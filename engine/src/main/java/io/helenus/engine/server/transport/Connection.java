@@ -59,7 +59,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private static final long REQUEST_WORK = 2_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
-    private static final long LINGER_MILLIS = 1000;
 
     private final LoopState loop;
     private final ServerContext shared;
@@ -272,13 +271,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                                 var _ = duplex.shutdownOutput();
                             });
             setAutoRead(true);
-            var _ =
-                    loop.eventLoop.schedule(
-                            () -> {
-                                var _ = channel.close();
-                            },
-                            LINGER_MILLIS,
-                            TimeUnit.MILLISECONDS);
+            LingeringClose.start(channel);
         } else {
             var _ = outbound().flushAll().addListener(ChannelFutureListener.CLOSE);
         }

@@ -34,7 +34,7 @@ final class ConnectionTimeouts {
                         "it has not logged in within native_transport_stalled_timeout");
         idle =
                 new StallDetector(
-                        loop.eventLoop,
+                        loop,
                         loop.shared.options.idleMillisMax(),
                         connection::requests,
                         () -> !connection.closed(),
@@ -43,7 +43,7 @@ final class ConnectionTimeouts {
 
     private StallDetector stalled(LongSupplier progress, BooleanSupplier expected, String why) {
         return new StallDetector(
-                loop.eventLoop,
+                loop,
                 loop.shared.options.stalledMillisMax(),
                 progress,
                 () -> !connection.closed() && expected.getAsBoolean(),

@@ -75,7 +75,7 @@ final class Inbound {
         ByteBufAllocator allocator = client.allocator();
         int length = in.readableBytes();
         receivedBytes += length;
-        if (pending != null || client.stopped()) {
+        if (pending != null || stash != null || client.stopped()) {
             pending = append(pending, in, allocator);
             takePending();
         } else {
@@ -117,7 +117,8 @@ final class Inbound {
 
     private void takePending() {
         ByteBuf bytes = pending;
-        if (bytes == null || client.stopped()) {
+        // Bytes can arrive between the end of a pause and resume(). The stash precedes them.
+        if (bytes == null || stash != null || client.stopped()) {
             return;
         }
         int from = bytes.arrayOffset() + bytes.readerIndex();
@@ -396,7 +397,7 @@ final class Inbound {
         if (patience == null) {
             patience =
                     new StallDetector(
-                            loop.eventLoop,
+                            loop,
                             Math.min(REST_MILLIS_MAX, loop.shared.options.stalledMillisMax()),
                             () -> receivedBytes,
                             () -> expectedBytes > 0 && !client.stopped(),

@@ -1,7 +1,6 @@
 package io.helenus.engine.server.transport;
 
 import io.helenus.engine.error.Callbacks;
-import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -12,19 +11,20 @@ import org.jspecify.annotations.Nullable;
 /// progress was expected. Confined to one event loop.
 final class StallDetector {
 
-    private final EventLoop loop;
+    private final LoopState loop;
     private final long millis;
     private final LongSupplier progress;
     private final BooleanSupplier expected;
     private final Runnable over;
     private @Nullable Future<?> next;
     private long before;
+    private long sampledNanos;
 
     /// @param millis 0 for no limit
     /// @param expected whether progress is; if not, watching ends, until it is started again
     /// @param over what happens then
     StallDetector(
-            EventLoop loop,
+            LoopState loop,
             long millis,
             LongSupplier progress,
             BooleanSupplier expected,
@@ -45,7 +45,12 @@ final class StallDetector {
 
     private void lookLater() {
         before = progress.getAsLong();
-        next = loop.schedule(Callbacks.logged(this::look), millis, TimeUnit.MILLISECONDS);
+        sampledNanos = loop.shared.nanoTime.getAsLong();
+        lookAfter(TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
+    private void lookAfter(long nanos) {
+        next = loop.eventLoop.schedule(Callbacks.logged(this::look), nanos, TimeUnit.NANOSECONDS);
     }
 
     private void look() {
@@ -53,10 +58,14 @@ final class StallDetector {
         if (!expected.getAsBoolean()) {
             return;
         }
-        if (progress.getAsLong() <= before) {
-            over.run();
-        } else {
+        long elapsed = loop.shared.nanoTime.getAsLong() - sampledNanos;
+        long left = TimeUnit.MILLISECONDS.toNanos(millis) - elapsed;
+        if (progress.getAsLong() > before) {
             lookLater();
+        } else if (left > 0) { // the server's clock decides, not the loop's timer
+            lookAfter(left);
+        } else {
+            over.run();
         }
     }
 

@@ -34,12 +34,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PipelinedResponsesTest {
     @TempDir private Path directory;
 
+    /// A node on which no request times out before the test does.
+    private static Helenus.Builder withoutTimeouts() {
+        return Helenus.embedded()
+                .set("read_request_timeout", "5m")
+                .set("range_request_timeout", "5m")
+                .set("write_request_timeout", "5m")
+                .set("cas_contention_timeout", "5m")
+                .set("request_timeout", "5m")
+                .set("native_transport_stalled_timeout", "0s");
+    }
+
     private Helenus start(String... settings) throws IOException {
         Helenus.Builder builder =
-                Helenus.embedded()
+                withoutTimeouts()
                         .dataDirectory(directory)
-                        .nativeAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .set("cas_contention_timeout", "60s");
+                        .nativeAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         for (int i = 0; i < settings.length; i += 2) {
             builder.set(settings[i], settings[i + 1]);
         }
@@ -122,12 +132,10 @@ final class PipelinedResponsesTest {
 
     private static Helenus startMember(TestCluster.Member member) throws IOException {
         Helenus.Builder node =
-                Helenus.embedded()
+                withoutTimeouts()
                         .dataDirectory(member.directory())
                         .nativeAddress(new InetSocketAddress(member.host(), 0))
                         .set("memory_total", "256MiB")
-                        .set("read_request_timeout", "30s")
-                        .set("write_request_timeout", "30s")
                         .set("native_transport_max_requests_per_connection", "8");
         member.settings().forEach(node::set);
         return node.start();

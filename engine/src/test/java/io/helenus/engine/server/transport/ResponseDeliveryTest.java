@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +40,7 @@ final class ResponseDeliveryTest {
 
     @Test
     void aHeartbeatSucceedsWhileStatementsAreRejected() throws IOException {
-        try (TestServer server = new TestServer(Limits.streams(1));
+        try (TestServer server = TestServer.withClock(Limits.streams(1), () -> 0);
                 TestClient client = server.client(4, "THROW_ON_OVERLOAD", "1")) {
             var _ = startRequest(server, client);
             assertThat(client.ask(new Query("SELECT 1"))).isInstanceOf(Error.class);
@@ -50,7 +50,7 @@ final class ResponseDeliveryTest {
 
     @Test
     void anUnreadRequestDoesNotCostADrainedConnectionItsLastResponse() throws IOException {
-        try (TestServer server = new TestServer();
+        try (TestServer server = TestServer.withClock(TransportOptions.defaults(), () -> 0);
                 TestClient client = new TestClient(server.address, 4, 4096)) {
             assertThat(client.startup("DRIVER_NAME", "java")).isInstanceOf(Ready.class);
             Completion running = startRequest(server, client);
@@ -67,20 +67,29 @@ final class ResponseDeliveryTest {
         }
     }
 
-    /// The client reads at most 10 MiB a second, so the response takes more than two stalled timeouts.
+    /// The clock advances by one stalled timeout for each 20 MiB read, which is more than the sockets buffer.
     @Test
     @Tag("ci")
     void aClientThatReadsOneLargeResponseSlowlyIsNotStalled() throws IOException {
-        int chunk = 256 << 10;
-        try (TestServer server = new TestServer(Limits.patience(2000, 0));
-                TestClient client = new TestClient(server.address, 4, chunk)) {
+        int chunk = 1 << 20;
+        long timeoutMillis = 5;
+        AtomicLong nanos = new AtomicLong();
+        TransportOptions options = Limits.patience(timeoutMillis, 0);
+        try (TestServer server = TestServer.withClock(options, nanos::get);
+                TestClient client = new TestClient(server.address, 4, 256 << 10)) {
             server.handler.on("SELECT blobs", FakeHandler.blobs(50, 1 << 20));
             assertThat(client.startup()).isInstanceOf(Ready.class);
             client.send(1, new Query("SELECT blobs"));
             int left = ByteBuffer.wrap(client.receiveBytes(9)).getInt(5);
             while (left > 0) {
                 left -= client.receiveBytes(Math.min(left, chunk)).length;
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(25));
+                nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 20);
+                // The only loop runs its timers in order, so this follows a check for a stall.
+                var _ =
+                        server.loops
+                                .group()
+                                .schedule(() -> {}, timeoutMillis, TimeUnit.MILLISECONDS)
+                                .syncUninterruptibly();
             }
             assertThat(client.ask(new Query("SELECT 1"))).isInstanceOf(Void.class);
         }

@@ -2,6 +2,7 @@ package io.helenus.engine.server.transport;
 
 import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.server.authentication.Authenticator;
+import io.helenus.engine.util.clock.MonotonicClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,7 +33,12 @@ final class TestServer implements AutoCloseable {
 
     TestServer(TransportOptions options, Authenticator authenticator, ExecutorService readers)
             throws IOException {
-        this(options, authenticator, readers, ServiceLevelScheduler.withoutLevels());
+        this(
+                options,
+                authenticator,
+                readers,
+                ServiceLevelScheduler.withoutLevels(),
+                System::nanoTime);
     }
 
     TestServer(TransportOptions options, ServiceLevelScheduler scheduler) throws IOException {
@@ -40,20 +46,32 @@ final class TestServer implements AutoCloseable {
                 options,
                 Authenticator.ALLOW_ALL,
                 Executors.newFixedThreadPool(2, named("reader")),
-                scheduler);
+                scheduler,
+                System::nanoTime);
     }
 
     private TestServer(
             TransportOptions options,
             Authenticator authenticator,
             ExecutorService readers,
-            ServiceLevelScheduler scheduler)
+            ServiceLevelScheduler scheduler,
+            MonotonicClock clock)
             throws IOException {
         this.readers = readers;
-        server = new NativeServer(options, readers, handler, System::nanoTime, authenticator);
+        server = new NativeServer(options, readers, handler, clock, authenticator);
         server.scheduleWith(scheduler);
         loops = EventLoops.start(options.transport(), options.loops(), named("loop"));
         address = server.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), loops);
+    }
+
+    /// A server whose connections time out by the given clock.
+    static TestServer withClock(TransportOptions options, MonotonicClock clock) throws IOException {
+        return new TestServer(
+                options,
+                Authenticator.ALLOW_ALL,
+                Executors.newFixedThreadPool(2, named("reader")),
+                ServiceLevelScheduler.withoutLevels(),
+                clock);
     }
 
     static ThreadFactory named(String name) {
