@@ -400,12 +400,12 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
             if (!patient) {
                 schedule(TimeUnit.MILLISECONDS.toNanos(ROOM_MILLIS_MAX), this::giveUpWaiting);
             }
-            loop.shared.results.awaitNeeded(this);
+            loop.shared.results.awaitNeeded(this, needed);
         });
     }
 
     private void giveUpWaiting() {
-        if (!patient && loop.shared.results.giveUp(this)) {
+        if (!patient && loop.shared.results.giveUp(this, needed)) {
             failed(
                     new CqlException(
                             ErrorCode.OVERLOADED,
@@ -414,24 +414,9 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
         }
     }
 
-    /// Any thread, perhaps several: takes what the answer needs. One that nobody waits for shall not stand
-    /// in the way of others.
-    boolean takeNeeded() {
-        ResultShare share = connection().results();
-        if (hasLeft()) {
-            share.take(needed);
-            return true;
-        }
-        return share.tryTake(needed);
-    }
-
-    void giveBackNeeded() {
-        connection().results().giveBack(needed);
-    }
-
-    /// After [#takeNeeded], by one thread.
-    void againWithNeeded() {
-        taken = needed;
+    /// Any thread: runs again with the memory that [ResultMemory#awaitNeeded] has taken for it.
+    void againWith(long granted) {
+        taken = granted;
         again();
     }
 

@@ -28,12 +28,14 @@ final class ResultMemory {
     /// Pages that fit what is left: others are being made at the same time.
     private static final int PAGES = 8;
 
+    private record Waiter(DeferredRequest request, long needed) {}
+
     private final long bytesMax;
     private final ByteBudget bytes;
     private final Queue<DeferredRequest> waiting = new ConcurrentLinkedQueue<>();
 
     /// Those that know how much they need; in order.
-    private final Queue<DeferredRequest> growing = new ConcurrentLinkedQueue<>();
+    private final Queue<Waiter> growing = new ConcurrentLinkedQueue<>();
 
     ResultMemory(long bytesMax) {
         this.bytesMax = bytesMax;
@@ -92,14 +94,14 @@ final class ResultMemory {
     }
 
     /// Has a request run again when there is as much as it needs.
-    void awaitNeeded(DeferredRequest request) {
-        growing.add(request);
+    void awaitNeeded(DeferredRequest request, long needed) {
+        growing.add(new Waiter(request, needed));
         letGoOn();
     }
 
     /// @return false if it has been let go on
-    boolean giveUp(DeferredRequest request) {
-        return growing.remove(request);
+    boolean giveUp(DeferredRequest request, long needed) {
+        return growing.remove(new Waiter(request, needed));
     }
 
     private void letGoOn() {
@@ -110,15 +112,32 @@ final class ResultMemory {
             }
             next.again();
         }
-        DeferredRequest first = growing.peek();
-        while (first != null && first.takeNeeded()) {
-            if (growing.remove(first)) {
-                first.againWithNeeded();
-            } else { // another thread did the same
-                first.giveBackNeeded();
-            }
-            first = growing.peek();
+        boolean isAdvancing = !growing.isEmpty();
+        while (isAdvancing) {
+            isAdvancing = grantNext();
         }
+    }
+
+    /// Grants memory in order, except that a client that does not read its responses holds up no other.
+    ///
+    /// @return whether a request has left the queue
+    private boolean grantNext() {
+        for (Waiter waiter : growing) {
+            Connection client = waiter.request().connection();
+            long needed = client.isOpen() ? waiter.needed() : 0; // otherwise it is only dropped
+            if (needed == 0 || client.results().tryTake(needed)) {
+                if (growing.remove(waiter)) {
+                    waiter.request().againWith(needed);
+                } else { // another thread did the same
+                    client.results().exchange(needed, 0);
+                }
+                return true;
+            }
+            if (client.channel().isWritable()) {
+                return false;
+            }
+        }
+        return false;
     }
 
     /// INVALID, as drivers do not try that again on other nodes.
