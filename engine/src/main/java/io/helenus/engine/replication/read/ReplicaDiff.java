@@ -32,6 +32,7 @@ public final class ReplicaDiff {
         private final ReplicaNode replica;
         private final ReadResponseCursor cursor;
         private final Map<ByteBuffer, MutationWriter> mutations = new LinkedHashMap<>();
+        private final @Nullable ReversedEntries buffered = reversed ? new ReversedEntries() : null;
         private boolean isAtEnd;
 
         Side(ReplicaNode replica, ReadResponseCursor cursor) {
@@ -141,6 +142,9 @@ public final class ReplicaDiff {
                     all.change(merged);
                 } else {
                     for (Side side : sides) {
+                        if (side.buffered != null) {
+                            side.buffered.dropShadowedBy(merged);
+                        }
                         if (!side.knows(merged, reversed, equality)) {
                             add(side, merged);
                         }
@@ -152,6 +156,9 @@ public final class ReplicaDiff {
         all.end();
         for (int i = 0; i < sources.length; i++) {
             Side side = sides.get(i);
+            if (side.buffered != null) {
+                side.buffered.forEach((key, value) -> add(side, key, value));
+            }
             Deletions known = new Deletions(range, deletionsEnd);
             known.read(answers.get(i).open(section, reversed), end);
             for (Deletion deletion : all.found) {
@@ -189,7 +196,16 @@ public final class ReplicaDiff {
         return reversed ? order >= 0 : order < 0;
     }
 
+    private static void add(Side side, byte[] key, byte[] value) {
+        int prefix = RowKeys.partitionLength(key, 0);
+        side.mutation(key, 0).entry(key, prefix, key.length - prefix, value, 0, value.length);
+    }
+
     private static void add(Side side, RowCursor entry) {
+        if (side.buffered != null) {
+            side.buffered.add(entry);
+            return;
+        }
         byte[] key = entry.keyArray();
         int offset = entry.keyOffset();
         int prefix = RowKeys.partitionLength(key, offset);
@@ -206,6 +222,7 @@ public final class ReplicaDiff {
     private static void add(Side side, Deletion deletion) {
         byte[] start = deletion.start;
         byte[] end = deletion.end;
+        assert RowKeys.samePartition(start, 0, end, 0) : "A range tombstone spans partitions";
         int prefix = RowKeys.partitionLength(start, 0);
         side.mutation(start, 0)
                 .rangeDeletion(

@@ -16,7 +16,7 @@
 /// | `SearchUnion`, `UnitedPositions` | the branches of an OR; replicas see only ordinary searches |
 /// | `StaleVectors` | outdated candidates of a vector search, which make the coordinator request more |
 /// | `ReadProfile` | what each replica did, for `EXPLAIN ANALYZE` |
-/// | `ReplicaDiff` | computes the mutations that each replica is missing |
+/// | `ReplicaDiff`, `ReversedEntries` | compute the mutations that each replica is missing |
 /// | `BlockingReadRepair`, `RepairRound` | send those mutations and wait for the acknowledgements |
 ///
 /// Called by the query layer on the thread of the request, and by Paxos and anti-entropy repair. Responses arrive on
