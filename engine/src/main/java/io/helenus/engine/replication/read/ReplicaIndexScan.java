@@ -87,6 +87,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
     private byte @Nullable [] restAt; // behind which not all have answered
     private int restRowBytes; // see KeyRange.rowBytes
     private Kind kind = Kind.END;
+    private long placesInSegment;
     private boolean hasFarther;
     private @Nullable StaleVectors stale;
 
@@ -307,6 +308,11 @@ final class ReplicaIndexScan extends ForwardingCursor {
 
     /// @param rest where the search of the segment continues; null if it is complete
     private List<KeyRange> advance(List<byte[]> places, byte @Nullable [] rest) {
+        assert rest == null || from == null || Arrays.compareUnsigned(from, rest) < 0
+                : "An index search makes no progress";
+        // The candidates of a segment may take several responses.
+        placesInSegment = (from == null ? 0 : placesInSegment) + places.size();
+        hasFarther |= nearest > 0 && placesInSegment >= nearest;
         from = rest;
         segment += rest == null ? 1 : 0;
         places.forEach(_ -> ahead.row());
@@ -424,10 +430,8 @@ final class ReplicaIndexScan extends ForwardingCursor {
             if (answer.sections() <= search) {
                 continue;
             }
-            int count = 0;
             try (ReadResponseCursor cursor = answer.open(search, false)) {
                 while (cursor.next() != Kind.END) {
-                    count++;
                     int at = cursor.keyOffset();
                     byte[] place =
                             Arrays.copyOfRange(cursor.keyArray(), at, at + cursor.keyLength());
@@ -436,7 +440,6 @@ final class ReplicaIndexScan extends ForwardingCursor {
                     }
                 }
             }
-            hasFarther |= nearest > 0 && count >= nearest;
         }
         return List.copyOf(places);
     }

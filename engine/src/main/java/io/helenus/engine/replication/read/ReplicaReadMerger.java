@@ -412,6 +412,9 @@ public final class ReplicaReadMerger implements RowAccess {
 
         /// Asks for what comes behind a key, or behind what is skipped.
         private void goOn(byte[] end) {
+            assert Arrays.compareUnsigned(range.start, end) <= 0
+                            && Arrays.compareUnsigned(end, range.end) <= 0
+                    : "A short read resumes outside its range";
             reads.requireTime();
             boolean isSkipped = isSkipping && isBefore(end, 0, end.length, wanted.toArray());
             range = isSkipped ? range.rest(wanted.toArray(), 0) : range.rest(end, restRowBytes);
