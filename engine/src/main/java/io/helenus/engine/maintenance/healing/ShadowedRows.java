@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,7 @@ final class ShadowedRows {
     private final Transfer transfer;
     private final TableStore table;
     private List<Part> parts = List.of();
+    private long lapsesAtPlan;
 
     ShadowedRows(Transfers transfers, Transfer transfer, TableStore table) {
         this.transfers = transfers;
@@ -50,7 +52,8 @@ final class ShadowedRows {
     List<SSTable> reserve(List<SSTableDamage> damages) throws TransferException {
         if (damages.isEmpty()) {
             parts = List.of();
-        } else if (parts.isEmpty() || !table.tracker().holds(files())) {
+        } else if (parts.isEmpty() || hasLapsed() || !table.tracker().holds(files())) {
+            lapsesAtPlan = table.verification().lapses();
             parts = plan(damages);
         }
         if (!parts.isEmpty() && !table.reserve(files())) {
@@ -58,6 +61,11 @@ final class ShadowedRows {
                     Reason.TRANSIENT, "An SSTable that it has to rewrite is being compacted");
         }
         return files();
+    }
+
+    /// Whether a damaged SSTable, perhaps a streamed one, was scrubbed or discarded since the plan was made.
+    private boolean hasLapsed() {
+        return table.verification().lapses() != lapsesAtPlan;
     }
 
     private List<SSTable> files() {
@@ -130,7 +138,9 @@ final class ShadowedRows {
     /// Rewrites the reserved SSTables, in one manifest edit.
     ///
     /// @param refetch has streamed the lost ranges
-    void remove(ReplicaRefetch refetch) throws TransferException, IOException {
+    /// @param hasNoNewDamage false if the streamed rows may be corrupt too
+    void remove(ReplicaRefetch refetch, BooleanSupplier hasNoNewDamage)
+            throws TransferException, IOException {
         Map<SSTable, RangeSet> removed = new LinkedHashMap<>();
         for (Part part : parts) {
             RangeSet restored = refetch.restored(part.verified(), part.tokens());
@@ -154,6 +164,10 @@ final class ShadowedRows {
         try (IncomingSSTables rest = new IncomingSSTables(table)) {
             for (Map.Entry<SSTable, RangeSet> each : removed.entrySet()) {
                 rest.copy(new SSTableSlice(each.getKey(), each.getValue().complement()), transfer);
+            }
+            if (!hasNoNewDamage.getAsBoolean() || hasLapsed()) {
+                throw new TransferException(
+                        Reason.TRANSIENT, "Another SSTable was found corrupt during streaming");
             }
             rest.replace(List.copyOf(removed.keySet()));
         } catch (CorruptSSTableException e) {

@@ -94,7 +94,7 @@ final class TableHealing implements AutoCloseable {
                         files.stream().filter(each -> mayHavePurgedData(each.file())).toList());
         try {
             refetch.fetch(state, keyspace, corrupt, false);
-            shadowed.remove(refetch);
+            shadowed.remove(refetch, this::isCurrent);
         } finally {
             table.unreserve(reserved);
         }

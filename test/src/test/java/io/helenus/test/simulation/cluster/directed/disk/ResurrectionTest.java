@@ -126,6 +126,27 @@ final class ResurrectionTest {
         assertThat(keys(script, script.node(0))).containsAll(range(DELETED, ROWS));
     }
 
+    @Test
+    void healingKeepsRowsWhoseStreamedCopyIsCorrupt(Script script) {
+        SSTable tombstones = purgeOnOtherReplicas(script, 2);
+        TableStore table = tombstones.table();
+        List<SSTable> before = table.sstables();
+        try (var _ = script.faults.filter(frame -> frame.isRequest(Verb.REPAIR) ? SECOND : 0)) {
+            corrupt(script, tombstones);
+            script.awaitMoment("streaming", () -> table.sstables().size() > before.size());
+            table.sstables().stream()
+                    .filter(file -> !before.contains(file))
+                    .forEach(file -> corrupt(script, file));
+        }
+        try (var _ = script.faults.drop(Verb.STREAM_PREPARE)) {
+            script.sleep(10 * SECOND);
+            assertThat(table.sstables()).as("with the only intact copy").containsAll(before);
+        }
+        awaitHealed(script);
+
+        assertThat(keys(script, script.node(0))).isEqualTo(range(DELETED, ROWS));
+    }
+
     private static void loseCommitLog(Script script, SimulatedNode node) {
         deleteFiles(script, node, node.dataDirectory().resolve("commitlog"));
         node.kill();
