@@ -82,6 +82,12 @@ final class Purge implements PurgeRules {
         return false;
     }
 
+    /// A spelling deletes nothing, so it has no grace period. Newer writes have their own spelling.
+    @Override
+    public boolean mayPurgeSpelling(long timestamp, byte[] key, int keyOffset) {
+        return mayPurge(timestamp, 0, key, keyOffset);
+    }
+
     private boolean isVerified(int seconds, byte[] key, int keyOffset) {
         return Integer.toUnsignedLong(seconds) < verifiedBefore(key, keyOffset);
     }

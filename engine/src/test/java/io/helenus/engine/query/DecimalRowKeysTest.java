@@ -75,6 +75,24 @@ final class DecimalRowKeysTest {
     }
 
     @Test
+    void compactionPurgesTheKeysOfDeletedAndExpiredRows() {
+        execute("ALTER TABLE base WITH gc_grace_seconds = 10");
+        for (int p = 1; p <= 4; p++) {
+            execute("UPDATE base SET s += {1, 2, 3} WHERE c = 10.50 AND p = " + p);
+        }
+        execute("INSERT INTO base (p, c, s) VALUES (4, 9.50, {1}) USING TTL 5");
+        node.flush("base");
+        execute("DELETE FROM base WHERE p = 1");
+        execute("DELETE FROM base WHERE p = 2 AND c = 10.50");
+        execute("DELETE s FROM base WHERE p = 3 AND c = 10.50");
+        execute("UPDATE base SET s -= {1} WHERE p = 4 AND c = 10.50");
+        node.pass(60);
+        node.compact("base");
+        assertThat(rows("base")).containsExactly("{p=4, c=10.50, s={2, 3}}");
+        assertThat(node.storedRows("base")).isOne();
+    }
+
+    @Test
     void aBuildPutsAllElementsOfALargeRowUnderOneKey() {
         String elements =
                 IntStream.range(0, 5_000)

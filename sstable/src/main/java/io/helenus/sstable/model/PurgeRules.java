@@ -21,6 +21,12 @@ public interface PurgeRules {
         return mayPurge(timestamp, deletionTime, key, keyOffset);
     }
 
+    /// Whether a row entry with only a clustering spelling may be purged if no element follows it. Must be false for a
+    /// reversed cursor, and if elements elsewhere may depend on the entry.
+    default boolean mayPurgeSpelling(long timestamp, byte[] key, int keyOffset) {
+        return false;
+    }
+
     /// Whether a cell, or the deletion of a column's elements, is gone with its column: see [DroppedCells].
     boolean isDropped(int columnId, long timestamp);
 

@@ -1,11 +1,20 @@
 package io.helenus.sstable.model;
 
+import org.jspecify.annotations.Nullable;
+
 /// A cursor that omits what [PurgeRules] allow to be purged. Its source is already merged, so a purged tombstone has
 /// been applied to the other inputs.
 public final class PurgingCursor extends FilterCursor {
     private final PurgeRules rules;
     private final RowPurger purger = new RowPurger();
+    private final RowView row = new RowView();
     private boolean isBegun;
+
+    /// Null until a row entry with only a spelling has been held back.
+    private @Nullable ShadowedSpelling spelling;
+
+    /// Whether the current item is `spelling`. The source is then already at the next item.
+    private boolean isAtSpelling;
 
     /// Takes over a source that has not been stepped yet.
     public PurgingCursor(RowCursor source, PurgeRules rules) {
@@ -15,6 +24,13 @@ public final class PurgingCursor extends FilterCursor {
 
     @Override
     public boolean nextWithin(int items) {
+        if (isAtSpelling) {
+            isAtSpelling = false;
+            kind = source.kind();
+            if (takeEntry()) {
+                return true;
+            }
+        }
         for (int left = items; left > 0; left--) {
             if (!source.nextWithin(left)) {
                 return false;
@@ -38,13 +54,42 @@ public final class PurgingCursor extends FilterCursor {
                 }
                 case ROW, COLUMN_DELETION, ELEMENT -> {
                     carryDeletion();
-                    if (takeEntry()) {
+                    if (takeEntry() && !holdBackSpelling()) {
+                        insertSpelling();
                         return true;
                     }
                 }
             }
         }
         return false;
+    }
+
+    /// @return whether the current entry has only a spelling, and stays only if an element of its row does
+    private boolean holdBackSpelling() {
+        if (kind != Kind.ROW
+                || valueArray[valueOffset] != Cells.ROW_SPELLING
+                || !RowReconciler.saysNothing(row.wrap(valueArray, valueOffset, valueLength))
+                || !rules.mayPurgeSpelling(row.timestamp(), keyArray(), keyOffset())) {
+            return false;
+        }
+        if (spelling == null) {
+            spelling = new ShadowedSpelling();
+        }
+        return !spelling.replaces(this, false, row);
+    }
+
+    private void insertSpelling() {
+        if (spelling != null && kind != Kind.ROW && spelling.precedes(this, false)) {
+            isAtSpelling = true;
+            kind = Kind.ROW;
+            setValue(spelling.valueArray, 0, spelling.valueLength);
+        }
+    }
+
+    /// The key of a row is a prefix of the keys of its elements.
+    @Override
+    public int keyLength() {
+        return isAtSpelling && spelling != null ? spelling.keyLength : source.keyLength();
     }
 
     /// @param timestamp of the deletion that is in force from here on in the source

@@ -1,6 +1,6 @@
 package io.helenus.sstable.model;
 
-/// The clustering spelling of a row entry that a deletion shadows completely. Elements have no spelling of their own row,
+/// The clustering spelling of a row entry that is completely shadowed or purged. Elements have no spelling of their own row,
 /// so a cursor emits this item in place of the entry if one of them survives. Reused; one thread.
 final class ShadowedSpelling extends CursorItem {
     /// Forward, the key of the shadowed row; in reverse, that of the last surviving element. Empty if there is none.
