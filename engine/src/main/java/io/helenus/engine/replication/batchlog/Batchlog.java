@@ -12,6 +12,7 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
@@ -213,14 +214,20 @@ public final class Batchlog {
                 try (ReadContext context = storage.newReadContext()) {
                     replay(table, context, now);
                 } catch (RuntimeException e) {
-                    LOG.error(
-                            "Batchlog replay failed to read system.batches and will be retried", e);
+                    logReadFailure(e);
                     scanNanos = now + RETRY_NANOS;
                 } finally {
                     isLooking.set(false);
                 }
             });
         }
+    }
+
+    private void logReadFailure(RuntimeException failure) {
+        if (failure instanceof CorruptSSTableException damage) {
+            storage.noteDamage(damage);
+        }
+        LOG.error("Batchlog replay failed to read system.batches and will be retried", failure);
     }
 
     /// Never postpones a scan, or continuous failures would prevent it.
@@ -243,16 +250,30 @@ public final class Batchlog {
     private void replay(TableStore table, ReadContext context, long now) {
         if (scanNanos - now <= 0) {
             scanNanos = now + NEVER_NANOS;
-            scan(table, context);
+            try {
+                scan(table, context, false);
+            } catch (RuntimeException e) {
+                logReadFailure(e);
+                scheduleScan();
+                scan(table, context, true);
+            }
         }
         long bytes = 0;
         int count = 0;
+        RuntimeException failure = null;
         for (Iterator<Map.Entry<UUID, Long>> all = open.entrySet().iterator();
                 bytes < BYTES_MAX && all.hasNext(); ) {
             Map.Entry<UUID, Long> each = all.next();
             if (each.getValue() - now <= 0) {
                 UUID id = each.getKey();
-                List<BatchlogEntry.Part> parts = read(table, context, id);
+                List<BatchlogEntry.Part> parts;
+                try {
+                    parts = read(table, context, id);
+                } catch (RuntimeException e) {
+                    failure = e;
+                    open.replace(id, now + RETRY_NANOS);
+                    continue;
+                }
                 all.remove();
                 if (!parts.isEmpty()) {
                     bytes += parts.stream().mapToLong(part -> part.mutation().length()).sum();
@@ -261,6 +282,9 @@ public final class Batchlog {
                 }
             }
         }
+        if (failure != null) {
+            logReadFailure(failure);
+        }
         if (count > 0) {
             LOG.info(
                     "Batchlog replay: writing {} logged batches that their coordinators did not finish",
@@ -268,12 +292,22 @@ public final class Batchlog {
         }
     }
 
-    private void scan(TableStore table, ReadContext context) {
+    /// @param skipsDamaged may also find removed entries, which [#read] then finds empty or unreadable
+    private void scan(TableStore table, ReadContext context, boolean skipsDamaged) {
+        try (ReadView view = table.read(context)) {
+            if (skipsDamaged) {
+                view.restrictTo(
+                        view.sstables().stream().filter(file -> !file.isDamaged()).toList());
+            }
+            scan(view);
+        }
+    }
+
+    private void scan(ReadView view) {
         Long due = dueNanos();
         byte[] start = new byte[RowKeys.TOKEN_BYTES];
-        try (ReadView view = table.read(context);
-                RowCursor cursor =
-                        view.cursor(start, 0, start.length, null, 0, 0, false, ReadMode.SCAN)) {
+        try (RowCursor cursor =
+                view.cursor(start, 0, start.length, null, 0, 0, false, ReadMode.SCAN)) {
             for (RowCursor.Kind kind = cursor.next();
                     kind != RowCursor.Kind.END;
                     kind = cursor.next()) {

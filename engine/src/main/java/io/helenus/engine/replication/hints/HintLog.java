@@ -28,6 +28,7 @@ final class HintLog {
     private final HintsEnvironment environment;
     private final StorageFiles files;
     private final LogLimiter limiter;
+    private final HintCounts counts;
     private final Deque<HintFile> all = new ArrayDeque<>();
     private @Nullable HintWriter writer; // of the last file
     private long lastNumber;
@@ -43,13 +44,15 @@ final class HintLog {
             HintsOptions options,
             HintRules rules,
             HintsEnvironment environment,
-            LogLimiter limiter) {
+            LogLimiter limiter,
+            HintCounts counts) {
         this.host = host;
         this.options = options;
         this.rules = rules;
         this.environment = environment;
         files = environment.files();
         this.limiter = limiter;
+        this.counts = counts;
     }
 
     /// A file that was there at the start. In the order of their numbers.
@@ -241,6 +244,7 @@ final class HintLog {
         hasSyncFailed = true;
         syncFailedNanos = environment.nanoTime().getAsLong();
         complain("fsync", why);
+        counts.reportLoss(host);
     }
 
     private void rest() {
@@ -282,7 +286,7 @@ final class HintLog {
     }
 
     /// Deletes files in which nothing is left to be delivered.
-    void deleteExpired(long nowSeconds, HintCounts counts) {
+    void deleteExpired(long nowSeconds) {
         for (HintFile file : List.copyOf(all)) {
             try {
                 if (!file.isKnown) {

@@ -131,7 +131,7 @@ public final class Hints {
         long now = environment.wallMillis();
         HintFiles.find(environment.files(), options.directory(), counts)
                 .forEach((host, files) -> {
-                    HintLog log = new HintLog(host, options, rules, environment, limiter);
+                    HintLog log = new HintLog(host, options, rules, environment, limiter, counts);
                     files.forEach(log::add);
                     hosts.put(host, new HostHints(host, log, now));
                 });
@@ -222,7 +222,7 @@ public final class Hints {
                 _ ->
                         new HostHints(
                                 host,
-                                new HintLog(host, options, rules, environment, limiter),
+                                new HintLog(host, options, rules, environment, limiter, counts),
                                 nowMillis));
     }
 
@@ -575,7 +575,7 @@ public final class Hints {
         long nowSeconds = TimeUnit.MILLISECONDS.toSeconds(environment.wallMillis());
         for (HostHints host : hosts.values()) {
             if (host.replay == null) {
-                host.log.deleteExpired(nowSeconds, counts);
+                host.log.deleteExpired(nowSeconds);
                 host.publish();
             }
         }

@@ -104,18 +104,21 @@ public final class WriteGroup {
             WriteType type,
             int ageSeconds,
             WriteRound.Listener listener) {
-        return new WriteRound(
-                calls,
-                keyspace,
-                replicas,
-                level,
-                type,
-                payload.toArray(),
-                graceSeconds - ageSeconds,
-                (type == WriteType.COUNTER
-                                ? calls.timeouts().counterWrite()
-                                : calls.timeouts().write())
-                        .toNanos(),
-                listener);
+        WriteRound round =
+                new WriteRound(
+                        calls,
+                        keyspace,
+                        replicas,
+                        level,
+                        type,
+                        payload.toArray(),
+                        graceSeconds - ageSeconds,
+                        (type == WriteType.COUNTER
+                                        ? calls.timeouts().counterWrite()
+                                        : calls.timeouts().write())
+                                .toNanos(),
+                        listener);
+        round.backdate(ageSeconds);
+        return round;
     }
 }

@@ -71,7 +71,7 @@ public final class WriteRound implements ResponseHandler {
     private final SloppyQuorumSubstitutes standIns;
     private final int required;
     private final Listener listener;
-    private final long begunMillis;
+    private long begunMillis; // constant once the round has begun
     private final @Nullable Map<String, Integer> quorums; // still missing, for EACH_QUORUM
     private final Map<ReplicaNode, RuntimeException> failures = new LinkedHashMap<>();
     private int taken; // guarded by this, as what stands above and below
@@ -119,6 +119,11 @@ public final class WriteRound implements ResponseHandler {
         required = level == ConsistencyLevel.ANY ? asked + replicas.pending(level) : asked;
         Map<String, Integer> wanted = keyspace.quorumsForWrite(replicas, level);
         quorums = wanted == null ? null : new HashMap<>(wanted);
+    }
+
+    /// Gives the hints of a replayed write the age of the original. To be called before the round begins.
+    void backdate(int ageSeconds) {
+        begunMillis -= 1_000L * Math.max(0, ageSeconds);
     }
 
     /// What is decided, and what is counted, has to be known to the replicas themselves.

@@ -52,6 +52,16 @@ class HintLossTest {
         assertThat(world.hints.statistics().kept()).isEqualTo(6);
     }
 
+    @Test
+    void aFailedFsyncIsReported() {
+        world.hints.onLoss(reported::add);
+        assertThat(world.store(ADA, "hint")).isTrue();
+        world.pass(1, TimeUnit.SECONDS);
+        world.disk.failOnceAfter(0);
+        world.pass(20, TimeUnit.SECONDS);
+        assertThat(reported).containsExactly(ADA);
+    }
+
     /// In the header of the file, in its first hint and in its last.
     @ParameterizedTest
     @ValueSource(ints = {9, 50, 100})

@@ -271,9 +271,14 @@ public final class SegmentRepair {
     private void requireNoTruncation(long latestAgeNanos, long earliestAgeNanos)
             throws ReplicaSyncException {
         long spread = Math.min(server.timeoutNanos(), earliestAgeNanos - latestAgeNanos);
-        if (latestAgeNanos <= Math.max(spread, transitNanos())) {
+        if (latestAgeNanos <= Math.max(spread, writeAgeNanos())) {
             throw new ReplicaSyncException(Reason.UNREACHABLE, "The table is being truncated");
         }
+    }
+
+    /// A replica acknowledges and ignores copied rows if it was truncated within this time.
+    private long writeAgeNanos() {
+        return environment.nanoTime().getAsLong() - openedAtNanos + transitNanos();
     }
 
     /// The longest time that a write is in transit, as far as replicas take its age into account.
@@ -422,8 +427,7 @@ public final class SegmentRepair {
             if (!mode.isPreview() && step.mutations() > 0) {
                 client.localSession().requireIntact();
                 hasWritten = true;
-                // A replica ignores the rows if it has been truncated since the session began.
-                exchange.write(environment.nanoTime().getAsLong() - openedAtNanos + transitNanos());
+                exchange.write(writeAgeNanos());
                 counters.bytesSent().addAndGet(step.remoteMutationBytes());
             }
             counters.bytesRead().addAndGet(step.bytesRead());
