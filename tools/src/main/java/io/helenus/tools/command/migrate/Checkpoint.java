@@ -96,6 +96,11 @@ final class Checkpoint implements AutoCloseable {
                                 && (resumed == null || !key.endsWith(resumed)));
     }
 
+    /// Forgets all passes of a table.
+    synchronized void forget(String ids) {
+        passes.keySet().removeIf(key -> key.contains("/" + ids));
+    }
+
     /// Saves at most once a second.
     synchronized void advance(String key, int range, BigInteger token) {
         Objects.requireNonNull(passes.get(key)).set(range, token);

@@ -8,6 +8,7 @@ import io.helenus.tools.lib.client.Retries;
 import io.helenus.tools.lib.client.UnmaskCheck;
 import io.helenus.tools.lib.output.Report;
 import io.helenus.tools.lib.scan.Parallel;
+import java.util.List;
 import java.util.Set;
 
 /// Copies or verifies the rows of the selected tables, one table after the other.
@@ -61,6 +62,8 @@ record RowMigration(
         // A table that is recreated has a new id, and starts again.
         String ids = table.id() + "/" + other.id();
         try {
+            SchemaGuard from = new SchemaGuard(source, table);
+            SchemaGuard to = new SchemaGuard(target, other);
             requireUnmasked(source, table);
             requireUnmasked(target, other);
             if (verifies) {
@@ -69,7 +72,18 @@ record RowMigration(
                 verify(table, key, title);
             } else {
                 checkpoint.forgetVerifications(ids, null);
-                copy(table, other, ids, title);
+                TableReader reader =
+                        new TableReader(
+                                source,
+                                table,
+                                row -> to.requireVisible(row, from, options.assumedWriteTime));
+                copy(reader, table, other, ids, title);
+            }
+            for (SchemaGuard guard : List.of(from, to)) {
+                if (guard.hasChanged()) {
+                    checkpoint.forget(ids);
+                    throw guard.changed();
+                }
             }
             return true;
         } catch (CommandFailure e) {
@@ -96,9 +110,13 @@ record RowMigration(
         }
     }
 
-    private void copy(TableDefinition table, TableDefinition other, String ids, String title)
+    private void copy(
+            TableReader reader,
+            TableDefinition table,
+            TableDefinition other,
+            String ids,
+            String title)
             throws InterruptedException {
-        TableReader reader = new TableReader(source, table);
         warnOfUntimedColumns(
                 table,
                 reader,

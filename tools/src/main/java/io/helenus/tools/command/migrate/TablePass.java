@@ -153,6 +153,7 @@ final class TablePass {
             if (isCancelled) {
                 return; // the task has skipped rows
             }
+            assert token.compareTo(end) <= 0 : "token " + token + " is beyond its range";
             position = token;
             if (!holdsCheckpoint) {
                 checkpoint.advance(key, index, token);

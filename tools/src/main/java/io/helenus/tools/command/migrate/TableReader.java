@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ final class TableReader {
     private final Partitioner partitioner;
 
     private final boolean isAmazon;
+    private final Consumer<RowImage> check;
 
     /// The functions that are selected after each column, by its name.
     private final Map<String, List<String>> timeFunctions = new HashMap<>();
@@ -51,6 +53,13 @@ final class TableReader {
 
     /// @param table the source's definition, so that both sides select the same columns
     TableReader(Endpoint cluster, TableDefinition table) throws InterruptedException {
+        this(cluster, table, _ -> {});
+    }
+
+    /// @param check receives each scanned row, and may fail the scan
+    TableReader(Endpoint cluster, TableDefinition table, Consumer<RowImage> check)
+            throws InterruptedException {
+        this.check = check;
         // Cassandra 6 rejects the levels of one data centre for transactional tables.
         this.cluster =
                 table.isTransactional() && cluster.consistency().isDcLocal()
@@ -297,6 +306,7 @@ final class TableReader {
                     return bytes;
                 });
             }
+            rows.forEach(check);
             return joinSiblings(rows);
         }
 

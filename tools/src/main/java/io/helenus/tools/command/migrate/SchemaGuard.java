@@ -1,0 +1,69 @@
+package io.helenus.tools.command.migrate;
+
+import io.helenus.tools.command.migrate.RowImage.Cell;
+import io.helenus.tools.lib.cli.CommandFailure;
+import io.helenus.tools.lib.cli.TableOption;
+import io.helenus.tools.lib.client.TableState;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Detects the schema changes of one cluster's table that would lose rows without an error.
+/// Any thread.
+final class SchemaGuard {
+    private static final int MICROS_PER_MILLI = 1000;
+
+    private final String side;
+    private final TableState.Reader states;
+    private final TableState state;
+
+    /// @param table as the cluster had it at the start of the run
+    SchemaGuard(Endpoint cluster, TableDefinition table) throws InterruptedException {
+        side = cluster.name();
+        int dot = table.name().indexOf('.');
+        states =
+                new TableState.Reader(
+                        cluster.session(),
+                        cluster.retries(),
+                        TableOption.stored(table.name().substring(0, dot)),
+                        TableOption.stored(table.name().substring(dot + 1)),
+                        Stream.of(table.primaryKey(), table.statics(), table.regulars())
+                                .flatMap(List::stream)
+                                .map(column -> TableOption.stored(column.name()))
+                                .toList());
+        state = states.read();
+        if (!state.id().equals(table.id()) || !state.masked().isEmpty() && !table.isMasked()) {
+            throw changed();
+        }
+    }
+
+    boolean hasChanged() throws InterruptedException {
+        return !state.equals(states.read());
+    }
+
+    CommandFailure changed() {
+        return new CommandFailure(
+                "the table was replaced, or its columns or masks changed on the %s during the run; copy it again, and verify it"
+                        .formatted(side));
+    }
+
+    /// Fails if this table would accept a cell and hide it, because its column was dropped later.
+    void requireVisible(RowImage row, SchemaGuard source, long assumedWriteTime) {
+        if (state.dropMillis().isEmpty()) {
+            return;
+        }
+        for (Cell cell : row.cells()) {
+            String column = cell.column().name();
+            Long dropped = state.dropMillis().get(column);
+            long written = cell.hasWriteTime() ? cell.writeTime() : assumedWriteTime;
+            // The time is rounded down. If the source has the same drop, its cells are later.
+            if (dropped != null
+                    && Math.floorDiv(written, MICROS_PER_MILLI) <= dropped
+                    && !dropped.equals(source.state.dropMillis().get(column))) {
+                throw new CommandFailure(
+                        "the %s dropped column %s at %s, which hides a value with the earlier WRITETIME %s; recreate the table there"
+                                .formatted(side, column, Instant.ofEpochMilli(dropped), written));
+            }
+        }
+    }
+}
