@@ -138,14 +138,14 @@ public final class Shell {
         return false;
     }
 
-    /// For a statement of `-e` that reads some.
+    /// For a COPY in `-e`. The input is data and not a script, so its line breaks are kept.
     private @Nullable String standardInputLine() throws IOException {
         BufferedReader reader = standardInput;
         if (reader == null) {
             reader = TextFiles.open(environment.in(), options.inputEncoding());
             standardInput = reader;
         }
-        return reader.readLine();
+        return TextFiles.lineWithBreak(reader);
     }
 
     private BufferedReader reader(@Nullable String execute, @Nullable Path file)

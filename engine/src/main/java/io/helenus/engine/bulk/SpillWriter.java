@@ -53,6 +53,10 @@ final class SpillWriter implements AutoCloseable {
                 offsets = Arrays.copyOf(offsets, 2 * blocks + 2);
             }
             firstTokens[blocks] = ByteWriter.getLong(entry.keyArray(), entry.keyOffset());
+            assert blocks == 0
+                            || Long.compareUnsigned(firstTokens[blocks - 1], firstTokens[blocks])
+                                    <= 0
+                    : "a spill must be in token order";
         }
         block.writeVarint(keyLength).writeVarint(valueLength);
         block.writeBytes(entry.keyArray(), entry.keyOffset(), keyLength);

@@ -22,6 +22,7 @@ public interface CopyConsole {
     void error(String line);
 
     /// The next line of standard input, or of what follows the command in its file; null at the end.
+    /// A line of piped data includes its line break.
     @Nullable String line() throws IOException;
 
     /// Where `STDOUT` goes. Not to be closed.

@@ -9,6 +9,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /// Opens script files, in the encoding of their byte order mark or else in a given one. Invalid bytes are rejected,
 /// never replaced.
@@ -32,6 +33,25 @@ public final class TextFiles {
         byte[] head = stream.readNBytes(MarkedText.HEAD_BYTES);
         MarkedText text = MarkedText.of(head, charset);
         return new BufferedReader(new StrictReader(stream, head, text.markBytes(), text.charset()));
+    }
+
+    /// Reads a line including its LF, CR LF or CR; null at the end.
+    public static @Nullable String lineWithBreak(BufferedReader reader) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int c = reader.read(); c >= 0; c = reader.read()) {
+            line.append((char) c);
+            if (c == '\n' || c == '\r' && peek(reader) != '\n') {
+                break;
+            }
+        }
+        return line.isEmpty() ? null : line.toString();
+    }
+
+    private static int peek(BufferedReader reader) throws IOException {
+        reader.mark(1);
+        int c = reader.read();
+        reader.reset();
+        return c;
     }
 
     /// Describes a failure; the file system's own message is often just the file's name.

@@ -2,6 +2,7 @@ package io.helenus.tools.command.bulk;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import com.datastax.oss.driver.api.core.DriverException;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.util.json.Json;
@@ -9,9 +10,11 @@ import io.helenus.shell.ClientSecurity;
 import io.helenus.tools.lib.celltimes.CellTimeSelection;
 import io.helenus.tools.lib.cli.ByteSize;
 import io.helenus.tools.lib.cli.TableOption;
+import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.DriverSessions;
 import io.helenus.tools.lib.client.PagingOptions;
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.client.TableState;
 import io.helenus.tools.lib.output.EscapingWriter;
 import io.helenus.tools.lib.output.ProgressReporter;
 import io.helenus.tools.lib.parquet.ParquetOutput;
@@ -191,6 +194,7 @@ final class ExportCommand extends BulkAction {
                         "--keep-times: %s has counters, which have no write time or TTL to keep"
                                 .formatted(table));
             }
+            warnOfMasks(session, pages.retries(), chosen);
             chosen = keepsTimes ? CellTimeSelection.withTimes(chosen) : chosen;
             checkInterruption();
             if (isStream()) {
@@ -226,6 +230,19 @@ final class ExportCommand extends BulkAction {
         }
         report(result, out());
         return 0;
+    }
+
+    private void warnOfMasks(CqlSession session, Retries retries, List<ColumnSchema> chosen)
+            throws BulkFailure, InterruptedException {
+        List<String> names = chosen.stream().map(ColumnSchema::name).toList();
+        try {
+            new TableState.Reader(session, retries, table.keyspace(), table.name(), names)
+                    .read()
+                    .maskWarning()
+                    .ifPresent(err()::println);
+        } catch (DriverException e) {
+            throw new BulkFailure(DriverFailures.describe(e), e);
+        }
     }
 
     private boolean isStream() {

@@ -101,6 +101,8 @@ final class BatchPlanner {
         }
         List<Batch> batches = new ArrayList<>();
         rounds.forEach(round -> pack(round, batches));
+        assert batches.stream().mapToInt(batch -> batch.records().size()).sum() == rows.size()
+                : "each record must be in one batch";
         return batches;
     }
 

@@ -10,6 +10,7 @@ import io.helenus.shell.copy.CopyRequest;
 import io.helenus.tools.command.copy.CopyColumn.Kind;
 import io.helenus.tools.command.copy.OrderedOutput.Rows;
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.client.TableState;
 import io.helenus.tools.lib.scan.Parallel;
 import io.helenus.tools.lib.scan.Partitioner;
 import io.helenus.tools.lib.scan.RangeScan;
@@ -89,6 +90,15 @@ final class ExportTask {
                     "WARNING: maxoutputsize %s ignored when writing to STDOUT"
                             .formatted(options.fileRowsMax));
         }
+        TableState.Reader states =
+                new TableState.Reader(
+                        session,
+                        new Retries(options.attemptsMax - 1, console::warn),
+                        table.keyspace(),
+                        table.name(),
+                        columns.stream().map(CopyColumn::name).toList());
+        TableState state = states.read();
+        state.maskWarning().ifPresent(console::warn);
         OrderedOutput out;
         try {
             out =
@@ -101,12 +111,13 @@ final class ExportTask {
         } catch (IOException e) {
             throw new CopyFailure("Can't open '%s' for writing: %s".formatted(name, e), e);
         }
+        boolean isComplete;
         try (out) {
             if (name != null) {
                 CsvCopier.greet(console, table, columns);
             }
             out.header(writer.header());
-            export(out);
+            isComplete = export(out);
         } finally {
             meter.end();
         }
@@ -115,9 +126,31 @@ final class ExportTask {
                     "%s rows exported to %s files in %s."
                             .formatted(meter.rows(), out.files(), meter.elapsed()));
         }
+        reportAmbiguities(out);
+        if (isComplete && !state.equals(states.read())) {
+            throw new CopyFailure(
+                    "%s.%s was replaced, or its columns or masks changed during the export; export it again"
+                            .formatted(table.keyspace(), table.name()));
+        }
     }
 
-    private void export(OrderedOutput out) throws IOException, InterruptedException {
+    /// Reports why a complete export would not be imported as the same rows.
+    private void reportAmbiguities(OrderedOutput out) {
+        for (String column : writer.ambiguousColumns()) {
+            console.error(
+                    "Column %s has the value %s, which is also the null marker and would be imported as null: set another NULL"
+                            .formatted(column, options.nullMarker));
+        }
+        Path stale = out.staleFile();
+        if (stale != null) {
+            console.error(
+                    "%s is not part of this export, but looks like its next file: delete it and those with higher numbers"
+                            .formatted(stale));
+        }
+    }
+
+    /// Returns whether all ranges were read.
+    private boolean export(OrderedOutput out) throws IOException, InterruptedException {
         List<Range> ranges = ranges();
         int threads = Math.min(ranges.size(), Math.min(options.threads + 1, options.requestsMax));
         Parallel.export(
@@ -137,6 +170,7 @@ final class ExportTask {
                     "Exported %s ranges out of %s total ranges, some records might be missing"
                             .formatted(rangesDone.get(), ranges.size()));
         }
+        return rangesDone.get() == ranges.size();
     }
 
     /// As in cqlsh, a range that fails is reported and the others continue.

@@ -13,9 +13,11 @@ import io.helenus.tools.lib.values.ValueWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /// Writes rows as JSON lines, or as CSV in the way of `cqlsh`: a field with a delimiter or line break is quoted, and the
-/// escape character precedes itself and the quote. Text that a reader could mistake is quoted too. Immutable.
+/// escape character precedes itself and the quote. Text that a reader could mistake is quoted too. Any thread.
 final class FieldWriter {
     /// Readers may detect it as the null marker.
     static final String NULL_WORD = "NULL";
@@ -28,6 +30,7 @@ final class FieldWriter {
     private final CsvDialect dialect;
     private final ValueWriter values;
     private final boolean isForTerminal;
+    private final Set<String> ambiguous = new ConcurrentSkipListSet<>();
 
     /// @param isForTerminal whether control characters are escaped
     FieldWriter(
@@ -66,10 +69,26 @@ final class FieldWriter {
                 out.append(isJson ? "null" : options.nullMarker);
             } else {
                 value(type, value, out);
+                if (!isJson && readsAsNull(type, start, out)) {
+                    ambiguous.add(columns.get(i).name());
+                }
             }
             end(i, start, value != null && ValueReader.isText(type), out);
         }
         out.append(isJson ? "}\n" : LINE_END);
+    }
+
+    /// The columns with a written value that cannot be told from null.
+    List<String> ambiguousColumns() {
+        return List.copyOf(ambiguous);
+    }
+
+    /// Quotes distinguish only text from the null marker, and only if the marker needs none.
+    private boolean readsAsNull(CqlType type, int start, StringBuilder out) {
+        String marker = options.nullMarker;
+        return ValueReader.isText(type)
+                ? isField(marker, start, out) && marker.indexOf(dialect.delimiter()) >= 0
+                : isField(marker.strip(), start, out);
     }
 
     private void value(CqlType type, ByteBuffer value, StringBuilder out) {

@@ -81,6 +81,7 @@ final class InFlight<T> {
         }
         requests--;
         bytes -= size;
+        assert requests >= 0 && bytes >= 0 : "a request has ended twice";
         again.addAll(failed);
         notifyAll();
     }

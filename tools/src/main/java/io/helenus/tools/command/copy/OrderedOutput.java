@@ -109,6 +109,7 @@ final class OrderedOutput implements AutoCloseable {
         if (rows.ends.length == 0) {
             return true; // a page may have none
         }
+        assert range >= current : "rows after the end of range " + range;
         if (range == current) {
             write(rows);
         } else {
@@ -152,6 +153,12 @@ final class OrderedOutput implements AutoCloseable {
         }
         fileRows += rows.ends.length - first;
         encode(rows.text.substring(from));
+    }
+
+    /// The file after the last one of a split export, if it exists. It may be the user's own, so it
+    /// is never deleted.
+    synchronized @Nullable Path staleFile() {
+        return fileRowsMax != Long.MAX_VALUE && Files.exists(next()) ? next() : null;
     }
 
     private Path next() {

@@ -263,6 +263,8 @@ final class RecordSource implements AutoCloseable {
 
     /// Lines up to one that is a dot, or a backslash and a dot.
     private static final class LinesReader extends Reader {
+        private static final Pattern END = Pattern.compile("\\\\?\\.\r?\n?");
+
         private final CopyConsole console;
         private String line = "";
         private int at;
@@ -272,12 +274,16 @@ final class RecordSource implements AutoCloseable {
             this.console = console;
         }
 
+        private static String withLineBreak(String text) {
+            return text.endsWith("\n") || text.endsWith("\r") ? text : text + "\n";
+        }
+
         @Override
         public int read(char[] target, int offset, int length) throws IOException {
             if (at == line.length() && !isEnded) {
                 String next = console.line();
-                isEnded = next == null || next.equals("\\.") || next.equals(".");
-                line = isEnded ? "" : next + "\n";
+                isEnded = next == null || END.matcher(next).matches();
+                line = next == null || isEnded ? "" : withLineBreak(next);
                 at = 0;
             }
             int count = Math.min(length, line.length() - at);

@@ -250,7 +250,7 @@ public final class ValueReader {
                                                 ScalarReader.isInteger(type)));
         if (token.equalsIgnoreCase(NULL)
                 || token.equals(PYTHON_NULL)
-                || isComponent && (token.isEmpty() || token.equals(nullComponent))) {
+                || isComponent && (token.isEmpty() || !isJson && token.equals(nullComponent))) {
             return false;
         }
         if (token.isEmpty()) {

@@ -55,6 +55,20 @@ public final class ValueWriter {
         }
     }
 
+    /// Quotes a value of a tuple or user type that would be read as the null marker.
+    private void component(CqlType type, Elements at, StringBuilder out) {
+        int start = out.length();
+        part(type, at, out);
+        String marker = style.nullField();
+        if (out.length() - start == marker.length()
+                && out.indexOf(marker, start) == start
+                && !at.isNull()
+                && !style.isJson()
+                && marker.indexOf('\'') < 0) {
+            out.insert(start, '\'').append('\'');
+        }
+    }
+
     private void sequence(CqlType element, String brackets, Elements parts, StringBuilder out) {
         out.append(brackets.charAt(0));
         for (String separator = ""; parts.next(); separator = ", ") {
@@ -82,7 +96,7 @@ public final class ValueWriter {
     private void tuple(TupleType tuple, Elements parts, StringBuilder out) {
         out.append(style.isJson() ? '[' : '(');
         for (int i = 0; i < tuple.components().size() && parts.next(); i++) {
-            part(tuple.components().get(i), parts, out.append(i == 0 ? "" : ", "));
+            component(tuple.components().get(i), parts, out.append(i == 0 ? "" : ", "));
         }
         out.append(style.isJson() ? ']' : ')');
     }
@@ -97,7 +111,7 @@ public final class ValueWriter {
             style.fieldName(user.fieldNames().get(i), out.append(i == 0 ? "" : ", "));
             out.append(": ");
             if (isPresent && !parts.isNull()) {
-                part(user.fieldTypes().get(i), parts, out);
+                component(user.fieldTypes().get(i), parts, out);
             } else {
                 out.append(style.nullField());
             }

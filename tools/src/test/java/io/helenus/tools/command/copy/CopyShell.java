@@ -35,6 +35,7 @@ final class CopyShell implements AutoCloseable {
                         .dataDirectory(directory.resolve("node"))
                         .nativeAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                         .set("storage_port", Integer.toString(storagePort))
+                        .set("dynamic_data_masking_enabled", "true")
                         .start();
         execute(
                 "CREATE KEYSPACE ks WITH replication ="
@@ -70,7 +71,10 @@ final class CopyShell implements AutoCloseable {
     }
 
     int run(String input, String... options) {
-        ByteArrayOutputStream outBytes = new ByteArrayOutputStream();
+        return run(new ByteArrayOutputStream(), input, options);
+    }
+
+    int run(ByteArrayOutputStream outBytes, String input, String... options) {
         ByteArrayOutputStream errBytes = new ByteArrayOutputStream();
         ShellEnvironment environment =
                 new ShellEnvironment(
