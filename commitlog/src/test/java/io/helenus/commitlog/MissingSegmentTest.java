@@ -3,10 +3,13 @@ package io.helenus.commitlog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.commitlog.files.NioLogFiles;
+import io.helenus.commitlog.files.SegmentList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -145,6 +148,21 @@ class MissingSegmentTest {
         }
 
         assertThat(restart()).hasSize(1);
+    }
+
+    @Test
+    void theListHasTheNameAndBytesOfVersionOne() throws IOException {
+        String fields = "48534547 00000001 00000002 0000000700 0000010201 d76be620";
+        SegmentList written = new SegmentList(new NioLogFiles(), directory);
+        written.add(7);
+        written.add(258);
+        written.markFlushed(List.of(7L));
+
+        assertThat(directory.resolve("commitlog-0000000000.tmp"))
+                .hasBinaryContent(HexFormat.of().parseHex(fields.replace(" ", "")));
+        SegmentList read = new SegmentList(new NioLogFiles(), directory);
+        assertThat(read.load(List.of())).isEqualTo(258);
+        assertThat(read.lost()).containsExactly(258L);
     }
 
     private void deleteAll(String ending) throws IOException {
