@@ -535,6 +535,10 @@ class PowerLossNodeTest {
                                 .orElse(new ArrayList<>());
                 List<String> found = names(table);
                 found.remove("snapshots");
+                if (found.remove("lost+found")) { // for the SSTables of a torn manifest edit
+                    assertThat(names(table.resolve("lost+found")))
+                            .allMatch(name -> name.endsWith(".sst.unconfirmed"));
+                }
                 found.sort(null);
                 expected.sort(null);
                 if (!found.equals(expected)) {
