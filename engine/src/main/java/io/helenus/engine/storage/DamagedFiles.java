@@ -4,6 +4,7 @@ import io.helenus.engine.storage.directory.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.index.IndexParts;
 import io.helenus.engine.storage.manifest.Component;
+import io.helenus.engine.storage.manifest.Manifest;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.manifest.MissingRanges;
 import io.helenus.sstable.file.ColdReadException;
@@ -35,6 +36,32 @@ public final class DamagedFiles {
 
     void load() throws IOException {
         missing = MissingRanges.read(files, table.directory());
+    }
+
+    /// Clears the directory of files that the manifest does not list, when the table opens. If the manifest has lost
+    /// edits, healing or repair restores their rows.
+    ///
+    /// @return the new paths of unknown SSTables
+    List<Path> recoverUnlisted() throws IOException {
+        Manifest manifest = table.tracker().manifest();
+        List<Long> lost = table.verification().aheadOfManifest();
+        boolean mustLapse = !lost.isEmpty() || remains.mayHaveLostRows(manifest);
+        for (long generation : lost) {
+            var entry = new MissingRanges.Entry(generation, Long.MIN_VALUE, Long.MAX_VALUE);
+            Path path = table.directory().resolve(entry.fileName());
+            boolean isAnnounced = manifest.announced().contains(generation);
+            // The manifest of a snapshot, which an operator may have put here, has no position.
+            if (files.exists(path) && (isAnnounced || manifest.replayPosition() != 0)) {
+                markMissing(entry);
+                if (isAnnounced) {
+                    remains.keepUnconfirmed(path);
+                }
+            }
+        }
+        if (mustLapse) { // after the loop, because it deletes the evidence
+            table.verification().lapse();
+        }
+        return remains.tidy(manifest, table.engine().generations());
     }
 
     @Nullable MissingRanges missingRanges() {

@@ -115,10 +115,7 @@ public final class TableStore extends TableStoreCompatibility {
                     throw newer;
                 }
             }
-            if (remains.mayHaveLostRows(manifest)) {
-                verification.lapse(); // so that automatic repair compares all rows
-            }
-            engine.reportUnknown(name, remains.tidy(manifest, engine.generations()));
+            engine.reportUnknown(name, damaged.recoverUnlisted());
             verification.load(opened);
         } catch (IOException | RuntimeException e) {
             opened.forEach(SSTable::closeUnused);

@@ -126,6 +126,9 @@ public final class OrphanFiles {
         List<Path> present = files.list(directory);
         Set<String> missing = new HashSet<>(known);
         present.forEach(path -> missing.remove(String.valueOf(path.getFileName())));
+        long next = manifest.nextGeneration();
+        boolean mayLackEdits =
+                manifest.wasTorn() || present.stream().anyMatch(path -> generation(path) >= next);
         for (Path path : present) {
             boolean isUnknownComponent =
                     isComponent(path) && !components.contains(String.valueOf(path.getFileName()));
@@ -140,7 +143,7 @@ public final class OrphanFiles {
             // Where files are missing the directory was not left like this by us.
             boolean isAnnounced =
                     manifest.announced().contains(generation) && !generations.isShared(generation);
-            if (missing.isEmpty() && isAnnounced && manifest.wasTorn()) {
+            if (missing.isEmpty() && isAnnounced && mayLackEdits) {
                 keepUnconfirmed(path);
             } else if (missing.isEmpty()
                     && (isAnnounced || isRetired(manifest, path, generation))) {
@@ -157,7 +160,7 @@ public final class OrphanFiles {
     }
 
     /// Damage to the last edit can look like a torn write. The file is then the only copy of a flush.
-    private void keepUnconfirmed(Path path) throws IOException {
+    public void keepUnconfirmed(Path path) throws IOException {
         Path kept;
         try {
             kept = putAside(path, UNCONFIRMED_ENDING);

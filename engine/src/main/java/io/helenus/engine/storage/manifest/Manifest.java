@@ -178,19 +178,24 @@ public final class Manifest implements AutoCloseable {
         truncatedAtMicros = state.truncatedAtMicros;
     }
 
-    /// Follows an edit that added the only copy of some rows with a sector's worth of items that change nothing. Damage to
-    /// the last edit looks like a torn write, which is ignored; damage to an earlier one is reported as corruption.
+    /// Follows an edit that added the only copy of some rows with edits that change nothing. Damage to the last edit looks
+    /// like a torn write, which is ignored; damage before an intact edit is reported as corruption.
     public synchronized void pad() {
-        ManifestEdit padding = new ManifestEdit();
-        while (padding.items().length() < PADDING_BYTES) {
-            padding.nextGeneration(1);
-        }
         try {
-            append(padding);
+            append(padding());
+            append(padding()); // the first one shares a sector with the edit to protect
         } catch (IOException _) {
             // The edit before is durable, so its caller has succeeded. The next edit rewrites the
             // manifest, and reports the failure if it lasts.
         }
+    }
+
+    private static ManifestEdit padding() {
+        ManifestEdit padding = new ManifestEdit();
+        while (padding.items().length() < PADDING_BYTES) {
+            padding.nextGeneration(1);
+        }
+        return padding;
     }
 
     private static void apply(ManifestState to, ManifestEdit edit) {

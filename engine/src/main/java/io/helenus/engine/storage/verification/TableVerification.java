@@ -69,6 +69,26 @@ public final class TableVerification {
         }
     }
 
+    /// Before [#load]: the generations of SSTables that repair has seen in the table, but that the manifest has never
+    /// added. The manifest has then lost edits, or has been replaced by an older one.
+    public List<Long> aheadOfManifest() {
+        Content content;
+        try {
+            content = file.read();
+        } catch (IOException _) {
+            return List.of(); // load deletes it
+        }
+        if (content == null) {
+            return List.of();
+        }
+        long next = table.manifest().nextGeneration();
+        List<Long> announced = table.manifest().announced();
+        return content.arrivals().keySet().stream()
+                .map(FileKey::generation)
+                .filter(generation -> generation >= next || announced.contains(generation))
+                .toList();
+    }
+
     private static FileKey key(TableFile sstable) {
         return new FileKey(sstable.generation(), sstable.file().checksum());
     }

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,9 +46,13 @@ class ManifestDamageTest {
     }
 
     private void recover(StorageFiles files) throws IOException {
+        assertThat(tidy(files)).isEmpty();
+    }
+
+    private List<Path> tidy(StorageFiles files) throws IOException {
         try (Manifest manifest = open(files)) {
             Generations generations = new Generations(() -> 0, new Random(1));
-            assertThat(new OrphanFiles(files, directory).tidy(manifest, generations)).isEmpty();
+            return new OrphanFiles(files, directory).tidy(manifest, generations);
         }
     }
 
@@ -74,13 +79,62 @@ class ManifestDamageTest {
         }
     }
 
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noZeroedSectorHidesAPaddedEdit(boolean isEncrypted) throws IOException {
+        StorageFiles files = files(isEncrypted);
+        Path path = directory.resolve(Manifest.FILE_NAME);
+        // Moves the head of the second edit across a sector boundary.
+        for (int keyBytes = 380; keyBytes < 420; keyBytes += 8) {
+            Files.deleteIfExists(path);
+            try (Manifest manifest = open(files)) {
+                manifest.append(adding(1, keyBytes));
+                manifest.append(adding(2, 1));
+                manifest.pad();
+            }
+            byte[] whole = Files.readAllBytes(path);
+            for (int at = 0; at < whole.length; at += SECTOR_BYTES) {
+                byte[] damaged = whole.clone();
+                Arrays.fill(damaged, at, Math.min(whole.length, at + SECTOR_BYTES), (byte) 0);
+                Files.write(path, damaged);
+
+                try (Manifest manifest = open(files)) {
+                    assertThat(manifest.files()).as("sector at %d", at).hasSize(2);
+                } catch (ManifestException e) {
+                    assertThat(at + SECTOR_BYTES).as(e.getMessage()).isLessThan(whole.length);
+                }
+            }
+        }
+    }
+
+    private static ManifestEdit adding(long generation, int keyBytes) {
+        byte[] key = new byte[keyBytes];
+        Arrays.fill(key, (byte) 1);
+        byte[] last = {2};
+        return new ManifestEdit()
+                .add(new ManifestFile(generation, 4, 0, 0, 0, 5, 6, key, last, List.of()));
+    }
+
+    @Test
+    void anAnnouncedSSTableIsKeptIfALaterOneIsUnknown() throws IOException {
+        StorageFiles files = files(false);
+        try (Manifest manifest = open(files)) {
+            manifest.append(new ManifestEdit().announce(1));
+        }
+        Files.writeString(directory.resolve("1.sst"), "rows");
+        Files.writeString(directory.resolve("2.sst"), "later rows");
+
+        assertThat(tidy(files)).containsExactly(directory.resolve("lost+found/2.sst"));
+
+        assertThat(directory.resolve("lost+found/1.sst.unconfirmed")).hasContent("rows");
+    }
+
     private void cutAddingEdit(StorageFiles files) throws IOException {
-        byte[] key = {1};
         try (Manifest manifest = open(files)) {
             manifest.append(new ManifestEdit().announce(1));
             Files.writeString(directory.resolve("1.sst"), "rows");
-            ManifestFile flushed = new ManifestFile(1, 4, 0, 0, 0, 5, 6, key, key, List.of());
-            manifest.append(new ManifestEdit().add(flushed));
+            manifest.append(adding(1, 1));
         }
         Path path = directory.resolve(Manifest.FILE_NAME);
         Files.write(path, Arrays.copyOf(Files.readAllBytes(path), (int) Files.size(path) - 1));

@@ -10,6 +10,7 @@ import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -22,9 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Directed.class)
 final class CutManifestTest {
     private static final int ROWS = 20;
-
-    /// More than the edit that announces an SSTable, and less than that and the one that adds it.
-    private static final int INTO_ADDING_EDIT = 60;
+    private static final int EDIT_OVERHEAD_BYTES = 16;
 
     private static Path manifest(Script script) {
         return script.table(script.node(0), "kv").directory().resolve(Manifest.FILE_NAME);
@@ -62,20 +61,42 @@ final class CutManifestTest {
 
     @Tag("extended")
     @Test
-    void repairRestoresTheRowsOfALostEdit(Script script) throws IOException {
+    void aCutInsideTheAddingEditHeals(Script script) throws IOException {
+        assertHeals(script, announcement -> announcement + 20);
+    }
+
+    @Tag("extended")
+    @Test
+    void aCutJustBeforeTheAddingEditHeals(Script script) throws IOException {
+        assertHeals(script, announcement -> announcement);
+    }
+
+    @Tag("extended")
+    @Test
+    void aCutBeforeTheAnnouncementHeals(Script script) throws IOException {
+        assertHeals(script, _ -> 0);
+    }
+
+    /// @param kept the bytes that remain of the last flush's edits, given the size of the first one
+    private static void assertHeals(Script script, IntUnaryOperator kept) throws IOException {
         script.settings.put("auto_repair_enabled", "true");
         script.start(3);
+        SimulatedNode node = script.node(0);
         flush(script, 1);
         int before = (int) Files.size(manifest(script));
         flush(script, ROWS);
+        int items = ByteBuffer.wrap(Files.readAllBytes(manifest(script))).getInt(before);
         script.sleep(420 * SECOND); // repair verifies the table
 
-        cut(script, _ -> before + INTO_ADDING_EDIT);
+        cut(script, _ -> before + kept.applyAsInt(items + EDIT_OVERHEAD_BYTES));
 
-        assertThat(script.table(script.node(0), "kv").sstables()).hasSize(1);
-        script.sleep(600 * SECOND); // the last replica of a range waits up to ten minutes
+        assertThat(node.disk.files())
+                .filteredOn(file -> file.getParent().endsWith("lost+found"))
+                .hasSize(1);
+        assertThat(script.execute(node, ONE, CorruptFiles.SCAN)).hasSize(ROWS);
+        script.await("the healing", 60, () -> script.table(node, "kv").missingRanges() == null);
         script.stop(script.node(1));
         script.stop(script.node(2));
-        assertThat(script.execute(script.node(0), ONE, CorruptFiles.SCAN)).hasSize(ROWS);
+        assertThat(script.execute(node, ONE, CorruptFiles.SCAN)).hasSize(ROWS);
     }
 }
