@@ -182,12 +182,13 @@ public final class ClusterReplicas {
             List<ReplicaNode> pending = nearestFirst(gaining);
             List<ReplicaNode> next =
                     reads.hasSloppyQuorum() ? following(last, natural, pending) : List.of();
-            List<ReplicaNode> outgoing =
+            List<ReplicaNode> relocated =
                     more == null
                             ? List.of()
                             : replication.hasMoved()
                                     ? outgoing(more, placement, last)
                                     : outgoing(placement, more, last);
+            List<ReplicaNode> outgoing = withLeaving(relocated, natural, pending);
             sets[i] =
                     pending.isEmpty()
                             ? known.computeIfAbsent(
@@ -200,6 +201,22 @@ public final class ClusterReplicas {
                 others == null ? null : new ReplicaCounts(others, location.dataCenter()),
                 placement,
                 sets);
+    }
+
+    /// Adds the replicas that leave the ring, unless no other would remain. After a forced decommission a range has no new
+    /// replica, whose acknowledgement a write would otherwise wait for.
+    private List<ReplicaNode> withLeaving(
+            List<ReplicaNode> outgoing, List<ReplicaNode> natural, List<ReplicaNode> pending) {
+        if (changes.isEmpty()) {
+            return outgoing;
+        }
+        Set<ReplicaNode> more = new LinkedHashSet<>(outgoing);
+        for (ReplicaNode node : natural) {
+            if (changes.contains(new RingChange.Leave(node.member().hostId()))) {
+                more.add(node);
+            }
+        }
+        return more.size() < natural.size() + pending.size() ? List.copyOf(more) : outgoing;
     }
 
     /// The replicas that lose a token. Empty if the new replication has none, because no write can outlast that.

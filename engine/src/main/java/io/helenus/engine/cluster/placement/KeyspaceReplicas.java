@@ -249,7 +249,7 @@ public final class KeyspaceReplicas {
                     level.code(),
                     required,
                     required - 1,
-                    "Cannot achieve consistency level %s: the keyspace's replication is changing, and all of the partition's new replicas are down"
+                    "Cannot achieve consistency level %s: the partition is moving, and all of its new replicas are down"
                             .formatted(level));
         }
         return required;

@@ -23,7 +23,7 @@ public final class ReplicaSet {
         this(natural, pending, others, List.of());
     }
 
-    /// @param outgoing the natural and pending replicas that lose the range when a replication change ends
+    /// @param outgoing the natural and pending replicas that lose the range when its movement ends
     ReplicaSet(
             List<ReplicaNode> natural,
             List<ReplicaNode> pending,
@@ -43,13 +43,13 @@ public final class ReplicaSet {
         return natural[index];
     }
 
-    /// Whether a replica loses the range when a replication change ends. Streaming may already have read its data, so a
+    /// Whether a replica loses the range when its movement ends. Streaming may already have read its data, so a
     /// write needs the acknowledgement of at least one replica that is not outgoing.
     public boolean isOutgoing(ReplicaNode node) {
         return !outgoing.isEmpty() && outgoing.contains(node);
     }
 
-    /// Whether no replica that keeps the range after a replication change is up or has a substitute.
+    /// Whether no replica that keeps the range after its movement is up or has a substitute.
     boolean areOnlyOutgoingAlive(SloppyQuorumSubstitutes substitutes) {
         if (outgoing.isEmpty()) {
             return false;
