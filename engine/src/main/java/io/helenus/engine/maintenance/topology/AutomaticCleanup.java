@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationChecks;
+import io.helenus.engine.cluster.Relocation;
 import io.helenus.engine.cluster.placement.OwnedRanges;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.compaction.OwnedTokens;
@@ -130,11 +131,33 @@ final class AutomaticCleanup {
             if (old != null
                     && !SchemaNames.isSystem(keyspace.name())
                     && !keyspace.tables().isEmpty()) {
-                lost.put(keyspace.name(), owned(before, old).minus(owned(after, keyspace)));
+                RangeSet kept =
+                        skipsStartOfStreaming(before, after, keyspace.name())
+                                ? new RangeSet(OwnedRanges.natural(after, keyspace, self))
+                                : owned(after, keyspace);
+                lost.put(keyspace.name(), owned(before, old).minus(kept));
             }
         }
         lost.values().removeIf(RangeSet::isEmpty);
         return lost;
+    }
+
+    /// Whether a snapshot leads into another movement, whose pending ranges this node may have lost in between. Rows that
+    /// it has streamed for the same movement must stay: it may have reported them as complete.
+    private static boolean skipsStartOfStreaming(
+            ClusterState before, ClusterState after, String keyspace) {
+        if (after.epoch() == before.epoch() + 1) {
+            return false;
+        }
+        ClusterNode subject = after.nextToMove();
+        Relocation relocation = after.relocations().get(keyspace);
+        if ((subject != null && after.streamsAs(before))
+                || (relocation != null
+                        && ReplicationStreams.isSameChange(before, after, keyspace))) {
+            return false;
+        }
+        return (subject != null && after.isStreamingFor(subject))
+                || (relocation != null && !relocation.hasMoved());
     }
 
     /// A range can come back without streaming, as after `assassinate`. Its rows are in use then, and stay.

@@ -114,7 +114,7 @@ final class ReplicationStreams {
                 });
     }
 
-    private static boolean isSameChange(ClusterState before, ClusterState now, String keyspace) {
+    static boolean isSameChange(ClusterState before, ClusterState now, String keyspace) {
         KeyspaceSchema old = before.schema().keyspace(keyspace);
         KeyspaceSchema current = now.schema().keyspace(keyspace);
         return old != null
