@@ -3,6 +3,7 @@ package io.helenus.engine.replication;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replication.batchlog.Batchlog;
+import io.helenus.engine.replication.batchlog.BatchlogHandover;
 import io.helenus.engine.replication.hints.Hints;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.sync.DurabilityBarrier;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Drains this node's batchlog and hints before it leaves the cluster. Batches are replayed, and hints are replayed or
+/// Drains this node's batchlog and hints before it leaves the cluster. Both are replayed or
 /// handed to another node. At the end the other nodes fsync what they have received.
 final class DecommissionHandover {
     private static final Logger LOG = LoggerFactory.getLogger(DecommissionHandover.class);
@@ -58,7 +59,8 @@ final class DecommissionHandover {
                                 calls.timeouts().write().toNanos(),
                                 calls.timeouts().counterWrite().toNanos());
         complainNanos = now + COMPLAIN_NANOS;
-        batchlog.leave();
+        BatchlogHandover fallback = new BatchlogHandover(calls, barrier.cluster());
+        batchlog.leave(fallback);
         hints.leave();
         look();
         return end;

@@ -66,6 +66,7 @@ public final class Batchlog {
     private final AtomicInteger underWay = new AtomicInteger();
 
     private volatile boolean isLeaving;
+    private volatile @Nullable BatchlogHandover handover; // null unless leaving
 
     /// When the table is asked which there are: at first, as an earlier life may have left some.
     private volatile long scanNanos;
@@ -178,7 +179,10 @@ public final class Batchlog {
     }
 
     /// Writes all batches from now on, as this node is about to leave its cluster.
-    public void leave() {
+    ///
+    /// @param fallback takes the batches that cannot be written
+    public void leave(BatchlogHandover fallback) {
+        handover = fallback;
         isLeaving = true;
         open.replaceAll((_, _) -> dueNanos());
         scanNanos = nanoTime.getAsLong();
@@ -372,12 +376,21 @@ public final class Batchlog {
                 ByteBuffer.wrap(payload.array(), 0, payload.length()),
                 BatchlogEntry.micros(id),
                 outcome -> {
-                    if (outcome == ReplayWriter.Outcome.NOT_YET) {
-                        scheduleScan();
+                    BatchlogHandover fallback = handover;
+                    if (outcome == ReplayWriter.Outcome.NOT_YET && fallback != null) {
+                        fallback.send(id, parts, isStored -> endReplay(id, isStored));
                     } else {
-                        forget(id);
+                        endReplay(id, outcome != ReplayWriter.Outcome.NOT_YET);
                     }
-                    underWay.decrementAndGet();
                 });
+    }
+
+    private void endReplay(UUID id, boolean isDone) {
+        if (isDone) {
+            forget(id);
+        } else {
+            scheduleScan();
+        }
+        underWay.decrementAndGet();
     }
 }

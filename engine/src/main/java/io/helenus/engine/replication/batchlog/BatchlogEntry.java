@@ -16,6 +16,7 @@ import io.helenus.sstable.model.RowWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.IntFunction;
 
 /// Encodes a logged batch as a row of `system.batches`. Stateless.
 ///
@@ -74,6 +75,31 @@ public final class BatchlogEntry {
 
     /// The message to keep a batch.
     public static byte[] keep(UUID id, WriteBatch batch) {
+        return keep(
+                id,
+                batch.count(),
+                i -> {
+                    UUID table = batch.table(i).name().id();
+                    return element(table, batch.array(i), batch.offset(i), batch.length(i));
+                });
+    }
+
+    /// The same for a batch that was read from its row.
+    static byte[] keep(UUID id, List<Part> parts) {
+        return keep(
+                id,
+                parts.size(),
+                i -> {
+                    ByteWriter mutation = parts.get(i).mutation();
+                    return element(parts.get(i).table(), mutation.array(), 0, mutation.length());
+                });
+    }
+
+    private static ByteWriter element(UUID table, byte[] mutation, int offset, int length) {
+        return uuid(table.getMostSignificantBits(), table).writeBytes(mutation, offset, length);
+    }
+
+    private static byte[] keep(UUID id, int count, IntFunction<ByteWriter> elements) {
         long micros = micros(id);
         MutationWriter message = begin(KEEP, id);
         ByteWriter position = new ByteWriter(32).writeByte(RowKeys.ROW_END);
@@ -84,10 +110,8 @@ public final class BatchlogEntry {
                 .cell(VERSION, micros, version, 0, version.length)
                 .end();
         message.entry(position, value);
-        for (int i = 0; i < batch.count(); i++) {
-            UUID table = batch.table(i).name().id();
-            ByteWriter part = uuid(table.getMostSignificantBits(), table);
-            part.writeBytes(batch.array(i), batch.offset(i), batch.length(i));
+        for (int i = 0; i < count; i++) {
+            ByteWriter part = elements.apply(i);
             position.setLength(1);
             position.writeShort(MUTATIONS.id());
             long time = TimeUuid.mostSignificant(micros * TimeUuid.STEPS + i);

@@ -7,6 +7,7 @@
 /// | `BatchlogReplicas` | chooses the nodes that store its entry |
 /// | `Batchlog` | stores entries on this node and replays the overdue ones |
 /// | `BatchlogEntry` | the row in `system.batches` and its message (formats in the class) |
+/// | `BatchlogHandover` | moves the entries that a decommissioning node cannot replay to other nodes |
 /// | `BatchIds` | generates time-based batch ids |
 ///
 /// Called by `Coordinator`, by `ReplicaServer` for other coordinators, and by [io.helenus.engine.replication.view.update], which

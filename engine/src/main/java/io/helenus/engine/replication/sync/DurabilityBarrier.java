@@ -6,6 +6,7 @@ import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replication.replica.ReplicaServer;
@@ -55,6 +56,11 @@ public final class DurabilityBarrier {
         incarnation = environment.random().nextLong() | 1;
         messenger = environment.messenger();
         messenger.register(Verb.SYNC, this::serve);
+    }
+
+    /// The nodes that [#syncCluster] covers.
+    public ClusterReplicas cluster() {
+        return environment.replicas();
     }
 
     boolean isSupportedBy(ReplicaNode node) {

@@ -27,7 +27,7 @@ final class TopologyBugs {
                             125055,
                             "batches batches-at-any one-replica spare-nodes lossy-writes decommission !no-hints !short-grace",
                             "replication/DecommissionHandover.java",
-                            "batchlog.leave(); hints.leave(); look();",
+                            "batchlog.leave(fallback); hints.leave(); look();",
                             "boolean _ = end.complete(null);"),
                     KnownBug.of(
                             "nothing is streamed to new replicas of a keyspace",
