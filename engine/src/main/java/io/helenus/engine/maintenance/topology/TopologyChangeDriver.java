@@ -32,6 +32,7 @@ public final class TopologyChangeDriver {
     private static final long FOLLOW_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long FENCE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long DELIVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /// Does the work between the entries in the log.
     @FunctionalInterface
@@ -112,6 +113,7 @@ public final class TopologyChangeDriver {
                 }
                 case StagedChange.Settle(ClusterState now) -> {
                     follow(now);
+                    awaitDelivery(now);
                     mover.settled(now);
                     change.settled(now);
                     state = cluster.state();
@@ -140,7 +142,22 @@ public final class TopologyChangeDriver {
         Callbacks.whenComplete(
                 cluster.reached(state.epoch() + 1, LOOK_NANOS), (_, _) -> any.complete(null));
         var _ = await(any);
-        return cluster.state();
+        ClusterState now = cluster.state();
+        if (now.hasUserTables()
+                && !TableOwnership.isSameLayout(state, now)
+                && now.nextToMove() == null) { // the awaited operation may have just ended
+            var _ = await(cluster.agreed(now.epoch(), LOOK_NANOS));
+            awaitDelivery(now);
+        }
+        return now;
+    }
+
+    /// Lets requests from before a state reach their replicas, which refuse them once the next step has changed the layout
+    /// again. Only availability depends on this.
+    private void awaitDelivery(ClusterState state) throws IOException {
+        if (state.hasUserTables()) {
+            sleep(timer, DELIVERY_NANOS);
+        }
     }
 
     /// Waits until each live node has applied a state, or is fenced until it has.
@@ -185,9 +202,13 @@ public final class TopologyChangeDriver {
     /// Blocks until every write that has begun has ended.
     static void awaitWrites(ClusterState state, Timer timer, RequestTimeouts timeouts)
             throws IOException {
-        CompletableFuture<Void> written = new CompletableFuture<>();
-        timer.after(longestWrite(state, timeouts).toNanos(), () -> written.complete(null));
-        var _ = await(written);
+        sleep(timer, longestWrite(state, timeouts).toNanos());
+    }
+
+    private static void sleep(Timer timer, long nanos) throws IOException {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        timer.after(nanos, () -> over.complete(null));
+        var _ = await(over);
     }
 
     /// A conditional write is decided first.
