@@ -37,6 +37,7 @@ public final class MembershipChange implements StagedChange {
     /// An epoch at which the node was registered; 0 if there was none yet.
     private volatile long registeredEpoch;
 
+    private volatile boolean isWithdrawn;
     private volatile boolean isForced = true;
     private volatile Predicate<ClusterNode> isUp = _ -> true;
 
@@ -97,6 +98,12 @@ public final class MembershipChange implements StagedChange {
     public MembershipChange withLiveness(Predicate<ClusterNode> isNodeUp) {
         isUp = isNodeUp;
         return this;
+    }
+
+    /// Ends a decommission that is not in the log because it waits for another operation. Call it from a planner, so that no
+    /// proposal of this node begins the decommission meanwhile.
+    public void withdraw() {
+        isWithdrawn = true;
     }
 
     public UUID hostId() {
@@ -209,7 +216,8 @@ public final class MembershipChange implements StagedChange {
         if (node == null) {
             return DONE;
         }
-        if (state.operations().isAbortedSince(hostId, beginEpoch)) {
+        if (state.operations().isAbortedSince(hostId, beginEpoch)
+                || (isWithdrawn && node.state() == NodeState.NORMAL)) {
             throw new InvalidTransformationException(
                     "The %s of %s was aborted"
                             .formatted(remover == null ? "decommission" : "removal", node));

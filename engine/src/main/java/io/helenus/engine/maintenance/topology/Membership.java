@@ -53,6 +53,7 @@ public final class Membership {
     private final AtomicInteger busy = new AtomicInteger(); // join steps in progress
     private volatile @Nullable RangeMovements movements;
     private volatile boolean decommissioning;
+    private volatile @Nullable MembershipChange decommission; // while this node drives it
     private volatile Supplier<CompletionStage<Void>> handover =
             () -> CompletableFuture.completedStage(null);
 
@@ -180,10 +181,21 @@ public final class Membership {
                     decommissioning = true;
                     MembershipChange change =
                             MembershipChange.leave(self).forced(isForced).withLiveness(isUp);
-                    Outcome outcome = steps.take(change.unlessAbortedAfter(epoch), mover, 0);
-                    decommissioning = !(outcome instanceof Outcome.Refused);
-                    return outcome;
+                    decommission = change;
+                    try {
+                        Outcome outcome = steps.take(change.unlessAbortedAfter(epoch), mover, 0);
+                        decommissioning = !(outcome instanceof Outcome.Refused);
+                        return outcome;
+                    } finally {
+                        decommission = null;
+                    }
                 });
+    }
+
+    /// This node's decommission, if it has yet to begin in a state.
+    @Nullable MembershipChange waitingDecommission(ClusterState state) {
+        ClusterNode self = state.node(cluster.hostId());
+        return self != null && self.state() == NodeState.NORMAL ? decommission : null;
     }
 
     /// Whether this process was asked to leave the cluster.

@@ -6,6 +6,7 @@ import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.MembershipChange;
 import io.helenus.engine.cluster.MoveChange;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationChecks;
@@ -16,6 +17,7 @@ import io.helenus.engine.cluster.metadata.ClusterListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.gossip.ring.Ring;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -187,9 +189,32 @@ public final class TopologyOperator {
                                 : CompletableFuture.completedStage(outcome));
     }
 
-    /// Aborts an operation that is still streaming. Its node need not be up.
+    /// This node, if it has an operation of this kind that waits to begin. No other node knows of that operation.
+    public Optional<ClusterNode> waitingSubject(OperationKind kind) {
+        ClusterState state = cluster.state();
+        return kind == OperationKind.DECOMMISSION && membership.waitingDecommission(state) != null
+                ? Optional.ofNullable(state.node(cluster.hostId()))
+                : Optional.empty();
+    }
+
+    private ClusterPlanner abortPlanner(UUID hostId, OperationKind kind) {
+        ClusterPlanner begun = ClusterPlans.abort(hostId, kind);
+        MembershipChange waiting = membership.waitingDecommission(cluster.state());
+        if (waiting == null
+                || kind != OperationKind.DECOMMISSION
+                || !hostId.equals(waiting.hostId())) {
+            return begun;
+        }
+        return state -> {
+            waiting.withdraw();
+            ClusterNode self = state.node(hostId);
+            return self != null && self.state() == NodeState.NORMAL ? null : begun.plan(state);
+        };
+    }
+
+    /// Aborts an operation that is still streaming, whose node need not be up, or this node's waiting decommission.
     public CompletionStage<Outcome> abort(ClusterNode node, OperationKind kind) {
-        return cluster.propose(ClusterPlans.abort(node.hostId(), kind))
+        return cluster.propose(abortPlanner(node.hostId(), kind))
                 .thenApply(outcome -> {
                     if (outcome instanceof Outcome.Committed(_, ClusterState after)) {
                         LOG.info("Aborted the {} of node {}", kind, node);

@@ -209,6 +209,7 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
         ClusterNode subject =
                 request.text("node")
                         .map(text -> find(state, text))
+                        .or(() -> operator.waitingSubject(kind))
                         .orElseGet(() -> onlySubject(state, kind));
         return operator.abort(subject, kind)
                 .thenApply(outcome -> {
