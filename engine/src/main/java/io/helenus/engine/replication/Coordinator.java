@@ -152,8 +152,7 @@ public final class Coordinator {
 
     /// Gives nodes what they lack.
     public ReplicaSync sync() {
-        return new ReplicaSync(
-                parts.calls, environment.replicas(), storage, parts.barrier, parts.changeOrder);
+        return parts.newSync();
     }
 
     /// Creates a writer for one bulk-loaded file. Unlike the coordinator, it blocks.
@@ -388,7 +387,8 @@ public final class Coordinator {
     public @Nullable ReplicaReadMerger finishDecided(
             ReadCommand command, ConsistencyLevel level, boolean mayWait) {
         ReplicatedTable table = command.table();
-        if (!level.isSerial() || table.replicas().areHereOnly()) {
+        if (!level.isSerial()
+                || table.replicas().areHereOnly() && !hasUnfinishedLwt(command, mayWait)) {
             return null;
         }
         if (!mayWait) {
@@ -406,6 +406,16 @@ public final class Coordinator {
             var _ = parts.transactions.execute(new PartitionRead(partition, level));
         }
         return null;
+    }
+
+    private boolean hasUnfinishedLwt(ReadCommand command, boolean mayWait) {
+        for (int i = 0; command.isByKey() && i < command.partitions(); i++) {
+            byte[] partition = command.partitionOf(i);
+            if (parts.transactions.hasUnfinishedLwt(command.table(), partition, mayWait)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Sends the requests to replicas, and holds their timeouts.

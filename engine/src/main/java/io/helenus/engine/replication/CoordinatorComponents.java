@@ -33,7 +33,9 @@ import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.SpeculativeRetryTimer;
 import io.helenus.engine.replication.siblings.write.SiblingWrites;
+import io.helenus.engine.replication.sync.CommitRepair;
 import io.helenus.engine.replication.sync.DurabilityBarrier;
+import io.helenus.engine.replication.sync.ReplicaSync;
 import io.helenus.engine.replication.transaction.Transactions;
 import io.helenus.engine.replication.view.update.BaseTableWriter;
 import io.helenus.engine.replication.view.update.ViewUpdateSender;
@@ -214,7 +216,12 @@ final class CoordinatorComponents {
                 environment.random(),
                 environment.queued(),
                 changeOrder,
+                new CommitRepair(newSync(), environment.nanoTime()),
                 new PaxosStatistics());
+    }
+
+    ReplicaSync newSync() {
+        return new ReplicaSync(calls, environment.replicas(), storage, barrier, changeOrder);
     }
 
     private ReplicaServer newServer(PaxosAcceptor acceptor) {

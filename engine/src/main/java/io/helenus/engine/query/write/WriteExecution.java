@@ -479,7 +479,8 @@ public final class WriteExecution {
             if (turn != null && batch.isConditional()) {
                 LwtConditions conditions = run.conditions();
                 ReplicatedTable table = batch.parts().getFirst().write().table();
-                if (coordinator.transactions().needsRegister(table, conditions.partition())) {
+                byte[] partition = conditions.partition();
+                if (coordinator.transactions().needsRegister(table, partition, ioAllowed)) {
                     turn.end();
                     return ioAllowed ? runTransaction(worker, batch, body) : Outcome.NEEDS_IO;
                 }

@@ -25,6 +25,7 @@ import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -129,6 +130,31 @@ public final class PaxosAcceptor {
         }
     }
 
+    /// Whether it has accepted a proposal whose commit is missing.
+    ///
+    /// @param mayWait for the disk; otherwise this may throw [BlockNotCachedException]
+    public boolean hasUnfinished(UUID table, byte[] partition, boolean mayWait) {
+        TableStore paxos = storage.table(PaxosStateRow.table());
+        if (paxos == null || paxos.memtablePartitions() == 0 && paxos.sstables().isEmpty()) {
+            return false;
+        }
+        Buffers buffers = takeBuffers();
+        try {
+            ReadMode mode = mayWait ? ReadMode.FILL : ReadMode.CACHED;
+            long now = clock.micros() / MICROS;
+            PaxosState state =
+                    buffers.rows.read(paxos, buffers.context, table, partition, mode, now);
+            return RULES.isHalfDone(state.accepted(), state.committed());
+        } finally {
+            idle.add(buffers);
+        }
+    }
+
+    private Buffers takeBuffers() {
+        Buffers known = idle.poll();
+        return known == null ? new Buffers(storage.newReadContext()) : known;
+    }
+
     /// One prepare or propose request.
     private final class ServedRequest implements WriteCallback {
         private final PaxosMessage question;
@@ -138,6 +164,7 @@ public final class PaxosAcceptor {
         private Turn turn; // set before it is used
         private Ballot awaited = Ballot.NONE;
         private Ballot nextPromise = Ballot.NONE;
+        private @Nullable Register decidedLock;
         private int commitWaits;
         private Promise answer = new Promise(false, PaxosState.BLANK);
         private PromiseLimit.@Nullable Stored nextLimit; // forced with the promise
@@ -165,8 +192,7 @@ public final class PaxosAcceptor {
             if (dropIfExpired()) {
                 return;
             }
-            Buffers known = idle.poll();
-            Buffers buffers = known == null ? new Buffers(storage.newReadContext()) : known;
+            Buffers buffers = takeBuffers();
             try {
                 answer(buffers, mayWait ? ReadMode.FILL : ReadMode.CACHED);
             } catch (BlockNotCachedException e) {
@@ -255,6 +281,7 @@ public final class PaxosAcceptor {
                         && !watchList.isClaimed(key())) {
                     nextPromise = question.nextBallot();
                 }
+                decidedLock = state.lockDecidedBefore(ballot);
                 Ballot promised = Ballot.latest(state.promised(), nextPromise);
                 answer = new Promise(isAccepted, new PaxosState(promised, null, state.committed()));
                 answer(buffers.rows);
@@ -355,7 +382,13 @@ public final class PaxosAcceptor {
                 // A proposer below feature level 7 would finish a held proposal that has lost.
                 boolean expires = !question.isExtended() || !RegisterChange.isHeld(proposal);
                 return rows.accept(
-                        question.table(), partition, keptSeconds, proposal, expires, nextPromise);
+                        question.table(),
+                        partition,
+                        keptSeconds,
+                        proposal,
+                        expires,
+                        nextPromise,
+                        decidedLock);
             }
             return question.isWithdrawal()
                     ? rows.withdraw(question.table(), partition, keptSeconds, question.ballot())

@@ -27,6 +27,7 @@ public record PaxosRequests(
         RandomGenerator random,
         Executor threads,
         ChangeOrder changeOrder,
+        LateCommit.Repair repair,
         PaxosStatistics statistics) {
     /// Commits every decided mutation of a command's partitions to a quorum, so that a quorum read sees it. Below feature level 7.
     ///

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Sends one prepare or propose request to a quorum of replicas, nearest first. The other replicas are contacted only
@@ -57,6 +58,7 @@ final class PaxosRound
     private @Nullable EarlyCommit earlyCommit;
     private @Nullable ReplicaNode firstAsked;
     private @Nullable StaleProposals stale; // null if it proposes
+    private BiPredicate<Register, Proposal> hasDiverged = (_, _) -> false;
     private boolean seeksOwner;
     private boolean isToldOver;
     private boolean isToldComplete;
@@ -85,6 +87,11 @@ final class PaxosRound
     /// standing promise as unused.
     synchronized void seekOwner() {
         seeksOwner = true;
+    }
+
+    /// Before [#begin]; see [StaleProposals].
+    synchronized void findDivergenceWith(BiPredicate<Register, Proposal> test) {
+        hasDiverged = test;
     }
 
     /// For a proposal, before [#begin]: sends this after it if only the response of one other acceptor is missing.
@@ -165,7 +172,8 @@ final class PaxosRound
             }
             if (!isVote) {
                 int kept = PaxosMessage.decode(question).keptSeconds();
-                stale = new StaleProposals(calls.nowMillis() * 1_000, kept, acceptors, required);
+                long micros = calls.nowMillis() * 1_000;
+                stale = new StaleProposals(micros, kept, acceptors, required, hasDiverged);
             }
             asked = asksHere ? 1 : 0;
             // A slow local acceptor is still asked, which costs no message, but is not relied on.
@@ -349,6 +357,19 @@ final class PaxosRound
 
     synchronized List<Promise> answers() {
         return stale == null ? List.copyOf(answers) : stale.filter(answers);
+    }
+
+    /// The replicas that have granted the request.
+    synchronized List<ReplicaNode> granters() {
+        List<ReplicaNode> nodes = new ArrayList<>();
+        for (ReplicaNode node : participants) {
+            int index = answered.indexOf(node.isSelf() ? null : node.endpoint());
+            if (index >= 0 && answers.get(index).isGranted()) {
+                nodes.add(node);
+            }
+        }
+        assert nodes.size() >= granted : "A promise is of no replica";
+        return nodes;
     }
 
     /// Gives the rows that came with promises to who reads them.

@@ -34,6 +34,20 @@ public record PaxosState(
         return new PaxosState(proposal.ballot(), proposal, committed, register, withdrawnMicros);
     }
 
+    /// The lock that a proposal in a successor ballot shows to be decided, if its commit has not arrived; otherwise null. That
+    /// proposal replaces the lock's and has a TTL, so the acceptor has to keep the lock as its register.
+    @Nullable Register lockDecidedBefore(Ballot next) {
+        if (accepted == null
+                || !accepted.ballot().isAfter(committed)
+                || !next.equals(accepted.ballot().successor())) {
+            return null;
+        }
+        RegisterChange change = RegisterChange.of(accepted);
+        return change != null && change.isHeld() && !change.isSynced()
+                ? change.in(accepted.ballot())
+                : null;
+    }
+
     PaxosState withoutProposal() {
         return new PaxosState(promised, null, committed, register, withdrawnMicros);
     }

@@ -210,16 +210,21 @@ public final class PaxosStateRow {
     ///
     /// @param expires false to keep the proposal until a later one or its commit replaces it
     /// @param next is promised with it; none for no such promise
+    /// @param held becomes the register; null to leave it
     ByteWriter accept(
             UUID table,
             byte[] partition,
             int keptSeconds,
             Proposal proposal,
             boolean expires,
-            Ballot next) {
+            Ballot next,
+            @Nullable Register held) {
         Ballot ballot = proposal.ballot();
         begin(ballot);
         add(PROMISED, Ballot.latest(ballot, next), keptSeconds);
+        if (held != null) {
+            writer.cell(REGISTER, held.version(), held.value(), 0, held.value().length);
+        }
         cell.clear();
         proposal.origin().write(cell);
         cell.writeBytes(proposal.change());

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.paxos;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// An acceptor's response to a Paxos request.
@@ -11,5 +12,13 @@ import org.jspecify.annotations.Nullable;
 public record Promise(boolean isGranted, PaxosState state, byte @Nullable [] rows) {
     public Promise(boolean isGranted, PaxosState state) {
         this(isGranted, state, null);
+    }
+
+    static int countGranted(List<Promise> promises) {
+        int granted = 0;
+        for (Promise promise : promises) {
+            granted += promise.isGranted() ? 1 : 0;
+        }
+        return granted;
     }
 }

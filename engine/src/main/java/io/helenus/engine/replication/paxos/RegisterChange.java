@@ -40,6 +40,15 @@ public record RegisterChange(
                 .toArray();
     }
 
+    /// The register once this is decided.
+    Register in(Ballot ballot) {
+        return new Register(ballot.micros(), value, isHeld);
+    }
+
+    RegisterChange withoutMutation() {
+        return new RegisterChange(value, isHeld, isSynced, isPlain, new byte[0]);
+    }
+
     /// Whether acceptors have to finish a proposal whose coordinator has died.
     static boolean needsRecovery(Proposal proposal) {
         return isValueOf(proposal) && (proposal.change()[1] & PLAIN) == 0;

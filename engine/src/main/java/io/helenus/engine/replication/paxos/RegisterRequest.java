@@ -12,7 +12,6 @@ import io.helenus.engine.replication.read.ReadRound;
 import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.engine.replication.request.ReplicaClient;
-import io.helenus.engine.replication.request.WriteType;
 import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.List;
 import java.util.Objects;
@@ -395,7 +394,7 @@ public final class RegisterRequest {
             case PREPARE -> prepare();
             case DECIDE -> decide();
             case PROPOSE -> propose();
-            case COMMIT -> finishEarlier();
+            case COMMIT -> finishEarlier(proposer.proposal());
             case APPLIED -> commit();
             case BACK_OFF, LEFT, UNKNOWN -> outcome = Outcome.CONTENDED;
         }
@@ -410,14 +409,7 @@ public final class RegisterRequest {
     private PaxosRound send(byte[] message, boolean isProposal) {
         int bytesMax = isUnlimited ? Integer.MAX_VALUE : responseBytesMax;
         byte[] request = rounds.request(message, priority, bytesMax, nextBallot);
-        PaxosRound round =
-                new PaxosRound(
-                        calls,
-                        paxos.server(),
-                        request,
-                        required,
-                        isProposal,
-                        session.waiter()::wake);
+        PaxosRound round = rounds.round(request, required, isProposal);
         if (seeksOwner && update == null && !isPeek) {
             round.seekOwner();
         }
@@ -449,10 +441,7 @@ public final class RegisterRequest {
         }
         List<Promise> promises = round.answers();
         Step step = proposer.promised(promises);
-        granted = 0;
-        for (Promise promise : promises) {
-            granted += promise.isGranted() ? 1 : 0;
-        }
+        granted = Promise.countGranted(promises);
         RegisterChoice choice = RegisterChoice.of(session, promises, isPeek);
         register = choice.register();
         if (isPeek) {
@@ -471,9 +460,7 @@ public final class RegisterRequest {
         if (finishesEarlier
                 ? RegisterChoice.isUndecodable(session, proposer.proposal())
                 : step == Step.DECIDE && !choice.isCurrent()) {
-            fail(
-                    calls.failures()
-                            .ofWrite(RegisterChoice.corruption(key, table), level, WriteType.CAS));
+            fail(rounds.corruption());
             return;
         }
         if (merger != null
@@ -484,7 +471,12 @@ public final class RegisterRequest {
             merger.begin(reader);
             rows = merger;
         }
-        take(step);
+        if (step == Step.COMMIT) {
+            var remainder = LateCommit.remainder(rounds, proposer.proposal(), round, nanosLeft());
+            when(remainder::isDone, () -> finishEarlier(remainder.join().orElse(null)));
+        } else {
+            take(step);
+        }
     }
 
     private boolean hasFailed(PaxosRound round) {
@@ -543,10 +535,14 @@ public final class RegisterRequest {
         return vote.isGranted() && vote.state().promised().equals(nextBallot);
     }
 
-    /// Commits the proposal of an earlier request to a quorum.
-    private void finishEarlier() {
+    /// Commits the proposal of an earlier request to a quorum; null gives up.
+    private void finishEarlier(@Nullable Proposal earlier) {
+        if (earlier == null || nanosLeft() <= 0) {
+            outcome = Outcome.CONTENDED;
+            return;
+        }
         count(PaxosStatistics.Event.UNFINISHED_COMMIT);
-        CommitRound commit = sendCommit(rounds.quorum());
+        CommitRound commit = sendCommit(earlier, rounds.quorum());
         when(
                 commit::isOver,
                 () -> {
@@ -567,15 +563,10 @@ public final class RegisterRequest {
         RegisterChange decided = Objects.requireNonNull(change);
         Ballot successor = isNextPromised ? nextBallot : proposer.ballot().successor();
         if (successor != null) {
-            open =
-                    new OpenBallot(
-                            successor,
-                            new Register(
-                                    proposer.ballot().micros(), decided.value(), decided.isHeld()),
-                            replicas,
-                            null);
+            open = new OpenBallot(successor, decided.in(proposer.ballot()), replicas, null);
         }
-        CommitRound round = sendCommit(decided.isSynced() ? commitLevel : rounds.quorum());
+        CommitRound round =
+                sendCommit(proposer.proposal(), decided.isSynced() ? commitLevel : rounds.quorum());
         if (decided.isSynced()) {
             syncedCommit = round;
             when(
@@ -584,8 +575,7 @@ public final class RegisterRequest {
         }
     }
 
-    private CommitRound sendCommit(ConsistencyLevel consistency) {
-        return rounds.commit(
-                proposer.proposal(), early, replicas, consistency, Math.max(0, -nanosLeft()));
+    private CommitRound sendCommit(Proposal decided, ConsistencyLevel consistency) {
+        return rounds.commit(decided, early, replicas, consistency, Math.max(0, -nanosLeft()));
     }
 }

@@ -49,6 +49,26 @@ record RegisterRounds(
         return PaxosMessage.withIncarnation(request, table);
     }
 
+    PaxosRound round(byte[] request, int required, boolean isProposal) {
+        PaxosRequests paxos = session.paxos();
+        Runnable wake = session.waiter()::wake;
+        PaxosRound round =
+                new PaxosRound(paxos.calls(), paxos.server(), request, required, isProposal, wake);
+        round.findDivergenceWith(this::hasDiverged);
+        return round;
+    }
+
+    /// Data centres that decide at `LOCAL_SERIAL` overwrite each other's registers, so there it takes a wrong clock as well.
+    private boolean hasDiverged(Register committed, Proposal proposal) {
+        boolean hasOneOrder =
+                !keyspace.spansDatacenters()
+                        || level == ConsistencyLevel.SERIAL
+                                && (table == null || !table.hasMixedQuorums());
+        long nowMicros = session.paxos().calls().nowMillis() * 1_000;
+        return (hasOneOrder || StaleProposals.isInFuture(proposal.ballot(), nowMicros))
+                && session.hasDiverged(committed, proposal);
+    }
+
     /// Null unless a retry would not help.
     @Nullable CqlException failureOf(PaxosRound round, int required, boolean isAlone) {
         ClientErrors errors = session.paxos().calls().failures();
@@ -58,6 +78,11 @@ record RegisterRounds(
         }
         RuntimeException local = isAlone ? round.localFailure() : null;
         return local == null ? null : errors.refused(local, level, WriteType.CAS);
+    }
+
+    CqlException corruption() {
+        ClientErrors errors = session.paxos().calls().failures();
+        return errors.ofWrite(RegisterChoice.corruption(key, table), level, WriteType.CAS);
     }
 
     EarlyCommit earlyCommit(Proposal proposal, ReplicaSet replicas) {

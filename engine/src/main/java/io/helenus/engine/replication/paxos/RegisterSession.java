@@ -2,6 +2,7 @@ package io.helenus.engine.replication.paxos;
 
 import io.helenus.engine.replication.request.ResponseWaiter;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ public final class RegisterSession {
     private final PaxosRequests paxos;
 
     private final Predicate<byte[]> isDecodable;
+    private final BiPredicate<byte[], byte[]> hasDiverged;
     private final RegisterSessions.Waiter waiter;
     private final boolean isUnified;
     private long deadlineNanos;
@@ -23,11 +25,13 @@ public final class RegisterSession {
     RegisterSession(
             PaxosRequests paxos,
             Predicate<byte[]> isDecodable,
+            BiPredicate<byte[], byte[]> hasDiverged,
             RegisterSessions.Waiter waiter,
             boolean isUnified,
             long timeoutNanos) {
         this.isUnified = isUnified;
         this.isDecodable = isDecodable;
+        this.hasDiverged = hasDiverged;
         this.waiter = waiter;
         this.paxos = paxos;
         deadlineNanos = paxos.nanoTime().getAsLong() + timeoutNanos;
@@ -35,6 +39,15 @@ public final class RegisterSession {
 
     PaxosRequests paxos() {
         return paxos;
+    }
+
+    boolean hasDiverged(Register committed, Proposal proposal) {
+        try {
+            RegisterChange change = RegisterChange.of(proposal);
+            return change != null && hasDiverged.test(committed.value(), change.value());
+        } catch (IndexOutOfBoundsException _) {
+            return false; // see RegisterChoice.isUndecodable
+        }
     }
 
     boolean isDecodable(byte[] value) {

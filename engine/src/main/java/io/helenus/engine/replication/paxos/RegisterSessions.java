@@ -7,6 +7,7 @@ import io.helenus.engine.replication.request.ResponseWaiter;
 import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -15,18 +16,24 @@ import org.jspecify.annotations.Nullable;
 public final class RegisterSessions {
     private final PaxosRequests paxos;
     private final Predicate<byte[]> isDecodable;
+    private final BiPredicate<byte[], byte[]> hasDiverged;
     private final Set<Waiter> parked = ConcurrentHashMap.newKeySet(); // iterated only to close
     private final BooleanSupplier isUnified;
     private final Alarms alarms;
     private volatile boolean isClosed;
 
     /// @param isDecodable whether the registers' user can read a value
+    /// @param hasDiverged of a committed and a proposed value: whether the second cannot stem from the first
     /// @param isUnified see [RegisterSession#isUnified]
     public RegisterSessions(
-            PaxosRequests paxos, Predicate<byte[]> isDecodable, BooleanSupplier isUnified) {
+            PaxosRequests paxos,
+            Predicate<byte[]> isDecodable,
+            BiPredicate<byte[], byte[]> hasDiverged,
+            BooleanSupplier isUnified) {
         this.isUnified = isUnified;
         this.paxos = paxos;
         this.isDecodable = isDecodable;
+        this.hasDiverged = hasDiverged;
         alarms = new Alarms(paxos);
     }
 
@@ -40,7 +47,12 @@ public final class RegisterSessions {
     /// @param wake called on any thread when a request may be able to [advance][RegisterRequest#advance]
     public RegisterSession openOnLoop(long timeoutNanos, Runnable wake) {
         return new RegisterSession(
-                paxos, isDecodable, new Waiter(wake), isUnified.getAsBoolean(), timeoutNanos);
+                paxos,
+                isDecodable,
+                hasDiverged,
+                new Waiter(wake),
+                isUnified.getAsBoolean(),
+                timeoutNanos);
     }
 
     /// From now on, a session throws a [CqlException] instead of waiting.

@@ -3,6 +3,7 @@ package io.helenus.engine.replication.paxos;
 import io.helenus.engine.cluster.clock.ClockGuard;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 
 /// Keeps a proposer from finishing a proposal that has lost, when the acceptors may have forgotten the ballots that show it. The
 /// package describes the rule.
@@ -10,7 +11,13 @@ import java.util.concurrent.TimeUnit;
 /// @param keptSeconds the present TTL of the table's Paxos state
 /// @param acceptors how many there are, up or down
 /// @param required the size of a quorum
-record StaleProposals(long nowMicros, int keptSeconds, int acceptors, int required) {
+/// @param hasDiverged whether a proposal was made without knowledge of a committed register
+record StaleProposals(
+        long nowMicros,
+        int keptSeconds,
+        int acceptors,
+        int required,
+        BiPredicate<Register, Proposal> hasDiverged) {
     private enum Verdict {
         VALID,
         VOID,
@@ -21,6 +28,10 @@ record StaleProposals(long nowMicros, int keptSeconds, int acceptors, int requir
     static boolean isOld(Ballot ballot, long nowMicros) {
         return nowMicros - ballot.micros() + ClockGuard.FUTURE_MICROS
                 >= TimeUnit.SECONDS.toMicros(PaxosCommit.KEPT_SECONDS_MIN);
+    }
+
+    static boolean isInFuture(Ballot ballot, long nowMicros) {
+        return ballot.micros() - nowMicros > ClockGuard.FUTURE_MICROS;
     }
 
     /// Whether the responses of the other acceptors could show that a proposal is void.
@@ -53,7 +64,9 @@ record StaleProposals(long nowMicros, int keptSeconds, int acceptors, int requir
             case VALID -> promise;
             case VOID -> new Promise(promise.isGranted(), state.withoutProposal(), promise.rows());
             case UNKNOWN ->
-                    isPastTtl(accepted) || !all.stream().allMatch(Promise::isGranted)
+                    isPastTtl(accepted)
+                                    || ignoresACommit(accepted, all)
+                                    || !all.stream().allMatch(Promise::isGranted)
                             ? new Promise(false, state)
                             : promise;
         };
@@ -62,7 +75,9 @@ record StaleProposals(long nowMicros, int keptSeconds, int acceptors, int requir
     private Verdict verdict(Proposal proposal, List<Promise> promises) {
         Ballot ballot = proposal.ballot();
         boolean isStale =
-                isOld(ballot, nowMicros) || ballot.micros() - nowMicros > ClockGuard.FUTURE_MICROS;
+                isOld(ballot, nowMicros)
+                        || isInFuture(ballot, nowMicros)
+                        || ignoresACommit(proposal, promises);
         if (!isStale || proposal.isNothing() || isFinished(ballot, promises)) {
             return Verdict.VALID;
         }
@@ -84,6 +99,24 @@ record StaleProposals(long nowMicros, int keptSeconds, int acceptors, int requir
             return Verdict.VOID;
         }
         return acceptors - with < required ? Verdict.VALID : Verdict.UNKNOWN;
+    }
+
+    /// Whether an earlier ballot was decided after the proposal was made, which takes a promise that was dropped.
+    private boolean ignoresACommit(Proposal proposal, List<Promise> promises) {
+        Register latest = Register.BLANK;
+        boolean isLacking = false;
+        for (int i = 0; i < promises.size(); i++) {
+            PaxosState state = promises.get(i).state();
+            if (!proposal.ballot().isAfter(state.committed())) {
+                return false;
+            }
+            latest = state.register().version() > latest.version() ? state.register() : latest;
+            isLacking |= !mayHaveAccepted(state, proposal);
+        }
+        return isLacking
+                && latest.version() > 0
+                && latest.version() < proposal.ballot().micros()
+                && hasDiverged.test(latest, proposal);
     }
 
     /// Whether the proposer would neither propose nor commit it again.

@@ -11,6 +11,7 @@
 /// | `Proposer` | the proposer's state machine, without I/O |
 /// | `PaxosRound`, `CommitRound`, `PaxosCommit` | one prepare or propose round; the commit, and its write |
 /// | `EarlyCommit` | a commit that does not wait for the response to its proposal |
+/// | `LateCommit` | completes an old commit by repairing its rows, which may have been deleted since |
 /// | `PaxosAcceptor` | the replica's side of prepare and propose |
 /// | `PaxosState`, `PaxosStateRow` | an acceptor's state for one partition, and its row |
 /// | `PromiseLimit` | a persisted upper bound on promised ballots, which saves an fsync per promise |
@@ -70,11 +71,13 @@
 /// # Expiry
 ///
 /// A ballot's state expires after the table's `gc_grace_seconds`, but at least three hours. A held register has no TTL, and from
-/// feature level 7 neither has its proposal, so that a transaction can be finished after an outage of any length.
+/// feature level 7 neither has its proposal, so that a transaction can be finished after an outage of any length. If an apply
+/// arrives before the commit of its lock, the acceptor stores the lock as its register.
 ///
 /// A proposal that has lost can therefore outlive the commit marker that shows it, as it can when `gc_grace_seconds` is lowered. So
 /// a commit deletes the earlier proposals. For replicas that miss the commit, a proposal is *stale* after three hours. It is also
-/// stale if its ballot is in the future, because `PromiseLimit` drops such promises. Before a proposer finishes a stale proposal,
+/// stale if its ballot is in the future, because `PromiseLimit` drops such promises, or if it has *diverged*: its value lacks the
+/// last transaction of a committed register. Before a proposer finishes a stale proposal,
 /// it asks more acceptors. Any later decision has replaced the proposal on a quorum, and Paxos may use any quorum:
 ///
 /// | stale proposal | the proposer |
@@ -82,7 +85,7 @@
 /// | past the table's present TTL, and not held | ignores it |
 /// | a quorum lacks it | ignores it; recovery deletes a held one |
 /// | no quorum can lack it | finishes it |
-/// | too few acceptors respond to tell | finishes it within the TTL; past that, retries until they do |
+/// | too few acceptors respond to tell | finishes it within the TTL; past that or if it has diverged, retries until they do |
 ///
 /// # Invariants
 ///

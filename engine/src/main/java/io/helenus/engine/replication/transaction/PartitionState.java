@@ -2,6 +2,7 @@ package io.helenus.engine.replication.transaction;
 
 import io.helenus.engine.replication.paxos.Register;
 import io.helenus.engine.replication.paxos.RegisterChange;
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +32,19 @@ public record PartitionState(
 
     public static PartitionState of(Register register) {
         return register.version() == 0 ? BLANK : PartitionStateCodec.decode(register.value());
+    }
+
+    /// Whether a proposed value was computed without the last transaction of a committed one.
+    static boolean hasDiverged(byte[] committed, byte[] proposed) {
+        try {
+            PartitionState base = PartitionStateCodec.decode(committed);
+            PartitionState next = PartitionStateCodec.decode(proposed);
+            return !base.recent.isEmpty()
+                    && next.commits - base.commits < RECENT_MAX
+                    && !next.recent.contains(base.recent.getFirst());
+        } catch (ReplicaFormatException _) {
+            return false; // the request reports it
+        }
     }
 
     /// Whether the rows may be about to change, or have a write whose commit is not known to be final.

@@ -67,7 +67,10 @@ public final class Transactions implements AutoCloseable {
                         environment,
                         paxos,
                         new RegisterSessions(
-                                paxos, PartitionStateCodec::isDecodable, this::isUnified),
+                                paxos,
+                                PartitionStateCodec::isDecodable,
+                                PartitionState::hasDiverged,
+                                this::isUnified),
                         new TransactionStatistics(),
                         new ConcurrentLinkedQueue<>(),
                         run,
@@ -114,10 +117,13 @@ public final class Transactions implements AutoCloseable {
     }
 
     /// Whether an LWT that holds the lock of a partition has to come here all the same. On the only replica it has to while a
-    /// transaction from before or after a change of the mode may be using the partition.
-    public boolean needsRegister(ReplicatedTable table, byte[] partition) {
+    /// transaction from before or after a change of the mode may be using the partition, or if [#hasUnfinishedLwt].
+    public boolean needsRegister(ReplicatedTable table, byte[] partition, boolean mayWait) {
         if (!table.replicas().areHereOnly()) {
             return isUnified();
+        }
+        if (hasUnfinishedLwt(table, partition, mayWait)) {
+            return true;
         }
         if (!mayHaveRegisters()) {
             return false;
@@ -126,6 +132,14 @@ public final class Transactions implements AutoCloseable {
         return runner.isInUse(key)
                 || services.paxos().server().watchList().contains(key)
                 || sweep.mayMissRegisters();
+    }
+
+    /// For the last node of a cluster: whether it has accepted a proposal without its commit before the others left.
+    ///
+    /// @param mayWait for the disk; otherwise this may throw [io.helenus.sstable.model.BlockNotCachedException]
+    public boolean hasUnfinishedLwt(ReplicatedTable table, byte[] partition, boolean mayWait) {
+        return services.paxos().server().hasUnfinished(table.id(), partition, mayWait)
+                && isUnified();
     }
 
     /// The registers of a table that this replica has not seen free. May wait for the disk.

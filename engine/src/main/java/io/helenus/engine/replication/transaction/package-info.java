@@ -55,7 +55,7 @@
 /// condition shows a row that the promises lack, one more round reads it with the register, which has to be unchanged.
 ///
 /// On a table's only replica, a plain LWT takes just the partition lock. It comes here if the partition is queued for or watched,
-/// and each attempt first passes through that lock, so the two exclude each other while the mode changes.
+/// or has an unfinished proposal. Each attempt first passes through that lock, so the two exclude each other while the mode changes.
 ///
 /// # Groups
 ///

@@ -182,7 +182,7 @@ final class StateExpiryTest {
     }
 
     /// Kills all nodes, sets their clocks, and starts some.
-    private static void restartAt(Script script, long nanosAhead, List<SimulatedNode> started) {
+    static void restartAt(Script script, long nanosAhead, List<SimulatedNode> started) {
         script.nodes().forEach(SimulatedNode::kill);
         script.nodes().forEach(node -> node.host.setClockError(nanosAhead));
         started.forEach(SimulatedNode::start);

@@ -1,0 +1,190 @@
+package io.helenus.test.simulation.cluster.directed.transactions;
+
+import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
+import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
+import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
+import static io.helenus.engine.coordinator.ConsistencyLevel.SERIAL;
+import static io.helenus.test.simulation.cluster.directed.transactions.Interruptions.awaitRecovery;
+import static io.helenus.test.simulation.cluster.directed.transactions.Interruptions.killAfter;
+import static io.helenus.test.simulation.cluster.directed.transactions.Interruptions.killAt;
+import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.FULL;
+import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.appends;
+import static io.helenus.test.simulation.cluster.directed.transactions.ListTables.createTable;
+import static io.helenus.test.simulation.cluster.directed.transactions.StateExpiryTest.restartAt;
+import static io.helenus.test.simulation.machine.World.MILLI;
+import static io.helenus.test.simulation.machine.World.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.directed.Directed;
+import io.helenus.test.simulation.cluster.directed.Script;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A proposal whose commit is missing is finished if it was decided, and never if it has lost.
+@ExtendWith(Directed.class)
+@Tag("extended")
+final class UnfinishedProposalTest {
+    private static final long HOUR = 3_600 * SECOND;
+    private static final String CREATE = "INSERT INTO kv (k, v) VALUES (1, ?) IF NOT EXISTS";
+    private static final String TABLE = createTable("t") + FULL + " AND gc_grace_seconds = 3600";
+    private static final String TRANSACTION =
+            "BEGIN TRANSACTION " + appends(7, 2, "t") + "COMMIT TRANSACTION";
+
+    /// After two hours the loser's ballot is no longer in the future.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void aProposalFromWrongClocksLosesWithAReplicaDown(int hoursLater, Script script) {
+        script.disableHints();
+        script.start(3);
+        restartAt(script, HOUR, script.nodes());
+        SimulatedNode first = script.node(0);
+        for (SimulatedNode node : script.nodes()) { // the next promises need no fsync
+            script.execute(node, ALL, "DELETE FROM kv WHERE k = 2 IF EXISTS");
+        }
+        script.sleep(100 * MILLI);
+        killAfter(script, first, 1, CREATE.replace("?", "1"));
+        restartAt(script, 0, script.nodes().subList(1, 3));
+        assertThat(script.value(script.node(1), QUORUM, CREATE, 2)).isEqualTo(true);
+        restartAt(script, hoursLater * HOUR, script.nodes().subList(0, 2));
+        var _ = script.attempt(first, QUORUM, CREATE, 3);
+        script.startAll();
+
+        assertThat(script.value(first, SERIAL, Script.SELECT, 1)).isEqualTo(2);
+    }
+
+    @Test
+    void anApplyThatOvertookItsLockSurvivesALongOutage(Script script) {
+        script.disableHints();
+        script.start(2, TABLE);
+        script.topology.alter(1);
+        SimulatedNode coordinator = script.topology.nonReplica(1);
+        // The commits of partition 1's lock and apply are lost; that of the record in partition 0
+        // arrives.
+        boolean isHomeRemote = coordinator.equals(script.topology.nonReplica(0));
+        AtomicInteger commits = new AtomicInteger();
+        try (var _ =
+                script.faults.drop(frame ->
+                        frame.isRequest(Verb.WRITE)
+                                && (commits.incrementAndGet() != 2 || !isHomeRemote))) {
+            var _ = script.send(coordinator, QUORUM, TRANSACTION);
+            script.sleep(200 * MILLI);
+            script.nodes().forEach(SimulatedNode::kill);
+        }
+        assertThat(commits).hasValue(isHomeRemote ? 3 : 2);
+        restartAt(script, 4 * HOUR, script.nodes());
+        awaitRecovery(script, 30);
+
+        assertThat(ListTables.scan(script, "t")).containsExactly(7, 7);
+    }
+
+    @Test
+    void aRecoveredLockDoesNotBlockItsPartitionLater(Script script) {
+        script.disableHints();
+        script.start(3, TABLE);
+        killAt(script, script.node(0), Event.COMMITTED, TRANSACTION).close();
+        script.sleep(10 * SECOND);
+        awaitRecovery(script, 30);
+        script.startAll();
+        script.sleep(15 * SECOND);
+        awaitRecovery(script, 30);
+        script.postAll("/v1/flush");
+        restartAt(script, 4 * HOUR, script.nodes().subList(0, 2));
+
+        script.execute(script.node(0), QUORUM, TRANSACTION);
+        assertThat(ListTables.scan(script, "t")).containsExactly(7, 7, 7, 7);
+    }
+
+    @Test
+    void theLastNodeFinishesADecidedLwt(Script script) {
+        script.disableHints();
+        script.shortenTimeouts();
+        script.start(2);
+        script.topology.alter(1);
+        SimulatedNode last = script.topology.replicas(1).getFirst();
+        SimulatedNode leaving = script.topology.nonReplica(1);
+        script.define("CREATE TABLE other (k int PRIMARY KEY, v int)");
+        script.acceptWithoutCommit(leaving, "kv", 1);
+        script.acceptWithoutCommit(leaving, "other", 1);
+        decommission(script, leaving);
+
+        assertThat(script.value(last, ONE, CREATE, 2)).isEqualTo(false);
+        assertThat(script.value(last, SERIAL, "SELECT v FROM other WHERE k = 1")).isEqualTo(1);
+    }
+
+    @Test
+    void theLastNodeDoesNotFinishACancelledLwt(Script script) {
+        script.disableHints();
+        script.shortenTimeouts();
+        script.start(3);
+        SimulatedNode last = script.node(0);
+        killAfter(script, last, 1, CREATE.replace("?", "1"));
+        script.stop(last);
+        assertThat(script.execute(script.node(1), SERIAL, Script.SELECT, 1)).isEmpty();
+        script.startAll();
+        script.topology.alter(1);
+        decommission(script, script.node(2));
+        decommission(script, script.node(1));
+
+        assertThat(script.execute(last, SERIAL, Script.SELECT, 1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRepeatedCommitDoesNotUndoAPurgedDeletion(boolean isGraceRestored, Script script) {
+        script.disableHints();
+        script.start(3, "ALTER TABLE kv WITH tombstone_gc = {'mode': 'timeout'}");
+        script.stop(script.node(2));
+        script.execute(script.node(0), QUORUM, CREATE, 1);
+        script.startAll();
+        script.define("ALTER TABLE kv WITH gc_grace_seconds = 0");
+        script.execute(ALL, "DELETE FROM kv WHERE k = 1");
+        script.postAll("/v1/flush");
+        restartAt(script, HOUR, script.nodes());
+        script.postAll("/v1/compact");
+        if (isGraceRestored) {
+            script.define("ALTER TABLE kv WITH gc_grace_seconds = 864000");
+        }
+        script.stop(script.node(1));
+
+        assertThat(script.execute(script.node(2), SERIAL, Script.SELECT, 1)).isEmpty();
+    }
+
+    @Test
+    void anOldCommitOnOneReplicaReachesAQuorum(Script script) {
+        script.disableHints();
+        script.start(
+                3,
+                "CREATE TABLE t (p int, c int, s int static, l list<int>, PRIMARY KEY (p, c))"
+                        + " WITH gc_grace_seconds = 0 AND read_repair = 'NONE'");
+        script.execute(ALL, "INSERT INTO t (p, c, l) VALUES (1, 2, [0])");
+        script.execute(ALL, "INSERT INTO t (p, c) VALUES (1, 8)");
+        script.writeOnlyTo(
+                script.node(0),
+                """
+                BEGIN BATCH
+                INSERT INTO t (p, c, s, l) VALUES (1, 1, 5, [1]) IF NOT EXISTS;
+                UPDATE t SET l = l + [2] WHERE p = 1 AND c = 2;
+                DELETE FROM t WHERE p = 1 AND c > 7;
+                APPLY BATCH""");
+        script.stop(script.node(2));
+        script.sleep(3 * SECOND);
+        String select = "SELECT c, s, l FROM t WHERE p = 1";
+        assertThat(script.value(script.node(1), ONE, select)).isEqualTo(2);
+        script.execute(script.node(1), QUORUM, "DELETE FROM t WHERE p = 1 AND c = 4 IF EXISTS");
+
+        assertThat(script.execute(script.node(1), ONE, select))
+                .hasToString("[[1, 5, [1]], [2, 5, [0, 2]]]");
+    }
+
+    private static void decommission(Script script, SimulatedNode node) {
+        assertThat(script.topology.beginDecommission(node).join().error()).isNull();
+        script.topology.awaitMovement();
+    }
+}
