@@ -331,6 +331,9 @@ final class Attempt {
             }
             pending = null; // another value has replaced the base, so the proposal is void
             plan.statements().forEach(SerialStatement::discardEvaluation);
+            if (conflicts.shouldYield()) {
+                return null; // a new proposal would duel with the preferred replica's
+            }
         }
         if (state.fence() >= id.number()) {
             end = new Fenced(state.fence());

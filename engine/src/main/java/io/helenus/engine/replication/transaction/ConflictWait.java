@@ -146,11 +146,18 @@ final class ConflictWait {
 
     /// @throws YieldException if a statement should be forwarded instead of contending here
     void yieldToPreferredReplica() {
+        if (shouldYield()) {
+            throw new YieldException();
+        }
+    }
+
+    boolean shouldYield() {
         for (SerialStatement statement : plan.statements()) {
             if (!statement.hasOutcome() && statement.shouldForward.getAsBoolean()) {
-                throw new YieldException();
+                return true;
             }
         }
+        return false;
     }
 
     private static boolean isOpen(RegisterRequest peeked, boolean mayPreempt) {

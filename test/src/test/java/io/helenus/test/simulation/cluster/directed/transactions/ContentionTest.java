@@ -153,6 +153,17 @@ final class ContentionTest {
     @ParameterizedTest
     @ValueSource(strings = {"off", "full"})
     void lwtsWithAChangeFeedSucceedAcrossDataCentres(String mode, Script script) {
+        contendAcrossDataCentres(mode, 100, script);
+    }
+
+    /// Which coordinators have proposed when they notice the contention depends on the schedule.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    void theFirstContendingLwtsSucceedAcrossDataCentres(int seed, Script script) {
+        contendAcrossDataCentres(seed % 2 == 0 ? "off" : "full", 20, script);
+    }
+
+    private void contendAcrossDataCentres(String mode, int requests, Script script) {
         this.script = script;
         script.start(
                 Map.of("dc1", 1, "dc2", 1, "dc3", 1),
@@ -161,7 +172,7 @@ final class ContentionTest {
                                 .formatted(mode));
         RoundTripsTest.separate(script, 80 * MILLI);
         startClients(ConsistencyLevel.LOCAL_QUORUM, ContentionTest::lwt);
-        awaitMore(100);
+        awaitMore(requests);
         stopAndCheck();
     }
 }
