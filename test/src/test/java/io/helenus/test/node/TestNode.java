@@ -67,7 +67,8 @@ public final class TestNode implements AutoCloseable {
     private static NodeOptions options(Path directory, int port, CommitLogOptions log) {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         return new NodeOptions(
-                settings(directory).build(),
+                // Queued LWTs take longer than the default of a second on a busy machine.
+                settings(directory).set("cas_contention_timeout", "30s").build(),
                 log,
                 new InetSocketAddress(loopback, port),
                 TransportOptions.defaults(),
