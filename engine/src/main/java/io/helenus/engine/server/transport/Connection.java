@@ -170,7 +170,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             resume(UNWRITABLE);
         } else {
             pause(UNWRITABLE);
-            timeouts.onUnwritable();
+            timeouts.watchResponses();
         }
     }
 
@@ -264,12 +264,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         inbound.release();
         Channel channel = channel();
         if (channel instanceof DuplexChannel duplex) {
-            var _ =
-                    outbound()
-                            .flushAll()
-                            .addListener(_ -> {
-                                var _ = duplex.shutdownOutput();
-                            });
+            var _ = outbound().flushAll().addListener(_ -> LingeringClose.endOutput(duplex));
             setAutoRead(true);
             LingeringClose.start(channel);
         } else {
@@ -324,8 +319,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return inFlight > 0;
     }
 
-    boolean isUnwritable() {
-        return (pauses & UNWRITABLE) != 0;
+    /// Whether the connection cannot continue, or close, until the client reads its responses.
+    boolean awaitsClientRead() {
+        return isOpen() && (closing ? outbound().hasUnsent() : (pauses & UNWRITABLE) != 0);
     }
 
     void countRequest() {
@@ -504,12 +500,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         pause(DRAINING);
-        if (inFlight == 0 && isUnwritable()) {
+        if (inFlight == 0) {
             closeDrained();
-        } else if (inFlight == 0) {
-            closing = true;
-            inbound.release();
-            var _ = outbound().flushAll().addListener(ChannelFutureListener.CLOSE);
         }
     }
 
@@ -518,6 +510,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (!closing) {
             closing = true;
             inbound.release();
+            timeouts.watchResponses();
             var _ = outbound().flushAll().addListener(_ -> closeGently());
         }
     }

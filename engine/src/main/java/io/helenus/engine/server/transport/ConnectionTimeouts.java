@@ -18,10 +18,12 @@ final class ConnectionTimeouts {
         this.connection = connection;
         this.loop = loop;
         responses =
-                stalled(
+                new StallDetector(
+                        loop,
+                        loop.shared.options.stalledMillisMax(),
                         () -> connection.outbound().takenBytes(),
-                        connection::isUnwritable,
-                        "it does not read its responses");
+                        connection::awaitsClientRead,
+                        () -> connection.cutOff("it does not read its responses"));
         firstMessage =
                 stalled(
                         connection::requests,
@@ -63,7 +65,7 @@ final class ConnectionTimeouts {
         idle.start();
     }
 
-    void onUnwritable() {
+    void watchResponses() {
         responses.start();
     }
 

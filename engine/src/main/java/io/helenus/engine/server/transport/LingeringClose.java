@@ -2,6 +2,9 @@ package io.helenus.engine.server.transport;
 
 import io.helenus.engine.error.Callbacks;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.TimeUnit;
 
 /// Closes a channel after its event loop has polled it for a second. The wait is counted in steps, because a single
@@ -11,6 +14,16 @@ final class LingeringClose {
     private static final long STEP_MILLIS = 100;
 
     private LingeringClose() {}
+
+    /// Half-closes the channel. A TLS client reports an error unless `close_notify` comes first.
+    static void endOutput(DuplexChannel channel) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        ChannelFuture notified = tls == null ? channel.newSucceededFuture() : tls.closeOutbound();
+        var _ =
+                notified.addListener(_ -> {
+                    var _ = channel.shutdownOutput();
+                });
+    }
 
     static void start(Channel channel) {
         step(channel, STEPS);

@@ -289,6 +289,12 @@ final class Outbound {
                 : pushedBytes - waiting.totalPendingWriteBytes() + waiting.currentProgress();
     }
 
+    /// Whether flushed bytes are waiting for the socket.
+    boolean hasUnsent() {
+        ChannelOutboundBuffer waiting = context.channel().unsafe().outboundBuffer();
+        return waiting != null && !waiting.isEmpty();
+    }
+
     /// Hands everything to the socket.
     void flush() {
         push();
