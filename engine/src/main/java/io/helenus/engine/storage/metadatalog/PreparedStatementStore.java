@@ -148,7 +148,12 @@ public final class PreparedStatementStore implements Closeable {
         files.delete(TEMPORARY_NAME); // of a process that ended while it wrote the file anew
         lostBytes = bytes.length - at;
         end = at;
-        rewriteAt = Math.max(REWRITE_BYTES_MIN, REWRITE_FACTOR * end);
+        // Not the file's length: its obsolete records would raise the limit at every restart.
+        long liveBytes = 0;
+        for (Prepared prepared : liveRecords()) {
+            liveBytes += RecordFormat.RECORD_HEADER_BYTES + prepared.toBytes().length;
+        }
+        rewriteAt = Math.max(REWRITE_BYTES_MIN, REWRITE_FACTOR * liveBytes);
         if (end == 0 || lostBytes > 0) {
             rewrite();
         }
@@ -242,15 +247,19 @@ public final class PreparedStatementStore implements Closeable {
         long newEnd = RecordFormat.HEADER_BYTES;
         newFile.truncate(0);
         newFile.write(newFormat.header(), 0);
-        List<Prepared> records = new ArrayList<>();
-        removed.forEach(id -> records.add(removal(id)));
-        records.addAll(statements.values());
-        for (Prepared prepared : records) {
+        for (Prepared prepared : liveRecords()) {
             byte[] body = prepared.toBytes();
             newFile.write(newFormat.record(newEnd, body), newEnd);
             newEnd += RecordFormat.RECORD_HEADER_BYTES + body.length;
         }
         return newEnd;
+    }
+
+    private List<Prepared> liveRecords() {
+        List<Prepared> records = new ArrayList<>();
+        removed.forEach(id -> records.add(removal(id)));
+        records.addAll(statements.values());
+        return records;
     }
 
     /// All statements, the oldest first.
