@@ -56,6 +56,8 @@ public final class Request extends RequestCompatibility {
     /// The connection's keyspace when the request was detached, so that a later `USE` does not affect it.
     private @Nullable String keyspaceOnArrival;
 
+    private boolean isDetached;
+
     /// Defaults for a new request.
     public Request reset(int protocolVersion, ClientState client) {
         this.protocolVersion = protocolVersion;
@@ -69,7 +71,7 @@ public final class Request extends RequestCompatibility {
         defaultTimestamp = NO_TIMESTAMP;
         nowInSeconds = NO_NOW;
         keyspace = null;
-        keyspaceOnArrival = null;
+        isDetached = false;
         resultMetadataId = null;
         tracing = false;
         customPayload = Map.of();
@@ -93,7 +95,7 @@ public final class Request extends RequestCompatibility {
     }
 
     private @Nullable String connectionKeyspace() {
-        return keyspaceOnArrival != null ? keyspaceOnArrival : client.keyspace();
+        return isDetached ? keyspaceOnArrival : client.keyspace();
     }
 
     public Map<String, byte[]> customPayload() {
@@ -120,6 +122,7 @@ public final class Request extends RequestCompatibility {
         copy.nowInSeconds = nowInSeconds;
         copy.keyspace = keyspace;
         copy.keyspaceOnArrival = connectionKeyspace();
+        copy.isDetached = true;
         copy.resultMetadataId = resultMetadataId;
         copy.tracing = tracing;
         copy.customPayload = customPayload;
