@@ -63,6 +63,8 @@ final class MarkerArithmeticTest {
         try (Helenus node = withNumbers(directory)) {
             assertThat(stored(node, "n", "? * 100 + 1", BigInteger.valueOf(2_000_000_000)))
                     .isEqualTo(BigInteger.valueOf(200_000_000_001L));
+            assertThat(stored(node, "n", "-? * 100", BigInteger.valueOf(2_000_000_000)))
+                    .isEqualTo(BigInteger.valueOf(-200_000_000_000L));
             assertThat(stored(node, "e", "? * 3 + 1.5", new BigDecimal("0.25")))
                     .isEqualTo(new BigDecimal("2.25"));
         }

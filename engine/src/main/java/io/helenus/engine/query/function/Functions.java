@@ -379,16 +379,23 @@ public final class Functions {
             List<ScalarFunction> fitting,
             @Nullable CqlType expected,
             ArgumentTypes types) {
-        if (call instanceof Term.Arithmetic(_, var operator, _)) {
-            boolean anyMarker = arguments.stream().anyMatch(Term.BindMarker.class::isInstance);
-            // If it were ambiguous within `? * 100 + 1`, only a tinyint would remain, and overflow.
-            if (expected != null && (!anyMarker || operands.contains(call))) {
-                for (ScalarFunction function : fitting) {
-                    if (function.argumentTypes().stream().allMatch(expected::equals)) {
-                        return function;
-                    }
+        boolean anyMarker = arguments.stream().anyMatch(Term.BindMarker.class::isInstance);
+        // If an operand in `? * 100 + 1` or `-? * 100` were ambiguous, only a narrower type would
+        // remain, and overflow.
+        boolean takesExpectedType =
+                switch (call) {
+                    case Term.Arithmetic _ -> !anyMarker || operands.contains(call);
+                    case Term.Negation _ -> anyMarker && operands.contains(call);
+                    default -> false;
+                };
+        if (expected != null && takesExpectedType) {
+            for (ScalarFunction function : fitting) {
+                if (function.argumentTypes().stream().allMatch(expected::equals)) {
+                    return function;
                 }
             }
+        }
+        if (call instanceof Term.Arithmetic(_, var operator, _)) {
             throw CqlException.invalid(
                     "Ambiguous '%s' operation with args %s and %s: use type hint to disambiguate, example '(int) ?'"
                             .formatted(
