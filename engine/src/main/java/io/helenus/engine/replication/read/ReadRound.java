@@ -289,10 +289,10 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
             for (int step = 0; step < 2 * replicas.size() && missing > 0; step++) {
                 int i = step % replicas.size();
                 ReplicaNode node = replicas.get(i);
-                if (!asked[i]
-                        && node.isUp()
+                if (node.isUp()
                         && node.datacenter().equals(each.getKey())
-                        && (step >= replicas.size() || !slow.isAvoided(node, begunNanos))) {
+                        && (step >= replicas.size() || !slow.isAvoided(node, begunNanos))
+                        && claim(i)) {
                     ask(i, begunNanos);
                     missing--;
                     count++;
@@ -322,12 +322,25 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                     next = i;
                 }
             }
-            if (next < 0 || nowNanos - begunNanos >= timeoutNanos) {
+            if (next < 0 || nowNanos - begunNanos >= timeoutNanos || !claim(next)) {
                 return false;
             }
-            asked[next] = true;
         }
         ask(next, nowNanos);
+        return true;
+    }
+
+    /// Counts a request as outstanding when its replica is chosen. Otherwise a failure on another thread could choose
+    /// the same replica, or end the round.
+    ///
+    /// @return false if the replica was chosen before
+    private synchronized boolean claim(int index) {
+        if (asked[index]) {
+            return false;
+        }
+        asked[index] = true;
+        silent[index] = true;
+        open++;
         return true;
     }
 
@@ -348,11 +361,6 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     @SuppressWarnings("ReferenceEquality") // the encoded request is reused unless it was adapted
     private void ask(int index, long nowNanos) {
         ReplicaNode node = replicas.get(index);
-        synchronized (this) {
-            asked[index] = true;
-            silent[index] = true;
-            open++;
-        }
         if (profile != null) {
             profile.onRequest(node);
         }
@@ -538,6 +546,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                     ? calls.failures().readTimeout(level, answers.size(), required)
                     : calls.failures().readFailure(level, answers.size(), required, failures);
         }
+        assert answered.stream().distinct().count() == answers.size() : "A replica counts twice";
         return new Result(question, answers, answered);
     }
 }
