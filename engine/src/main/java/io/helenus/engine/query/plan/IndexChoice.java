@@ -157,8 +157,8 @@ public final class IndexChoice {
     /// A condition on rows, as the index that answers it sees their values.
     static RowFilter seen(List<ColumnIndex> indexes, RowFilter filter) {
         for (ColumnIndex index : indexes) {
-            if ((index.hasOwnTerms() || index.leavesOut()) && isAnswered(index, filter)) {
-                return filter.with(index);
+            if (isAnswered(index, filter)) { // the first one, as in addConditions
+                return index.hasOwnTerms() || index.leavesOut() ? filter.with(index) : filter;
             }
         }
         return filter;
