@@ -109,14 +109,24 @@ final class GraphDraft implements AutoCloseable {
     }
 
     private GraphBuild begin(byte[] next) throws IOException {
-        VectorSet set = new VectorSet(vectors.code(), countPerGraph);
-        try (FilePostings postings = LoadedVectors.open(part, new ReadBuffer(), next)) {
-            if (postings == null) {
-                throw new IOException(part.path() + " was closed while its vectors were linked");
-            }
-            from = LoadedVectors.fill(postings, vectors, set, countPerGraph);
+        LoadedVectors.Extent extent;
+        try (FilePostings ahead = open(next)) {
+            int links = GraphBuild.bytesPerVector(vectors.links());
+            extent = LoadedVectors.measure(ahead, vectors, links, countPerGraph, memory.builtMax());
+        }
+        VectorSet set = new VectorSet(vectors.code(), extent.count(), extent.keyBytes());
+        try (FilePostings postings = open(next)) {
+            from = LoadedVectors.fill(postings, vectors, set, extent.count());
         }
         return new GraphBuild(set, vectors.links(), vectors.beam());
+    }
+
+    private FilePostings open(byte[] first) throws IOException {
+        FilePostings postings = LoadedVectors.open(part, new ReadBuffer(), first);
+        if (postings == null) {
+            throw new IOException(part.path() + " was closed while its vectors were linked");
+        }
+        return postings;
     }
 
     @Override

@@ -26,8 +26,19 @@ public final class LoadedVectors {
     /// Of those without a graph, to take some of them if not all have room.
     private static final int UNLINKED_MAX = 1 << 16;
 
-    /// Of a place.
+    /// Of a typical row key and its offsets.
     private static final int PLACE_BYTES = 40;
+
+    private static final int OFFSET_BYTES = 2 * Integer.BYTES;
+
+    /// The row keys of a set share one array.
+    private static final int KEY_BYTES_MAX = 1 << 30;
+
+    /// The size of consecutive vectors.
+    ///
+    /// @param keyBytes of their row keys
+    /// @param bytes of memory in total
+    public record Extent(int count, int keyBytes, long bytes) {}
 
     private final VectorMemory memory;
     private final SSTableReader part;
@@ -64,9 +75,29 @@ public final class LoadedVectors {
         return part.metadata().rows() - 1; // every file has one that says nothing
     }
 
-    /// Memory that a vector takes without its links.
+    /// Memory that a vector with a typical row key takes without its links.
     public static long bytesPerVector(VectorIndex vectors) {
         return (long) vectors.code().length() + PLACE_BYTES;
+    }
+
+    /// Measures the next vectors, as many as both limits allow and at least one.
+    ///
+    /// @param linkBytes memory for the links of each
+    public static Extent measure(
+            FilePostings from, VectorIndex vectors, long linkBytes, int countMax, long bytesMax) {
+        int count = 0;
+        int keyBytes = 0;
+        long bytes = 0;
+        while (count < countMax && keyBytes < KEY_BYTES_MAX && from.next()) {
+            long needed = linkBytes + from.placeLength() + OFFSET_BYTES;
+            if (count > 0 && bytes + needed > bytesMax) {
+                break;
+            }
+            count++;
+            keyBytes += from.placeLength() - vectors.code().length();
+            bytes += needed;
+        }
+        return new Extent(count, keyBytes, bytes);
     }
 
     /// Reads vectors from a posting on.
@@ -117,16 +148,22 @@ public final class LoadedVectors {
             int linked = graphs == null ? 0 : graphs.nextCount();
             int count = linked > 0 ? linked : (int) Math.min(left, UNLINKED_MAX);
             long links = linked > 0 ? (long) vectors.links() * Integer.BYTES : 0;
-            long needed = count * (bytesPerVector(vectors) + links);
-            if (!memory.take(needed)) {
+            Extent extent;
+            try (FilePostings ahead = open(part, buffer, from)) {
+                if (ahead == null) {
+                    break;
+                }
+                extent = measure(ahead, vectors, links, count, memory.free());
+            }
+            if (extent.count() < count || !memory.take(extent.bytes())) {
                 break;
             }
-            bytes += needed;
+            bytes += extent.bytes();
             FilePostings postings = open(part, buffer, from);
             if (postings == null) {
                 break;
             }
-            VectorSet set = new VectorSet(vectors.code(), count);
+            VectorSet set = new VectorSet(vectors.code(), count, extent.keyBytes());
             try (postings) {
                 from = fill(postings, vectors, set, count);
             }

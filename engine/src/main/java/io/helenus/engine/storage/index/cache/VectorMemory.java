@@ -25,6 +25,11 @@ public final class VectorMemory {
         return cacheBytes / 4;
     }
 
+    /// The memory that is left for vectors that are searched.
+    synchronized long free() {
+        return searchedMax() - searchedBytes;
+    }
+
     /// Takes memory for vectors that are searched.
     ///
     /// @return false if there is not enough

@@ -10,6 +10,7 @@ import io.github.jbellis.jvector.graph.similarity.SearchScoreProvider;
 import io.github.jbellis.jvector.vector.types.VectorFloat;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /// Builds the graph of a vector set in steps, which are sequential but may run on different threads.
 public final class GraphBuild implements AutoCloseable {
@@ -25,6 +26,8 @@ public final class GraphBuild implements AutoCloseable {
 
     private final VectorSet set;
     private final GraphIndexBuilder builder;
+    private final DuplicateVectors duplicates;
+    private final BitSet inBuilder = new BitSet();
     private int next;
 
     /// @param links of a vector
@@ -32,6 +35,7 @@ public final class GraphBuild implements AutoCloseable {
     @SuppressWarnings("deprecation") // other ways take settings from what the whole process has
     public GraphBuild(VectorSet set, int links, int beam) {
         this.set = set;
+        duplicates = new DuplicateVectors(set);
         builder =
                 new GraphIndexBuilder(
                         new Codes(set),
@@ -48,7 +52,7 @@ public final class GraphBuild implements AutoCloseable {
 
     /// Memory that it takes for each vector beside its code, with so many links.
     public static int bytesPerVector(int links) {
-        return (int) (Long.BYTES * links * OVERFLOW) + 100;
+        return (int) (Long.BYTES * links * OVERFLOW) + 100 + DuplicateVectors.BYTES_PER_VECTOR;
     }
 
     /// Links some more.
@@ -57,7 +61,11 @@ public final class GraphBuild implements AutoCloseable {
     public boolean link(int vectors) {
         int end = Math.min(set.count(), next + vectors);
         while (next < end) {
-            long _ = builder.addGraphNode(next, provider(set, next));
+            // An incomparable entry point would leave all other vectors without neighbours.
+            if (duplicates.add(next) && Float.isFinite(set.near(set.wanted(next), next))) {
+                long _ = builder.addGraphNode(next, provider(set, next));
+                inBuilder.set(next);
+            }
             next++;
         }
         return next == set.count();
@@ -72,17 +80,21 @@ public final class GraphBuild implements AutoCloseable {
         ImmutableGraphIndex.View view = builder.getGraph().getView();
         for (int i = 0; i < count; i++) {
             starts[i] = end;
-            NodesIterator its = view.getNeighborsIterator(0, i);
-            if (end + its.size() > links.length) {
-                links = Arrays.copyOf(links, Math.max(end + its.size(), links.length / 2 * 3));
+            NodesIterator its = inBuilder.get(i) ? view.getNeighborsIterator(0, i) : null;
+            int needed = end + 1 + (its == null ? 0 : its.size());
+            if (needed > links.length) {
+                links = Arrays.copyOf(links, Math.max(needed, links.length / 2 * 3));
             }
-            while (its.hasNext()) {
+            if (duplicates.next(i) != DuplicateVectors.NONE) {
+                links[end++] = duplicates.next(i);
+            }
+            while (its != null && its.hasNext()) {
                 links[end++] = its.nextInt();
             }
         }
         starts[count] = end;
-        VectorGraph made =
-                new VectorGraph(view.entryNode().node, starts, Arrays.copyOf(links, end));
+        int entry = inBuilder.isEmpty() ? 0 : view.entryNode().node;
+        VectorGraph made = new VectorGraph(entry, starts, Arrays.copyOf(links, end));
         return new UnreachableVectors(set, made).find();
     }
 

@@ -102,8 +102,25 @@ public final class VectorGraph {
 
     void search(
             VectorSet set, QueryVector wanted, int from, int to, boolean thorough, Candidates out) {
+        // The search visits each vector once, and duplicates in succession. They bypass the beam,
+        // which they would otherwise fill before a nearer vector is reached.
         Bits accepted =
-                from == 0 && to == count() ? Bits.ALL : vector -> vector >= from && vector < to;
+                new Bits() {
+                    private int previous = -1;
+
+                    @Override
+                    public boolean get(int vector) {
+                        if (vector < from || vector >= to) {
+                            return false;
+                        }
+                        if (previous >= 0 && set.haveEqualCodes(previous, vector)) {
+                            set.offer(vector, set.near(wanted, vector), out);
+                            return false;
+                        }
+                        previous = vector;
+                        return true;
+                    }
+                };
         int beam = beam(out.max(), thorough);
         for (SearchResult.NodeScore each : find(set, wanted, out.max(), beam, accepted)) {
             set.offer(each.node, each.score, out);

@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.index.vector;
 
+import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +25,16 @@ public final class VectorSet {
 
     /// @param capacity how many there will be
     public VectorSet(VectorCode kind, int capacity) {
+        this(kind, capacity, PLACE_BYTES * capacity);
+    }
+
+    /// @param keyBytes the total length of their row keys
+    public VectorSet(VectorCode kind, int capacity, int keyBytes) {
         this.kind = kind;
         codeLength = kind.length();
         codes = new byte[Math.multiplyExact(capacity, codeLength)];
         ends = new int[capacity];
-        places = new byte[PLACE_BYTES * capacity];
+        places = new byte[keyBytes];
     }
 
     /// Adds the next one. Not more than it was made for.
@@ -59,6 +65,16 @@ public final class VectorSet {
 
     VectorCode kind() {
         return kind;
+    }
+
+    int hashOfCode(int vector) {
+        return Checksums.crc32c(codes, vector * codeLength, codeLength);
+    }
+
+    boolean haveEqualCodes(int one, int other) {
+        int a = one * codeLength;
+        int b = other * codeLength;
+        return Arrays.equals(codes, a, a + codeLength, codes, b, b + codeLength);
     }
 
     QueryVector wanted(int vector) {
