@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The parameters of an admin request: the members of its JSON body together with those of its query string. Immutable;
@@ -14,8 +15,15 @@ public final class AdminRequest {
     /// The parameter for encryption keys. Its value is never logged or audited.
     public static final String KEYS = "master_keys";
 
+    /// Each character of the name may be escaped, as in a URL or in JSON.
+    private static final String KEYS_NAME =
+            KEYS.chars()
+                    .mapToObj(c -> "(?i:%c|(?:%%|\\\\u00)%x)".formatted(c, c))
+                    .collect(Collectors.joining());
+
     private static final Pattern KEYS_VALUE =
-            Pattern.compile("(" + KEYS + "\"?\\s*[:=]\\s*)(\\[[^\\]]*]?|\"[^\"]*\"?|[^&\\s]*)");
+            Pattern.compile(
+                    "(" + KEYS_NAME + "\"?\\s*[:=]\\s*)(\\[[^\\]]*]?|\"[^\"]*\"?|[^&\\s]*)");
 
     /// Characters of a client's text that an error quotes.
     private static final int QUOTED_MAX = 100;
