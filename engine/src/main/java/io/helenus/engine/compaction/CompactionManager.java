@@ -443,8 +443,8 @@ public final class CompactionManager implements Compactions {
 
     @Override
     public CompletableFuture<Outcome> cleanup(TableStore table, OwnedTokens kept) {
-        table.engine().unloggedChanges().cleaning(table, () -> kept.tokensOf(table));
-        return request(Kind.CLEANUP, table, state -> planner.cleanup(state, kept.of(table)));
+        Function<TableState, List<Plan>> plans = state -> planner.cleanup(state, kept.of(table));
+        return OperatorRequest.cleanup(table, kept, () -> request(Kind.CLEANUP, table, plans));
     }
 
     private CompletableFuture<Outcome> request(

@@ -3,6 +3,7 @@ package io.helenus.engine.compaction;
 import io.helenus.engine.compaction.Compactions.Outcome;
 import io.helenus.engine.compaction.output.OutputBoundaries;
 import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.TableStore;
 import io.helenus.sstable.window.TimeWindows;
 import io.helenus.sstable.window.WindowSplit;
 import java.util.ArrayDeque;
@@ -12,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A compaction request from an operator, which runs as one compaction or several in sequence. Guarded by the manager's
@@ -37,6 +39,28 @@ final class OperatorRequest {
         this.kind = kind;
         this.table = table;
         this.prepare = prepare;
+    }
+
+    /// Reports a cleanup to the archive at its start, and again at its end, because a base that was taken in between still
+    /// has the removed rows.
+    ///
+    /// @return completes after the second report, so that rows which are streamed next do not count as removed
+    static CompletableFuture<Compactions.Outcome> cleanup(
+            TableStore table,
+            OwnedTokens kept,
+            Supplier<CompletableFuture<Compactions.Outcome>> cleanup) {
+        reportCleanup(table, kept);
+        return cleanup.get()
+                .thenApply(outcome -> {
+                    if (outcome.stopped() == 0) {
+                        reportCleanup(table, kept);
+                    }
+                    return outcome;
+                });
+    }
+
+    private static void reportCleanup(TableStore table, OwnedTokens kept) {
+        table.engine().unloggedChanges().cleaning(table, () -> kept.tokensOf(table));
     }
 
     Deque<CompactionJob.Plan> remaining() {

@@ -29,6 +29,7 @@ public interface UnloggedChanges {
     /// SSTables of a bulk load, an import or streaming are about to enter the manifest.
     void importing(TableStore table, Collection<SSTable> added);
 
-    /// A cleanup is about to remove all rows outside some token ranges. Unlike the other calls, it may run during an import.
+    /// A cleanup is about to remove, or has just removed, all rows outside some token ranges. Unlike the other calls, it
+    /// may run during an import.
     void cleaning(TableStore table, Supplier<List<Tokens>> kept);
 }
