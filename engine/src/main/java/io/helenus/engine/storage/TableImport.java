@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Imports SSTables that were written elsewhere into a table: from a snapshot, from a backup, or files that an operator
 /// put into the table's directory. Each file is verified in full and gets a new generation. It is hard-linked, or
-/// copied if it is on another file system, is cold, or needs different encryption. The files of one call are imported
+/// copied if it is on another file system, is cold or a symbolic link, or needs different encryption. The files of one call are imported
 /// atomically, and the originals are not modified.
 ///
 /// Each instance is confined to one thread; does I/O.
@@ -232,7 +232,10 @@ public final class TableImport {
     private SSTable take(Path source, int checksum, long generation) throws IOException {
         Path path = table.directory().resolve(generation + ".sst");
         table.tracker().drafts().add(generation);
-        if (files.needsRewrite(source) || files.coldObject(source) != null || !link(source, path)) {
+        if (files.needsRewrite(source)
+                || files.coldObject(source) != null
+                || files.isSymbolicLink(source)
+                || !link(source, path)) {
             copy(source, path);
         }
         SSTableReader reader = table.engine().resources().open(path);

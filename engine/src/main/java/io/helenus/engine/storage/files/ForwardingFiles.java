@@ -105,6 +105,11 @@ public abstract class ForwardingFiles implements StorageFiles {
     }
 
     @Override
+    public boolean isSymbolicLink(Path path) {
+        return files.isSymbolicLink(path);
+    }
+
+    @Override
     public void link(Path existing, Path link) throws IOException {
         files.link(existing, link);
     }

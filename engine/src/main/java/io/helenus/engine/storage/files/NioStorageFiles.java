@@ -131,6 +131,11 @@ public final class NioStorageFiles implements StorageFiles {
     }
 
     @Override
+    public boolean isSymbolicLink(Path path) {
+        return Files.isSymbolicLink(path);
+    }
+
+    @Override
     public void link(Path existing, Path link) throws IOException {
         Files.createLink(link, existing);
     }

@@ -103,6 +103,11 @@ public interface StorageFiles extends SSTableFiles {
         move(temporary, path);
     }
 
+    /// Whether a path is a symbolic link. A [#link] to one does not keep the content of its target.
+    default boolean isSymbolicLink(Path path) {
+        return false;
+    }
+
     /// Gives a file a second name.
     void link(Path existing, Path link) throws IOException;
 

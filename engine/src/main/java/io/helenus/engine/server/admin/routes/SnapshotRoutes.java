@@ -456,10 +456,30 @@ public final class SnapshotRoutes {
         }
     }
 
-    private static List<SSTable> take(
-            TableImport importer, List<Path> sources, boolean deleteSources) throws IOException {
+    /// The files of a table that is not served may be copied to salvage its rows, but the table still needs them.
+    private void requireDeletable(Path source) throws IOException {
+        Path directory = source.resolveSibling("").toRealPath();
+        for (TableSchema table : tables.unserved(List.of())) {
+            String id = table.id().toString().replace("-", "");
+            Path keyspace = storage.options().dataDirectory().resolve(table.keyspace());
+            for (Path own : storage.files().entries(keyspace)) {
+                if (own.toString().endsWith(id) && Files.isSameFile(directory, own)) {
+                    throw AdminException.invalid(
+                            "Directory %s is the data directory of table %s, which is not served; import its files with --copy-data"
+                                    .formatted(directory, table));
+                }
+            }
+        }
+    }
+
+    /// @param sources all in one directory
+    private List<SSTable> take(TableImport importer, List<Path> sources, boolean deleteSources)
+            throws IOException {
         if (sources.isEmpty()) {
             return List.of();
+        }
+        if (deleteSources) {
+            requireDeletable(sources.getFirst());
         }
         List<SSTable> added;
         try {
