@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /// | lagging | list of: u128 host id · i64 schema epoch |
 /// | damaged | list of strings |
 ///
+/// Version 2 (feature level 7) is written only if the table has earlier restores. It has them after the settings, as a list
+/// of: u128 source table · i64 first start · i64 latest moment.
+///
 /// @param coordinator host id of the node that started the restore, and writes all rows unless it is parallel
 /// @param message why the restore failed, or warnings about its result; empty if there are none
 /// @param parallel null if the restore began below feature level 6
@@ -38,6 +41,7 @@ public record TableRestore(
     private static final int VERSION_SHIFT = 4;
     private static final int STATUS_MASK = 0x0f;
     private static final int VERSION_PARALLEL = 1;
+    private static final int VERSION_HISTORY = 2;
 
     /// The metadata log stores the ordinal, so add constants only at the end.
     public enum Status {
@@ -91,15 +95,57 @@ public record TableRestore(
     /// @param ranges a hash of the ranges to which the checkpoint applies
     public record Share(UUID ranges, Checkpoint checkpoint, boolean isDone) {}
 
+    /// The restores of one source table into a table since its last truncation.
+    public record History(Instant firstStart, Instant latestMoment) {
+        private History plus(History other) {
+            return new History(
+                    firstStart.isBefore(other.firstStart) ? firstStart : other.firstStart,
+                    latestMoment.isAfter(other.latestMoment) ? latestMoment : other.latestMoment);
+        }
+
+        private void write(SchemaOutput out) {
+            out.i64(firstStart.toEpochMilli()).i64(latestMoment.toEpochMilli());
+        }
+
+        private static History read(SchemaInput in) {
+            return new History(Instant.ofEpochMilli(in.i64()), Instant.ofEpochMilli(in.i64()));
+        }
+    }
+
     /// What the request has specified.
     ///
     /// @param incarnation of the table into which the rows are written
     /// @param bytesPerSecond of all nodes together; 0 for no limit
     /// @param ignored the nodes for which the restore does not wait
+    /// @param earlier the restores before this one, by the id of the source table; empty below feature level 7
     public record Plan(
-            Origin origin, Mode mode, long incarnation, long bytesPerSecond, List<UUID> ignored) {
+            Origin origin,
+            Mode mode,
+            long incarnation,
+            long bytesPerSecond,
+            List<UUID> ignored,
+            Map<UUID, History> earlier) {
         public Plan {
             ignored = ignored.stream().sorted().toList();
+            earlier = Collections.unmodifiableMap(new TreeMap<>(earlier));
+        }
+
+        /// The plan of a table's first restore.
+        public Plan(
+                Origin origin,
+                Mode mode,
+                long incarnation,
+                long bytesPerSecond,
+                List<UUID> ignored) {
+            this(origin, mode, incarnation, bytesPerSecond, ignored, Map.of());
+        }
+
+        public Plan after(Map<UUID, History> restores) {
+            return new Plan(origin, mode, incarnation, bytesPerSecond, ignored, restores);
+        }
+
+        private int version() {
+            return earlier.isEmpty() ? VERSION_PARALLEL : VERSION_HISTORY;
         }
     }
 
@@ -123,6 +169,11 @@ public record TableRestore(
             out.string(origin.backup).bool(origin.needsKeys);
             out.u8(plan.mode.ordinal()).i64(plan.incarnation).i64(plan.bytesPerSecond);
             out.list(plan.ignored, SchemaOutput::uuid);
+            if (plan.version() == VERSION_HISTORY) {
+                out.list(
+                        plan.earlier.entrySet(),
+                        (to, each) -> each.getValue().write(to.uuid(each.getKey())));
+            }
             out.list(
                     shares.entrySet(),
                     (to, each) -> {
@@ -134,20 +185,21 @@ public record TableRestore(
             out.list(damaged, SchemaOutput::string);
         }
 
-        private static Parallel read(SchemaInput in) {
+        private static Parallel read(SchemaInput in, int version) {
             return new Parallel(
                     new Plan(
                             new Origin(in.string(), in.uuid(), in.string(), in.bool()),
                             constant(Mode.values(), in.u8(), "mode"),
                             in.i64(),
                             in.i64(),
-                            in.list(SchemaInput::uuid)),
-                    byHost(in, from -> new Share(from.uuid(), Checkpoint.read(from), from.bool())),
-                    byHost(in, SchemaInput::i64),
+                            in.list(SchemaInput::uuid),
+                            version == VERSION_HISTORY ? byId(in, History::read) : Map.of()),
+                    byId(in, from -> new Share(from.uuid(), Checkpoint.read(from), from.bool())),
+                    byId(in, SchemaInput::i64),
                     in.list(SchemaInput::string));
         }
 
-        private static <T> Map<UUID, T> byHost(SchemaInput in, Function<SchemaInput, T> reader) {
+        private static <T> Map<UUID, T> byId(SchemaInput in, Function<SchemaInput, T> reader) {
             Map<UUID, T> map = new TreeMap<>();
             in.list(from -> Map.entry(from.uuid(), reader.apply(from)))
                     .forEach(entry -> map.put(entry.getKey(), entry.getValue()));
@@ -171,6 +223,17 @@ public record TableRestore(
         return status != Status.COMPLETED && (parallel == null || parallel.plan.mode != Mode.MERGE);
     }
 
+    /// This restore and the earlier ones into an incarnation of the table, by the id of the source table.
+    public Map<UUID, History> history(long incarnation) {
+        // Below feature level 6 a truncation left no trace in the schema.
+        if (parallel == null || parallel.plan.incarnation != incarnation) {
+            return Map.of();
+        }
+        Map<UUID, History> all = new TreeMap<>(parallel.plan.earlier);
+        all.merge(source.id, new History(startedAt, source.moment), History::plus);
+        return all;
+    }
+
     public TableRestore withCoordinator(UUID hostId) {
         return new TableRestore(source, startedAt, hostId, status, checkpoint, message, parallel);
     }
@@ -187,7 +250,7 @@ public record TableRestore(
     void write(SchemaOutput out) {
         out.string(source.keyspace).string(source.table).uuid(source.id);
         out.i64(source.moment.toEpochMilli()).i64(startedAt.toEpochMilli());
-        int version = parallel == null ? 0 : VERSION_PARALLEL;
+        int version = parallel == null ? 0 : parallel.plan.version();
         out.uuid(coordinator).u8(version << VERSION_SHIFT | status.ordinal());
         checkpoint.write(out);
         out.string(message);
@@ -203,7 +266,7 @@ public record TableRestore(
         UUID coordinator = in.uuid();
         int status = in.u8();
         int version = status >>> VERSION_SHIFT;
-        if (version > VERSION_PARALLEL) {
+        if (version > VERSION_HISTORY) {
             throw new InvalidSchemaBytesException("restore of version " + version);
         }
         return new TableRestore(
@@ -213,7 +276,7 @@ public record TableRestore(
                 constant(Status.values(), status & STATUS_MASK, "status"),
                 Checkpoint.read(in),
                 in.string(),
-                version == VERSION_PARALLEL ? Parallel.read(in) : null);
+                version >= VERSION_PARALLEL ? Parallel.read(in, version) : null);
     }
 
     private static <T> T constant(T[] all, int ordinal, String what) {

@@ -205,7 +205,9 @@ record RequestedRestore(RestoreEnvironment environment, RestoreRequest request, 
         Map<UUID, Long> lagging = known == null ? Map.of() : known.lagging();
         // In any other state the table may have purged tombstones that the finished parts wrote.
         if (last != null && known != null && (target.isBeingRestored() || target.isIncomplete())) {
-            Plan plan = plan(source, known.plan().mode(), target.incarnation());
+            Plan plan =
+                    plan(source, known.plan().mode(), target.incarnation())
+                            .after(known.plan().earlier());
             String message = target.isBeingRestored() ? last.message() : "";
             return last.with(Status.RUNNING, last.checkpoint(), message)
                     .with(new Parallel(plan, known.shares(), lagging, known.damaged()));
@@ -219,12 +221,11 @@ record RequestedRestore(RestoreEnvironment environment, RestoreRequest request, 
                 last == null || (!isResumed && now.isAfter(last.startedAt()))
                         ? now
                         : last.startedAt().plusMillis(1);
+        Plan plan = plan(source, mode, target.incarnation());
+        if (last != null && environment.metadata().state().featureLevel() >= FeatureLevel.SEVEN) {
+            plan = plan.after(last.history(target.incarnation()));
+        }
         return RestoreStart.running(environment, source, startedAt)
-                .with(
-                        new Parallel(
-                                plan(source, mode, target.incarnation()),
-                                Map.of(),
-                                lagging,
-                                List.of()));
+                .with(new Parallel(plan, Map.of(), lagging, List.of()));
     }
 }

@@ -44,7 +44,7 @@ record RestoreAdmission(
                 return RestoreAction.NONE;
             }
             if (!target.isBeingRestored() && !target.isIncomplete()) {
-                requireNoResurrection(target, earlier);
+                requireNoResurrection(target);
             }
             return RestoreAction.RESUME;
         }
@@ -64,7 +64,7 @@ record RestoreAdmission(
                 && !isSourceAbandonedBy(earlier.source().moment())) {
             return RestoreAction.NONE;
         }
-        requireMergeable(schema, target, earlier);
+        requireMergeable(schema, target);
         return RestoreAction.MERGE;
     }
 
@@ -94,8 +94,7 @@ record RestoreAdmission(
                 && (parallel == null || parallel.damaged().isEmpty());
     }
 
-    private void requireMergeable(Schema schema, TableSchema target, @Nullable TableRestore earlier)
-            throws IOException {
+    private void requireMergeable(Schema schema, TableSchema target) throws IOException {
         var _ = new ColumnMapping(source.table(), target);
         RestoreDdl.requireTypes(
                 source.keyspace(),
@@ -112,18 +111,22 @@ record RestoreAdmission(
                     target,
                     "merging by timestamp would mix parts of its transactions with the source's");
         }
-        requireNoResurrection(target, earlier);
+        requireNoResurrection(target);
     }
 
-    private void requireNoResurrection(TableSchema target, @Nullable TableRestore earlier)
-            throws IOException {
+    private void requireNoResurrection(TableSchema target) throws IOException {
+        TableRestore last = target.restore();
+        TableRestore.History earlier =
+                last == null ? null : last.history(target.incarnation()).get(source.table().id());
         if (target.id().equals(source.table().id())
                 && target.incarnation() == source.table().incarnation()) {
             requireTombstones(target, source.moment());
         } else if (earlier != null) {
             // The target also has the deletions between the source and a later restored state.
-            boolean isOlder = source.moment().isBefore(earlier.source().moment());
-            requireTombstones(target, isOlder ? source.moment() : earlier.startedAt());
+            boolean isOlder =
+                    source.moment().isBefore(earlier.latestMoment())
+                            && source.moment().isBefore(earlier.firstStart());
+            requireTombstones(target, isOlder ? source.moment() : earlier.firstStart());
         }
     }
 

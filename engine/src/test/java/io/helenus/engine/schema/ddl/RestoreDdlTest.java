@@ -145,6 +145,36 @@ class RestoreDdlTest {
     }
 
     @Test
+    void aParallelRestoreKeepsItsBytesInBothVersions() {
+        var origin = new TableRestore.Origin("", new UUID(0, 12), "b", false);
+        var plan = new TableRestore.Plan(origin, TableRestore.Mode.MERGE, 13, 14, List.of());
+        var history = new TableRestore.History(Instant.ofEpochMilli(16), Instant.ofEpochMilli(17));
+
+        assertBytes(plan, "10", "");
+        assertBytes(
+                plan.after(Map.of(new UUID(0, 15), history)),
+                "20",
+                "000000010000000000000000000000000000000f00000000000000100000000000000011");
+    }
+
+    private void assertBytes(TableRestore.Plan plan, String status, String history) {
+        var state = STATE.with(new TableRestore.Parallel(plan, Map.of(), Map.of(), List.of()));
+        SchemaTransformation update = new SchemaTransformation.UpdateRestore("ks", "copy", state);
+        byte[] bytes = SchemaCodec.encode(update);
+
+        assertThat(HexFormat.of().formatHex(bytes))
+                .contains(
+                        status
+                                + "0000000700000000000000080000000000000009"
+                                + "000000000000000a000000000000000b000000016d"
+                                + "000000000000000000000000000000000000000c000000016200"
+                                + "01000000000000000d000000000000000e00000000"
+                                + history
+                                + "000000000000000000000000");
+        assertThat(SchemaCodec.decode(ByteBuffer.wrap(bytes), archived)).isEqualTo(update);
+    }
+
+    @Test
     void anUpdateOfTheStateKeepsItsBytes() {
         SchemaTransformation update = new SchemaTransformation.UpdateRestore("ks", "copy", STATE);
         byte[] golden =
