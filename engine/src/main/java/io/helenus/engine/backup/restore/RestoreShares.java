@@ -52,6 +52,10 @@ final class RestoreShares {
                 || share != null && share.isDone() && share.ranges().equals(hash(owned));
     }
 
+    boolean hasReplicas() {
+        return cluster.nodes().keySet().stream().anyMatch(hostId -> !owned(hostId).isEmpty());
+    }
+
     /// The nodes that have ranges and are not done with them.
     List<ClusterNode> unfinished() {
         return cluster.nodes().values().stream()

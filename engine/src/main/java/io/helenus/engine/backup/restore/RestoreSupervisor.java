@@ -152,6 +152,12 @@ final class RestoreSupervisor {
         if (!shares.canComplete(environment.liveNodes())) {
             return state;
         }
+        if (!shares.hasReplicas() && state.checkpoint().totalBytes() > 0) {
+            return RestoreUpdates.failed(
+                    state,
+                    "Keyspace %s has no replicas to store the rows; change its replication"
+                            .formatted(table.keyspace()));
+        }
         Map<UUID, Long> lagging = new HashMap<>(parallel.lagging());
         List<String> warnings = new ArrayList<>();
         for (ClusterNode node : shares.unfinished()) {

@@ -1,6 +1,7 @@
 package io.helenus.engine.backup.archive.read;
 
 import io.helenus.engine.backup.archive.format.ArchiveEvent.Downtime;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.FileSet;
 import io.helenus.engine.backup.archive.format.ArchiveStore;
 import io.helenus.engine.backup.archive.format.ArchiveStore.StoredChunk;
 import io.helenus.engine.backup.archive.format.LogChunk;
@@ -13,8 +14,16 @@ import java.util.List;
 /// The mutations of all tables that arrived at one node in a period.
 ///
 /// @param chunks in log order
+/// @param next the position at which the store's log continues after the chunks, or ends
+/// @param neededAfter chunks that are missing up to this position do not matter
 record LogWindow(
-        ArchiveStore store, TimelineId timeline, List<StoredChunk> chunks, long from, long to)
+        ArchiveStore store,
+        TimelineId timeline,
+        List<StoredChunk> chunks,
+        long next,
+        long neededAfter,
+        long from,
+        long to)
         implements TransactionLog {
     /// The window around a moment, or the end of a timeline that does not reach it.
     ///
@@ -38,28 +47,38 @@ record LogWindow(
                 store.chunks(timeline.id()).stream()
                         .filter(chunk -> chunk.name().from() < logEnd)
                         .toList();
-        return of(
-                store,
-                timeline.id(),
-                uploaded,
-                from,
-                Math.min(moment + lookAheadMillis, timeline.abandonedAfter()));
+        long to = Math.min(moment + lookAheadMillis, timeline.abandonedAfter());
+        // Damage to a timeline that ended long before must not prevent all later restores.
+        long neededAfter = end < moment - lookBackMillis ? logEnd : positionBefore(timeline, from);
+        return new LogWindow(store, timeline.id(), uploaded, logEnd, neededAfter, from, to)
+                .within(from, to);
     }
 
-    private static LogWindow of(
-            ArchiveStore store, TimelineId timeline, List<StoredChunk> all, long from, long to) {
-        List<StoredChunk> chunks = new ArrayList<>();
-        for (int i = 0; i < all.size() && all.get(i).name().firstArrival() <= to; i++) {
-            if (i + 1 == all.size() || all.get(i + 1).name().firstArrival() >= from) {
-                chunks.add(all.get(i));
-            }
-        }
-        return new LogWindow(store, timeline, chunks, from, to);
+    /// A position up to which all mutations arrived before a time.
+    private static long positionBefore(StoredTimeline timeline, long time) {
+        return timeline.catalog()
+                .events(FileSet.class)
+                .filter(set -> set.isBase() && set.time() < time)
+                .mapToLong(FileSet::position)
+                .reduce(Long.MIN_VALUE, Math::max);
     }
 
     @Override
     public LogWindow within(long first, long last) {
-        return of(store, timeline, chunks, Math.max(from, first), Math.min(to, last));
+        long start = Math.max(from, first);
+        long end = Math.min(to, last);
+        List<StoredChunk> kept = new ArrayList<>();
+        int i = 0;
+        for (; i < chunks.size() && chunks.get(i).name().firstArrival() <= end; i++) {
+            if (i + 1 == chunks.size() || chunks.get(i + 1).name().firstArrival() >= start) {
+                kept.add(chunks.get(i));
+            }
+        }
+        return new LogWindow(store, timeline, kept, startOf(i), neededAfter, start, end);
+    }
+
+    private long startOf(int index) {
+        return index < chunks.size() ? chunks.get(index).name().from() : next;
     }
 
     @Override
@@ -70,17 +89,17 @@ record LogWindow(
     /// Downloads the chunks, one at a time.
     @Override
     public void read(LogChunk.Visitor visitor) throws IOException {
-        for (StoredChunk chunk : chunks) {
+        for (int i = 0; i < chunks.size(); i++) {
             LogChunk content;
             try {
-                content = store.chunk(timeline, chunk.name());
+                content = store.chunk(timeline, chunks.get(i).name());
             } catch (MissingKeyException e) {
                 if (e.isTemporary()) {
                     throw e;
                 }
                 continue; // like an expired chunk, it is outside this timeline's windows
             }
-            boolean _ =
+            boolean hasEnded =
                     content.read(
                             to,
                             entry -> {
@@ -88,6 +107,13 @@ record LogWindow(
                                     visitor.visit(entry);
                                 }
                             });
+            if (!hasEnded && Math.max(content.to(), neededAfter) < startOf(i + 1)) {
+                throw new IOException(
+                        "Log chunk %s* is missing from %s, so transactions cannot be completed"
+                                .formatted(
+                                        ArchiveStore.keyPrefix(timeline, content.to()),
+                                        store.location()));
+            }
         }
     }
 }

@@ -94,7 +94,9 @@ record RecoveryPlanner(
         selection.requireIn(
                 "The archive at " + point.moment(),
                 point.definitions().schema(),
-                point.definitions().baseTables());
+                point.definitions().baseTables().stream()
+                        .filter(table -> !table.isIncomplete())
+                        .toList());
         return describe(point);
     }
 

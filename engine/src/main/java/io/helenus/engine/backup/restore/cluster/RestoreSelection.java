@@ -45,6 +45,11 @@ public record RestoreSelection(List<String> keyspaces, List<String> tables) {
                         "%s is a materialized view; restoring its base table restores it"
                                 .formatted(written));
             }
+            if (table != null && table.isIncomplete() && !found.contains(table)) {
+                throw new BackupException(
+                        "%s has only part of table %s, or nothing: its own restore had not completed"
+                                .formatted(source, written));
+            }
             if (table == null || !found.contains(table)) {
                 throw new BackupException("%s has no table %s".formatted(source, written));
             }
