@@ -62,8 +62,8 @@ record RowMigration(
         // A table that is recreated has a new id, and starts again.
         String ids = table.id() + "/" + other.id();
         try {
-            SchemaGuard from = new SchemaGuard(source, table);
-            SchemaGuard to = new SchemaGuard(target, other);
+            SchemaGuard from = new SchemaGuard(source, table, table);
+            SchemaGuard to = new SchemaGuard(target, other, table);
             requireUnmasked(source, table);
             requireUnmasked(target, other);
             if (verifies) {

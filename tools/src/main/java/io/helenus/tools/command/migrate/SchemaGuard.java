@@ -18,7 +18,9 @@ final class SchemaGuard {
     private final TableState state;
 
     /// @param table as the cluster had it at the start of the run
-    SchemaGuard(Endpoint cluster, TableDefinition table) throws InterruptedException {
+    /// @param copied the source's table; other columns may change
+    SchemaGuard(Endpoint cluster, TableDefinition table, TableDefinition copied)
+            throws InterruptedException {
         side = cluster.name();
         int dot = table.name().indexOf('.');
         states =
@@ -27,7 +29,7 @@ final class SchemaGuard {
                         cluster.retries(),
                         TableOption.stored(table.name().substring(0, dot)),
                         TableOption.stored(table.name().substring(dot + 1)),
-                        Stream.of(table.primaryKey(), table.statics(), table.regulars())
+                        Stream.of(copied.primaryKey(), copied.statics(), copied.regulars())
                                 .flatMap(List::stream)
                                 .map(column -> TableOption.stored(column.name()))
                                 .toList());

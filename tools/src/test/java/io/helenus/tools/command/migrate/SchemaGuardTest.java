@@ -91,21 +91,33 @@ class SchemaGuardTest {
     void anotherTableTakesTheName() throws InterruptedException {
         cql(target, "CREATE TABLE $.other (k int PRIMARY KEY, v int)");
         StringWriter output =
-                new StringWriter() {
-                    private boolean isReplaced;
-
-                    @Override
-                    public void flush() {
-                        if (!isReplaced && toString().contains("copied")) {
-                            isReplaced = true;
-                            cql(target, "ALTER TABLE $.t RENAME TO old");
-                            cql(target, "ALTER TABLE $.other RENAME TO t");
-                        }
-                    }
-                };
+                alteringTheTarget(
+                        "ALTER TABLE $.t RENAME TO old", "ALTER TABLE $.other RENAME TO t");
         assertThat(migrate(output)).as(output.toString()).isOne();
         assertThat(output.toString()).contains("changed on the target");
         assertThat(migrate(output)).as(output.toString()).isZero();
         assertThat(migrate(output, "--verify")).as(output.toString()).isZero();
+    }
+
+    @Test
+    void aColumnThatOnlyTheTargetHasMayBeDropped() throws InterruptedException {
+        cql(target, "ALTER TABLE $.t ADD extra int");
+        StringWriter output = alteringTheTarget("ALTER TABLE $.t DROP extra");
+        assertThat(migrate(output)).as(output.toString()).isZero();
+    }
+
+    /// An output that runs statements when the rows have been copied.
+    private StringWriter alteringTheTarget(String... statements) {
+        return new StringWriter() {
+            private boolean isAltered;
+
+            @Override
+            public void flush() {
+                if (!isAltered && toString().contains("copied")) {
+                    isAltered = true;
+                    List.of(statements).forEach(statement -> cql(target, statement));
+                }
+            }
+        };
     }
 }
