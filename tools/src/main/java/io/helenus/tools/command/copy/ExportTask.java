@@ -134,17 +134,17 @@ final class ExportTask {
         }
     }
 
-    /// Reports why a complete export would not be imported as the same rows.
+    /// Warns if an import would give other rows. The export is as requested, so it does not fail.
     private void reportAmbiguities(OrderedOutput out) {
         for (String column : writer.ambiguousColumns()) {
-            console.error(
-                    "Column %s has the value %s, which is also the null marker and would be imported as null: set another NULL"
+            console.warn(
+                    "Warning: column %s has the value %s, which is also the null marker and would be imported as null: set another NULL"
                             .formatted(column, options.nullMarker));
         }
         Path stale = out.staleFile();
         if (stale != null) {
-            console.error(
-                    "%s is not part of this export, but looks like its next file: delete it and those with higher numbers"
+            console.warn(
+                    "Warning: %s is not part of this export, but looks like its next file: delete it and those with higher numbers"
                             .formatted(stale));
         }
     }

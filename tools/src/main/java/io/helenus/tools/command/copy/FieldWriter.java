@@ -134,8 +134,12 @@ final class FieldWriter {
     private void quote(int start, boolean isText, StringBuilder out) {
         char quote = dialect.quote();
         char escape = dialect.hasEscape() ? dialect.escape() : quote;
+        // Many readers skip empty lines, but in a text column `""` is the empty string.
+        boolean isEmptyLine = columns.size() == 1 && out.length() == start;
         boolean isQuoted =
-                columns.size() == 1 && out.length() == start || isText && isMistakable(start, out);
+                isText
+                        ? isEmptyLine || isMistakable(start, out)
+                        : isEmptyLine && !ValueReader.isText(columns.getFirst().type());
         boolean isEscaped = false;
         for (int i = start; i < out.length(); i++) {
             char c = out.charAt(i);

@@ -179,7 +179,7 @@ final class RecordSource implements AutoCloseable {
         String name = file == null ? "<stdin>" : String.valueOf(file.getFileName());
         FileFormat format = options.format(name);
         boolean isContinuation = file != null && isContinuation(file, name, format);
-        Reader reader = file == null ? new LinesReader(console) : reader(file);
+        Reader reader = file == null ? new StandardInputReader(console) : reader(file);
         try {
             if (format == FileFormat.JSON) {
                 layout = new FileLayout(columns, true, ',', null);
@@ -258,46 +258,6 @@ final class RecordSource implements AutoCloseable {
         Rows open = rows;
         if (open != null) {
             open.close();
-        }
-    }
-
-    /// Lines up to one that is a dot, or a backslash and a dot.
-    private static final class LinesReader extends Reader {
-        private static final Pattern END = Pattern.compile("\\\\?\\.\r?\n?");
-
-        private final CopyConsole console;
-        private String line = "";
-        private int at;
-        private boolean isEnded;
-
-        LinesReader(CopyConsole console) {
-            this.console = console;
-        }
-
-        private static String withLineBreak(String text) {
-            return text.endsWith("\n") || text.endsWith("\r") ? text : text + "\n";
-        }
-
-        @Override
-        public int read(char[] target, int offset, int length) throws IOException {
-            if (at == line.length() && !isEnded) {
-                String next = console.line();
-                isEnded = next == null || END.matcher(next).matches();
-                line = next == null || isEnded ? "" : withLineBreak(next);
-                at = 0;
-            }
-            int count = Math.min(length, line.length() - at);
-            if (count == 0) {
-                return -1;
-            }
-            line.getChars(at, at + count, target, offset);
-            at += count;
-            return count;
-        }
-
-        @Override
-        public void close() {
-            // what follows is for the shell
         }
     }
 }

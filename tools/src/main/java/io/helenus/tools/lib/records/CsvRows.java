@@ -34,6 +34,8 @@ public final class CsvRows implements Rows {
     private final Reader in;
     private CsvDialect dialect;
     private boolean hasSeenEnd;
+    private boolean isRereading;
+    private int markerStart; // in the record, of the quoted field's first end marker; or -1
     private boolean hasEscapedLineBreak;
     private boolean hadReturn; // the last line break
     private final int fieldCharsMax;
@@ -182,7 +184,16 @@ public final class CsvRows implements Rows {
         while (hasMore && end - at < wanted) {
             hasMore = fill();
         }
-        return new CsvSample(new String(buffer, at, Math.min(wanted, end - at)), hasMore);
+        String text = new String(buffer, at, Math.min(wanted, end - at));
+        return new CsvSample(text, hasMore || continuesAfterMarker(text));
+    }
+
+    /// Whether the input has stopped at an end marker within the last record of a text.
+    private boolean continuesAfterMarker(String text) throws IOException {
+        return in instanceof TerminatedInput input
+                && input.canResume()
+                && new CsvSample(text, true).records(dialect).size()
+                        < new CsvSample(text, false).records(dialect).size();
     }
 
     /// Steps back before the record that was just returned, which is still in the buffer.
@@ -196,7 +207,9 @@ public final class CsvRows implements Rows {
         unread(last);
         CsvDialect own = dialect;
         dialect = other;
+        isRereading = true;
         RawRow record = record();
+        isRereading = false;
         dialect = own;
         return record;
     }
@@ -372,8 +385,9 @@ public final class CsvRows implements Rows {
         at++; // the quote
         int start = at - recordStart;
         boolean escapes = true;
+        markerStart = -1;
         while (true) {
-            int c = peek();
+            int c = peekInQuotes();
             if (c == END) {
                 endWithLine(opened, lineEnd);
                 return "the quote that opens in line %s is not closed".formatted(opened);
@@ -416,6 +430,17 @@ public final class CsvRows implements Rows {
         }
     }
 
+    /// Reads an end marker as data. A trial of another dialect must not consume what follows it.
+    private int peekInQuotes() throws IOException {
+        int c = peek();
+        if (c == END && !isRereading && in instanceof TerminatedInput input && input.canResume()) {
+            markerStart = markerStart < 0 ? at - recordStart : markerStart;
+            input.resume();
+            return peek();
+        }
+        return c;
+    }
+
     /// Text that follows a quote in a later line shows that it is the first quote of another field, and
     /// that the one before was never closed.
     private @Nullable String afterQuote(long opened, int lineEnd) throws IOException {
@@ -445,6 +470,12 @@ public final class CsvRows implements Rows {
         if (lineEnd < 0) {
             toLineEnd();
             return;
+        }
+        if (markerStart >= 0 && in instanceof TerminatedInput input) {
+            // The marker did end the data, so later lines may be the records of another table.
+            int marker = recordStart + markerStart;
+            input.abandon(new String(buffer, marker, end - marker).lines().count() - 1);
+            end = marker;
         }
         at = recordStart + lineEnd;
         line = opened;

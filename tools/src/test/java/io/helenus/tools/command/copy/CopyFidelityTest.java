@@ -51,8 +51,8 @@ class CopyFidelityTest {
     @Test
     void aNumberIsTheNullMarker() {
         create("zero", "int", "0", "0", "null");
-        assertThat(shell.run("COPY ks.zero TO STDOUT WITH NULL = '0'")).isEqualTo(2);
-        assertThat(shell.err).containsOnlyOnce("Column v").contains("null marker");
+        assertThat(shell.run("COPY ks.zero TO STDOUT WITH NULL = '0'")).isZero();
+        assertThat(shell.err).containsOnlyOnce("Warning: column v").contains("null marker");
         assertThat(shell.out.lines()).containsExactlyInAnyOrder("1,0", "2,0", "3,0");
     }
 
@@ -71,12 +71,53 @@ class CopyFidelityTest {
     }
 
     @Test
+    void oneColumnDistinguishesNullFromEmptyText() {
+        create("texts", "text", "null", "''");
+        assertThat(shell.run("COPY ks.texts (v) TO STDOUT")).isZero();
+        assertThat(shell.out).isEqualTo("\r\n\"\"\r\n");
+        create("numbers", "int", "null");
+        assertThat(shell.run("COPY ks.numbers (v) TO STDOUT")).isZero();
+        assertThat(shell.out).isEqualTo("\"\"\r\n");
+    }
+
+    @Test
+    void quotesProtectEndMarkersInAPipe() {
+        create("dots", "text", "'a\n.\n.\nb'", "'\"c\",\r\n\\.\r\n.\r\n'", "'d,\\\"'");
+        assertRoundTrip("dots", "", ".\n9,after the end\n");
+        assertRoundTrip("dots", " WITH ESCAPE = '\"'", "\\.\n9,after the end\n");
+        assertRoundTrip("dots", " WITH FORMAT = 'tsv'", "");
+    }
+
+    @Test
+    void quotesProtectADotInAScript() {
+        create("mail", "text");
+        String script = "COPY ks.mail FROM STDIN;\n1;x\n2;\"a\n.\nb\"\n3;5\" disk\n.\n";
+        assertThat(shell.run(script + "SELECT v FROM ks.mail;", new String[0]))
+                .as(shell.err)
+                .isZero();
+        assertThat(shell.out).contains("a\\n.\\nb", "5\" disk", "(3 rows)");
+    }
+
+    @Test
+    void anUnclosedQuoteDoesNotImportTheRecordsOfTheNextStatement() {
+        create("broken", "text");
+        create("later", "text");
+        String first = "COPY ks.broken FROM STDIN;\n1,\"open\n2,b\n";
+        String second = "COPY ks.later FROM STDIN;\n3,c\n.\n";
+        assertThat(shell.run(first + ".\n" + second, new String[0])).isEqualTo(2);
+        assertThat(shell.err).contains("is not closed", "Skipped 3 lines");
+        assertThat(shell.run(first + "\\.\n" + second, new String[0])).isEqualTo(2);
+        assertThat(shell.rows("SELECT k FROM ks.broken")).singleElement().asString().contains("2");
+        assertThat(shell.rows("SELECT k FROM ks.later")).hasSize(1);
+    }
+
+    @Test
     void aLongerExportHasLeftAFile() {
         create("parts", "int", "1", "2");
         String export = "COPY ks.parts TO 'parts.csv' WITH MAXOUTPUTSIZE = 1";
         assertThat(shell.run(export + ";" + export)).as(shell.err).isZero();
         shell.execute("DELETE FROM ks.parts WHERE k = 2");
-        assertThat(shell.run(export)).isEqualTo(2);
+        assertThat(shell.run(export)).isZero();
         assertThat(shell.err).contains("parts.csv.1");
         assertThat(shell.file("parts.csv.1")).exists();
     }
