@@ -59,11 +59,10 @@ record RowMigration(
     private boolean process(
             TableDefinition table, TableDefinition other, String title, boolean verifies)
             throws InterruptedException {
-        // A table that is recreated has a new id, and starts again.
-        String ids = table.id() + "/" + other.id();
         try {
             SchemaGuard from = new SchemaGuard(source, table, table);
             SchemaGuard to = new SchemaGuard(target, other, table);
+            String ids = from.checkpointId() + "/" + to.checkpointId();
             requireUnmasked(source, table);
             requireUnmasked(target, other);
             if (verifies) {

@@ -39,6 +39,14 @@ final class SchemaGuard {
         }
     }
 
+    /// Identifies the table in a checkpoint. It changes if the table is recreated or a copied column
+    /// is dropped, because both remove data that an earlier run has processed.
+    String checkpointId() {
+        StringBuilder id = new StringBuilder(state.id());
+        state.dropMillis().values().forEach(millis -> id.append('@').append(millis));
+        return id.toString();
+    }
+
     boolean hasChanged() throws InterruptedException {
         return !state.equals(states.read());
     }

@@ -35,7 +35,7 @@
 /// | the other | `PASS/SOURCE_TABLE_ID/TARGET_TABLE_ID`, then for each of the 64 ranges its highest complete token |
 ///
 /// `PASS` is `copy`, `verify`, or `verify-target` for the scan of a target with another partitioner. In a verification,
-/// [RowOptions#comparisonKey] follows the ids.
+/// [RowOptions#comparisonKey] follows the ids. An id has the suffix `@MILLIS` for each copied column that was once dropped.
 @NullMarked
 package io.helenus.tools.command.migrate;
 

@@ -106,6 +106,20 @@ class SchemaGuardTest {
         assertThat(migrate(output)).as(output.toString()).isZero();
     }
 
+    @Test
+    void aDropBetweenTwoRunsRestartsTheTable() throws InterruptedException {
+        for (Helenus node : List.of(source, target)) {
+            cql(node, "CREATE TABLE $.u (k int PRIMARY KEY)");
+        }
+        assertThat(migrate(alteringTheTarget("DROP TABLE $.u"))).isOne(); // keeps the checkpoint
+        cql(source, "DROP TABLE $.u");
+        cql(target, "ALTER TABLE $.t DROP v");
+        cql(target, "ALTER TABLE $.t ADD v int");
+        StringWriter output = new StringWriter();
+        assertThat(migrate(output)).as(output.toString()).isOne();
+        assertThat(output.toString()).contains("dropped column v");
+    }
+
     /// An output that runs statements when the rows have been copied.
     private StringWriter alteringTheTarget(String... statements) {
         return new StringWriter() {
