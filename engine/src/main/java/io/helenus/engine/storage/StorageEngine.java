@@ -495,6 +495,11 @@ public final class StorageEngine implements AutoCloseable {
         return CompletableFuture.allOf(writes.sync(), flushUnlogged());
     }
 
+    /// The same for the commit log alone.
+    public CompletableFuture<Void> syncLog() {
+        return writes.sync();
+    }
+
     /// Retries failed flushes and starts periodic ones. Call it about once a second, on a thread that may lock.
     public void tick() {
         flushes.tick();

@@ -18,7 +18,8 @@ public final class LateCommit {
     /// Copies rows between replicas.
     @FunctionalInterface
     public interface Repair {
-        /// Makes the rows that some mutations of one partition touch equal and durable on the replicas. Blocks.
+        /// Makes the rows that some mutations of one partition write equal on the replicas, and repeats their range deletions.
+        /// Blocks until both are durable.
         ///
         /// @return false if a replica has failed, or it was cancelled
         boolean run(

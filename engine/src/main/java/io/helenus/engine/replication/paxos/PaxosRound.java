@@ -37,6 +37,9 @@ final class PaxosRound
     /// How long a read waits for the owner of an open promise once a quorum has responded.
     private static final long OWNER_NANOS = 50_000_000;
 
+    /// The wait for more than a quorum takes one part in so many of the time left; later rounds need the rest.
+    private static final int OTHERS_WAIT_DIVISOR = 4;
+
     private final ReplicaClient calls;
     private final PaxosAcceptor here;
     private final byte[] question;
@@ -60,6 +63,7 @@ final class PaxosRound
     private @Nullable StaleProposals stale; // null if it proposes
     private BiPredicate<Register, Proposal> hasDiverged = (_, _) -> false;
     private boolean seeksOwner;
+    private boolean areOthersOverdue;
     private boolean isToldOver;
     private boolean isToldComplete;
 
@@ -131,7 +135,18 @@ final class PaxosRound
                 && !isToldOver
                 && granted >= required
                 && (open > 0 || !others.isEmpty())
-                && stale.needsMore(answers);
+                && stale.needsMore(answers, areOthersOverdue);
+    }
+
+    private void markOthersOverdue() {
+        boolean isNews;
+        synchronized (this) {
+            areOthersOverdue = true;
+            isNews = isNews();
+        }
+        if (isNews) {
+            wake.run();
+        }
     }
 
     private void stopSeeking() {
@@ -289,6 +304,10 @@ final class PaxosRound
         }
         if (needsOwner || needsOthers) {
             askOthers();
+        }
+        if (needsOthers) {
+            long nanos = (endNanos - calls.lateAnswers().nanoTime()) / OTHERS_WAIT_DIVISOR;
+            calls.admission().timer().after(Math.max(1, nanos), this::markOthersOverdue);
         }
         if (needsOwner && completesQuorum) {
             calls.admission().timer().after(OWNER_NANOS, this::stopSeeking);

@@ -35,10 +35,14 @@ record StaleProposals(
     }
 
     /// Whether the responses of the other acceptors could show that a proposal is void.
-    boolean needsMore(List<Promise> promises) {
+    ///
+    /// @param areOverdue whether those acceptors count as down, so that only a proposal that cannot be finished needs them
+    boolean needsMore(List<Promise> promises, boolean areOverdue) {
         for (int i = 0; i < promises.size(); i++) {
             Proposal accepted = promises.get(i).state().accepted();
-            if (accepted != null && verdict(accepted, promises) == Verdict.UNKNOWN) {
+            if (accepted != null
+                    && verdict(accepted, promises) == Verdict.UNKNOWN
+                    && (!areOverdue || needsVerdict(accepted, promises))) {
                 return true;
             }
         }
@@ -64,12 +68,14 @@ record StaleProposals(
             case VALID -> promise;
             case VOID -> new Promise(promise.isGranted(), state.withoutProposal(), promise.rows());
             case UNKNOWN ->
-                    isPastTtl(accepted)
-                                    || ignoresACommit(accepted, all)
-                                    || !all.stream().allMatch(Promise::isGranted)
+                    needsVerdict(accepted, all) || !all.stream().allMatch(Promise::isGranted)
                             ? new Promise(false, state)
                             : promise;
         };
+    }
+
+    private boolean needsVerdict(Proposal proposal, List<Promise> promises) {
+        return isPastTtl(proposal) || ignoresACommit(proposal, promises);
     }
 
     private Verdict verdict(Proposal proposal, List<Promise> promises) {

@@ -85,7 +85,7 @@
 /// | past the table's present TTL, and not held | ignores it |
 /// | a quorum lacks it | ignores it; recovery deletes a held one |
 /// | no quorum can lack it | finishes it |
-/// | too few acceptors respond to tell | finishes it within the TTL; past that or if it has diverged, retries until they do |
+/// | too few acceptors respond within a quarter of the timeout | finishes it within the TTL; past that or if it has diverged, retries until they do |
 ///
 /// # Invariants
 ///

@@ -4,13 +4,18 @@ import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.replication.paxos.LateCommit;
 import io.helenus.engine.replication.read.PositionRange;
+import io.helenus.engine.replication.read.ReplicaDiff.Missing;
+import io.helenus.engine.replication.replica.WriteOrigin;
 import io.helenus.engine.replication.replica.protocol.KeyRange;
+import io.helenus.engine.replication.sync.DurabilityBarrier.Scope;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationReader.Operation;
+import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,7 +45,10 @@ public record CommitRepair(ReplicaSync sync, MonotonicClock nanoTime) implements
                 var _ = exchange.read(_ -> true);
                 exchange.write(nanoTime.getAsLong() - begun);
             }
-            session.makeDurable();
+            int _ = sync.write(table.id(), deletions(mutations, replicas), WriteOrigin.REPAIR, 0);
+            // A client is waiting, so it must not flush other tables or depend on hint files.
+            boolean isLogged = table.store().settings().durableWrites();
+            session.makeDurable(isLogged ? Scope.COMMIT_LOG : Scope.EVERYTHING);
             return true;
         } catch (ReplicaSyncException e) {
             LOG.debug("The rows of a missed Paxos commit in {} were not repaired", table.store(), e);
@@ -54,7 +62,9 @@ public record CommitRepair(ReplicaSync sync, MonotonicClock nanoTime) implements
         for (byte[] mutation : mutations) {
             reader.wrap(mutation, 0, mutation.length);
             for (Operation next = reader.next(); next != Operation.END; next = reader.next()) {
-                touched.add(next == Operation.ENTRY ? row(reader) : deleted(reader));
+                if (next == Operation.ENTRY) {
+                    touched.add(row(reader));
+                }
             }
         }
         return PositionRange.union(touched).stream()
@@ -73,10 +83,39 @@ public record CommitRepair(ReplicaSync sync, MonotonicClock nanoTime) implements
                 copy(entry, entry.positionOffset(), entry.positionLength() - suffix));
     }
 
-    private static PositionRange deleted(MutationReader range) {
-        return new PositionRange(
-                copy(range, range.startOffset(), range.startLength()),
-                copy(range, range.endOffset(), range.endLength()));
+    /// Range deletions are written again, which restores nothing. Their ranges may have too many rows to read within a timeout.
+    private static List<Missing> deletions(List<byte[]> mutations, List<ReplicaNode> replicas) {
+        List<Missing> writes = new ArrayList<>();
+        for (byte[] mutation : mutations) {
+            MutationWriter deletions = rangeDeletions(mutation);
+            if (!deletions.isEmpty()) {
+                replicas.forEach(replica -> writes.add(new Missing(replica, deletions.finish())));
+            }
+        }
+        return writes;
+    }
+
+    private static MutationWriter rangeDeletions(byte[] mutation) {
+        MutationReader reader = new MutationReader().wrap(mutation, 0, mutation.length);
+        int keyAt = reader.partitionOffset() + RowKeys.PARTITION_KEY_OFFSET;
+        int keyLength = reader.partitionLength() - RowKeys.PARTITION_KEY_OFFSET;
+        MutationWriter writer =
+                new MutationWriter()
+                        .begin(reader.schemaEpoch(), reader.token(), mutation, keyAt, keyLength);
+        for (Operation next = reader.next(); next != Operation.END; next = reader.next()) {
+            if (next != Operation.ENTRY) {
+                writer.rangeDeletion(
+                        mutation,
+                        reader.startOffset(),
+                        reader.startLength(),
+                        mutation,
+                        reader.endOffset(),
+                        reader.endLength(),
+                        reader.timestamp(),
+                        reader.deletionTime());
+            }
+        }
+        return writer;
     }
 
     private static byte[] key(MutationReader reader, byte[] position) {

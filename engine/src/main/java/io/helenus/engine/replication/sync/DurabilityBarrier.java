@@ -33,12 +33,28 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | part     | fields                                                                             |
 /// |----------|------------------------------------------------------------------------------------|
-/// | request  | u8: 1 to fsync, 0 to return the incarnation only                                   |
+/// | request  | u8: the ordinal of a [Scope]. Before version 8, a node treats 2 as 1               |
 /// | response | i64 incarnation: a random number, other than 0, that changes with every restart    |
 ///
 /// A node that speaks version 2 is skipped. Send it writes with the fsync flag of [io.helenus.engine.replication.replica.protocol.WritePayload] instead.
 public final class DurabilityBarrier {
     private static final long UNSUPPORTED = 0;
+
+    /// What a node fsyncs before it returns its incarnation. The order is part of the wire format.
+    enum Scope {
+        NOTHING,
+        EVERYTHING,
+        COMMIT_LOG;
+
+        static Scope of(byte code) {
+            return code >= 0 && code < values().length ? values()[code] : EVERYTHING;
+        }
+
+        @SuppressWarnings("EnumOrdinal") // the wire format
+        byte code() {
+            return (byte) ordinal();
+        }
+    }
 
     /// What a node has responded.
     ///
@@ -68,13 +84,13 @@ public final class DurabilityBarrier {
     }
 
     /// Makes the nodes fsync. The stage never fails; it has a result for each node.
-    CompletionStage<Map<ReplicaNode, Result>> sync(List<ReplicaNode> nodes) {
-        return request(nodes, true);
+    CompletionStage<Map<ReplicaNode, Result>> sync(List<ReplicaNode> nodes, Scope scope) {
+        return request(nodes, scope);
     }
 
     /// The same without the fsync.
     CompletionStage<Map<ReplicaNode, Result>> incarnations(List<ReplicaNode> nodes) {
-        return request(nodes, false);
+        return request(nodes, Scope.NOTHING);
     }
 
     /// Waits until the writes in flight are acknowledged or hinted, then makes this node and all live ones fsync.
@@ -98,7 +114,7 @@ public final class DurabilityBarrier {
         if (self != null) {
             nodes.add(self);
         }
-        return sync(nodes)
+        return sync(nodes, Scope.EVERYTHING)
                 .thenApply(results ->
                         results.values().stream()
                                 .map(Result::failure)
@@ -107,12 +123,12 @@ public final class DurabilityBarrier {
     }
 
     private CompletionStage<Map<ReplicaNode, Result>> request(
-            List<ReplicaNode> nodes, boolean isSync) {
+            List<ReplicaNode> nodes, Scope scope) {
         CompletionStage<Map<ReplicaNode, Result>> all =
                 CompletableFuture.completedStage(new LinkedHashMap<>());
         for (ReplicaNode node : nodes) {
             CompletableFuture<Result> one = new CompletableFuture<>();
-            request(node, isSync, one::complete);
+            request(node, scope, one::complete);
             all =
                     all.thenCombine(
                             one,
@@ -124,10 +140,10 @@ public final class DurabilityBarrier {
         return all;
     }
 
-    private void request(ReplicaNode node, boolean isSync, Consumer<Result> end) {
+    private void request(ReplicaNode node, Scope scope, Consumer<Result> end) {
         if (node.isSelf()) {
             serve(
-                    isSync,
+                    scope,
                     error ->
                             end.accept(
                                     error == null
@@ -140,9 +156,11 @@ public final class DurabilityBarrier {
                     node.endpoint(),
                     Verb.SYNC,
                     MessagingVersion.V3,
-                    ByteBuffer.allocate(1).put(0, (byte) (isSync ? 1 : 0)),
+                    ByteBuffer.allocate(1).put(0, scope.code()),
                     // Like a truncation, it may have to wait for a flush.
-                    (isSync ? environment.timeouts().truncate() : environment.timeouts().range())
+                    (scope == Scope.EVERYTHING
+                                    ? environment.timeouts().truncate()
+                                    : environment.timeouts().range())
                             .toNanos(),
                     new Response(node, end));
         }
@@ -186,7 +204,7 @@ public final class DurabilityBarrier {
             return;
         }
         serve(
-                payload.get() != 0,
+                Scope.of(payload.get()),
                 error -> {
                     if (error == null) {
                         ByteBuffer response = ByteBuffer.allocate(Long.BYTES);
@@ -198,9 +216,16 @@ public final class DurabilityBarrier {
     }
 
     /// @param end receives the error, or null
-    private void serve(boolean isSync, Consumer<@Nullable String> end) {
-        if (!isSync) {
+    private void serve(Scope scope, Consumer<@Nullable String> end) {
+        if (scope == Scope.NOTHING) {
             end.accept(null);
+            return;
+        }
+        if (scope == Scope.COMMIT_LOG) {
+            Callbacks.whenComplete(
+                    CompletableFuture.completedStage(null)
+                            .thenComposeAsync(_ -> storage.syncLog(), environment.queued()),
+                    (_, failure) -> end.accept(failure == null ? null : text(failure)));
             return;
         }
         Callbacks.whenComplete(

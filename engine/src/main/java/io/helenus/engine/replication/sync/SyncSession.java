@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.replication.sync.DurabilityBarrier.Result;
+import io.helenus.engine.replication.sync.DurabilityBarrier.Scope;
 import io.helenus.engine.replication.sync.ReplicaSyncException.Reason;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,11 @@ public final class SyncSession {
 
     /// Returns when every row that the targets have received, or were found to have, survives a power loss.
     public void makeDurable() throws ReplicaSyncException {
-        Map<ReplicaNode, Result> atEnd = requireSuccess(await(barrier.sync(targets)));
+        makeDurable(Scope.EVERYTHING);
+    }
+
+    void makeDurable(Scope scope) throws ReplicaSyncException {
+        Map<ReplicaNode, Result> atEnd = requireSuccess(await(barrier.sync(targets, scope)));
         for (ReplicaNode node : targets) {
             if (!Objects.equals(atStart.get(node), atEnd.get(node))) {
                 throw new ReplicaSyncException(
