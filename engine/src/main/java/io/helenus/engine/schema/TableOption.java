@@ -77,7 +77,7 @@ final class TableOption<T> {
     static final TableOption<Boolean> CDC =
             of(ChangeFeedOption.OPTION, false, TableOptions::cdc)
                     .syntax(TableOption::cdcFlag, v -> v)
-                    .summary("`{'enabled': true}` enables the change feed, from feature level 5.")
+                    .summary("`{'enabled': true}` enables the change feed.")
                     .presence(Presence.STORED_IF_SET);
     static final TableOption<String> COMMENT =
             of("comment", "", TableOptions::comment).summary("Any text.");
