@@ -1,5 +1,6 @@
 package io.helenus.engine.maintenance.availability;
 
+import java.util.List;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
@@ -153,7 +154,7 @@ public final class StopPermits {
     }
 
     private void failOverdue(String why) {
-        for (Request each : wanted) {
+        for (Request each : List.copyOf(wanted)) {
             if (nanoTime.getAsLong() - each.deadlineNanos >= 0) {
                 wanted.remove(each);
                 boolean _ =

@@ -121,7 +121,8 @@ public final class PagingCipher {
         mac.init(new SecretKeySpec(key.secret(), HMAC));
         mac.update(header, 0, HEADER_BYTES);
         ColumnOrdering ordering = plan.ordering();
-        String order = ordering == null ? String.valueOf(plan.sortedColumns()) : ordering.toString();
+        String order =
+                ordering == null ? String.valueOf(plan.sortedColumns()) : ordering.toString();
         String scope = plan.table().id() + order;
         byte[] derived = mac.doFinal(scope.getBytes(StandardCharsets.UTF_8));
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");

@@ -59,7 +59,8 @@ public final class LateCommit {
         Runnable repair =
                 () -> {
                     boolean isRepaired =
-                            paxos.repair().run(table, mutations(proposal), replicas, result::isDone);
+                            paxos.repair()
+                                    .run(table, mutations(proposal), replicas, result::isDone);
                     result.complete(isRepaired ? Optional.of(marker(proposal)) : Optional.empty());
                 };
         try {

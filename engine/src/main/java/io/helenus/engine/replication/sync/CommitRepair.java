@@ -51,7 +51,8 @@ public record CommitRepair(ReplicaSync sync, MonotonicClock nanoTime) implements
             session.makeDurable(isLogged ? Scope.COMMIT_LOG : Scope.EVERYTHING);
             return true;
         } catch (ReplicaSyncException e) {
-            LOG.debug("The rows of a missed Paxos commit in {} were not repaired", table.store(), e);
+            LOG.debug(
+                    "The rows of a missed Paxos commit in {} were not repaired", table.store(), e);
             return false;
         }
     }
@@ -68,7 +69,8 @@ public record CommitRepair(ReplicaSync sync, MonotonicClock nanoTime) implements
             }
         }
         return PositionRange.union(touched).stream()
-                .map(each -> new KeyRange(key(reader, each.start()), key(reader, each.end()), false))
+                .map(each ->
+                        new KeyRange(key(reader, each.start()), key(reader, each.end()), false))
                 .toList();
     }
 

@@ -365,7 +365,8 @@ public final class Tolls {
     }
 
     public static void Arrays_copyOfRange(Object array, int from, int to) {
-        // The library allocates `to - from` elements, even after an overflow, before it checks `from`.
+        // The library allocates `to - from` elements, even after an overflow, before it checks
+        // `from`.
         Arrays_copyOf(array, Math.max(to, to - from));
     }
 

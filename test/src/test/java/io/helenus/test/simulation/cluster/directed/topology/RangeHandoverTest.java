@@ -82,10 +82,12 @@ final class RangeHandoverTest {
         int key = keysOf(script, dead).findFirst().orElseThrow();
         int other = keysOf(script, coordinator).findFirst().orElseThrow();
         String batch = "BEGIN BATCH %s; %s; APPLY BATCH".formatted(Script.INSERT, Script.INSERT);
-        var _ = script.faults.drop(each -> each.isRequest(Verb.WRITE) && each.to().equals(dead.host));
-        try (var _ =
+        var _ =
                 script.faults.drop(
-                        each -> each.isRequest(Verb.BATCH_LOG) && !each.to().equals(leaving.host))) {
+                        each -> each.isRequest(Verb.WRITE) && each.to().equals(dead.host));
+        try (var _ =
+                script.faults.drop(each ->
+                        each.isRequest(Verb.BATCH_LOG) && !each.to().equals(leaving.host))) {
             script.attempt(coordinator, ONE, batch, key, 1, other, 1);
         }
         assertThat(script.execute(leaving, ONE, "SELECT id FROM system.batches")).isNotEmpty();

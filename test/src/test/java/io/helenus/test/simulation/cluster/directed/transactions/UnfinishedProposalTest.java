@@ -172,7 +172,8 @@ final class UnfinishedProposalTest {
                 INSERT INTO t (p, c, s, l) VALUES (1, 1, 5, [1]) IF NOT EXISTS;
                 UPDATE t SET l = l + [2] WHERE p = 1 AND c = 2;
                 DELETE FROM t WHERE p = 1 AND c > 7;
-                APPLY BATCH""");
+                APPLY BATCH\
+                """);
         script.stop(script.node(2));
         script.sleep(3 * SECOND);
         String select = "SELECT c, s, l FROM t WHERE p = 1";
