@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The file from which an interrupted run resumes; the package documentation has the format. Any thread.
 final class Checkpoint implements AutoCloseable {
-    private static final String HEADER = "helenus migrate checkpoint 1";
+    private static final String HEADER = "helenus migrate checkpoint 2";
+    private static final Set<String> READABLE = Set.of(HEADER, "helenus migrate checkpoint 1");
     private static final long SAVE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Pattern LINE =
             Pattern.compile("\\S+( -?\\d+){" + Partitioner.RANGES + "}");
@@ -60,7 +61,7 @@ final class Checkpoint implements AutoCloseable {
             return;
         }
         if (lines.isEmpty()
-                || !lines.getFirst().equals(HEADER)
+                || !READABLE.contains(lines.getFirst())
                 || !lines.stream().skip(1).allMatch(LINE.asMatchPredicate())) {
             throw new CommandFailure(
                     file

@@ -31,11 +31,12 @@
 ///
 /// | line      | content                                                                                          |
 /// |-----------|--------------------------------------------------------------------------------------------------|
-/// | first     | `helenus migrate checkpoint 1`                                                                   |
+/// | first     | `helenus migrate checkpoint 2`                                                                   |
 /// | the other | `PASS/SOURCE_TABLE_ID/TARGET_TABLE_ID`, then for each of the 64 ranges its highest complete token |
 ///
 /// `PASS` is `copy`, `verify`, or `verify-target` for the scan of a target with another partitioner. In a verification,
 /// [RowOptions#comparisonKey] follows the ids. An id has the suffix `@MILLIS` for each copied column that was once dropped.
+/// Version 1 has neither, so a pass that needs one starts again.
 @NullMarked
 package io.helenus.tools.command.migrate;
 
