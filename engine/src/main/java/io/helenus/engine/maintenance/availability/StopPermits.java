@@ -1,6 +1,5 @@
 package io.helenus.engine.maintenance.availability;
 
-import java.util.List;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
@@ -17,6 +16,7 @@ import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
 import io.helenus.engine.util.clock.MonotonicClock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;

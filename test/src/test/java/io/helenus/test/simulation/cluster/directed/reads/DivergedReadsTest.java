@@ -99,7 +99,10 @@ final class DivergedReadsTest {
                 "CREATE TABLE @ (k int, c int, d text, x vector<float, 1>, PRIMARY KEY (k, c, d))",
                 "CREATE INDEX ON @ (x) USING 'sai' WITH OPTIONS = {'similarity_function': 'euclidean'}");
         for (int c = 0; c < 12; c++) {
-            script.execute(ALL, "INSERT INTO t (k, c, d, x) VALUES (0, %s, '%s', [%1$s])".formatted(c, "x".repeat(25_000)));
+            script.execute(
+                    ALL,
+                    "INSERT INTO t (k, c, d, x) VALUES (0, %s, '%s', [%1$s])"
+                            .formatted(c, "x".repeat(25_000)));
         }
         for (int i = 0; i < 3; i++) {
             script.writeOnlyTo(script.node(i), "DELETE FROM t WHERE k = 0 AND c = ?", 11 - i);
