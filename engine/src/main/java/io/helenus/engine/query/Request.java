@@ -72,6 +72,7 @@ public final class Request extends RequestCompatibility {
         nowInSeconds = NO_NOW;
         keyspace = null;
         isDetached = false;
+        keyspaceOnArrival = null;
         resultMetadataId = null;
         tracing = false;
         customPayload = Map.of();

@@ -43,9 +43,10 @@ abstract class HostDefaults {
                         .toList();
 
         // As in Cassandra: the local times of "nodetool compactionhistory", and a user-defined
-        // function's own call of String.format.
+        // function's own calls of String.format and toLowerCase, whose cost depends on the locale.
         assertThat(found)
-                .hasSize(2)
+                .hasSize(3)
+                .anyMatch(use -> use.contains("Tolls.String_toLowerCase"))
                 .anyMatch(use -> use.contains("CompactionHistory.cells"))
                 .anyMatch(use -> use.contains("GuardedTexts.String_format"));
     }

@@ -473,7 +473,7 @@ public final class RegisterRequest {
         }
         if (step == Step.COMMIT) {
             var remainder = LateCommit.remainder(rounds, proposer.proposal(), round, nanosLeft());
-            when(remainder::isDone, () -> finishEarlier(remainder.join().orElse(null)));
+            when(remainder::isDone, () -> finishEarlier(remainder.resultNow().orElse(null)));
         } else {
             take(step);
         }
