@@ -296,15 +296,18 @@ public final class Batchlog {
         }
     }
 
-    /// @param skipsDamaged may also find removed entries, which [#read] then finds empty or unreadable
+    /// @param skipsDamaged may also find removed entries, whose replay is harmless
     private void scan(TableStore table, ReadContext context, boolean skipsDamaged) {
         try (ReadView view = table.read(context)) {
             if (skipsDamaged) {
-                view.restrictTo(
-                        view.sstables().stream().filter(file -> !file.isDamaged()).toList());
+                skipDamaged(view);
             }
             scan(view);
         }
+    }
+
+    private static void skipDamaged(ReadView view) {
+        view.restrictTo(view.sstables().stream().filter(file -> !file.isDamaged()).toList());
     }
 
     private void scan(ReadView view) {
@@ -323,20 +326,35 @@ public final class Batchlog {
         }
     }
 
+    /// A false positive of a damaged SSTable's filter must not block an entry that is stored elsewhere.
     private static List<BatchlogEntry.Part> read(TableStore table, ReadContext context, UUID id) {
+        try (ReadView view = table.read(context)) {
+            return read(view, id);
+        } catch (RuntimeException e) {
+            try (ReadView view = table.read(context)) {
+                skipDamaged(view);
+                List<BatchlogEntry.Part> parts = read(view, id);
+                if (parts.isEmpty()) {
+                    throw e;
+                }
+                return parts;
+            }
+        }
+    }
+
+    private static List<BatchlogEntry.Part> read(ReadView view, UUID id) {
         ByteWriter start = BatchlogEntry.partition(id).writeBytes(PARTITION_START);
         ByteWriter end = BatchlogEntry.partition(id).writeBytes(PARTITION_END);
-        try (ReadView view = table.read(context);
-                RowCursor cursor =
-                        view.cursor(
-                                start.array(),
-                                0,
-                                start.length(),
-                                end.array(),
-                                0,
-                                end.length(),
-                                false,
-                                ReadMode.FILL)) {
+        try (RowCursor cursor =
+                view.cursor(
+                        start.array(),
+                        0,
+                        start.length(),
+                        end.array(),
+                        0,
+                        end.length(),
+                        false,
+                        ReadMode.FILL)) {
             return BatchlogEntry.read(cursor);
         }
     }
