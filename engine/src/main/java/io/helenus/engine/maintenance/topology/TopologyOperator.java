@@ -90,12 +90,14 @@ public final class TopologyOperator {
 
     /// The log does not record why a group was aborted.
     private static Outcome withLastReplicas(Outcome outcome, Set<UUID> leaving) {
-        if (outcome instanceof Outcome.Refused(ClusterState state, RuntimeException why)
-                && ReplicationChecks.servedOnlyBy(state, leaving) instanceof String keyspace) {
-            String text =
-                    "%s; the nodes have the last replicas of keyspace %s"
-                            .formatted(why.getMessage(), keyspace);
-            return new Outcome.Refused(state, new InvalidTransformationException(text));
+        if (outcome instanceof Outcome.Refused(ClusterState state, RuntimeException why)) {
+            String keyspace = ReplicationChecks.servedOnlyBy(state, leaving);
+            if (keyspace != null) {
+                String text =
+                        "%s; the nodes have the last replicas of keyspace %s"
+                                .formatted(why.getMessage(), keyspace);
+                return new Outcome.Refused(state, new InvalidTransformationException(text));
+            }
         }
         return outcome;
     }

@@ -75,7 +75,8 @@ final class Weight {
             case ByteBuffer bytes -> weight += bytes.remaining();
             case Calendar _, TimeZone _, DoubleSummaryStatistics _ -> weight += OF_FIELD_LIST;
             case Format _, DateTimeFormatter _, InetAddress _ -> {
-                int length = value.toString().length(); // has a pattern or host name of any length
+                // It has a pattern or host name of any length.
+                int length = String.valueOf(value).length();
                 budget.work(length);
                 weight += length;
             }

@@ -39,8 +39,8 @@ final class ViewUpdateSplitter {
         for (ByteBuffer row : rows) {
             ByteWriter marker = markers.get(row);
             if (marker != null) {
-                int length = row.remaining();
-                out.entry(row.array(), row.position(), length, marker.array(), 0, marker.length());
+                int offset = row.arrayOffset() + row.position();
+                out.entry(row.array(), offset, row.remaining(), marker.array(), 0, marker.length());
             }
         }
     }
