@@ -82,14 +82,14 @@ public final class SchemaChanges implements Part {
     private void renameColumn(Workload workload, Step step) {
         TableSchema table =
                 scenario.cluster.state().schema().table(SimulatedCluster.KEYSPACE, workload.name);
+        var columns = table.columns().stream().filter(column -> !column.isPrimaryKey()).toList();
+        if (columns.isEmpty()) {
+            step.log("finds only key columns");
+            return;
+        }
         renameAndBack(
                 workload,
-                step.chance
-                        .pick(
-                                table.columns().stream()
-                                        .filter(column -> !column.isPrimaryKey())
-                                        .toList())
-                        .name(),
+                step.chance.pick(columns).name(),
                 "ALTER TABLE " + workload.table + " RENAME IF EXISTS %s TO %s",
                 step);
     }
