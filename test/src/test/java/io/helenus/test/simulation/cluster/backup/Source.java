@@ -56,7 +56,7 @@ record Source(Map<String, String> parameters, long begin, long end, int missingN
         ConsistencyLevel level =
                 missing == 0
                         ? ConsistencyLevel.ALL
-                        : missing <= scenario.cluster.leastReplicas() / 2
+                        : 2 * missing < scenario.cluster.leastReplicas()
                                         && scenario.losses.isEmpty()
                                 ? ConsistencyLevel.QUORUM
                                 : ConsistencyLevel.ONE;
