@@ -8,9 +8,11 @@ from typing import Any
 
 from harness import HELENUS, ROOT, Server, run, say, wait_until, workspace
 
+from cassandra import ConsistencyLevel, Unavailable
 from cassandra.auth import PlainTextAuthProvider
-from cassandra.cluster import Cluster
+from cassandra.cluster import Cluster, NoHostAvailable
 from cassandra.policies import WhiteListRoundRobinPolicy
+from cassandra.query import SimpleStatement
 
 ADDRESSES = [f"127.0.104.{number}" for number in (1, 2, 3)]
 SETTINGS = [f"seeds={ADDRESSES[0]}", "authenticator=PasswordAuthenticator", "authorizer=CassandraAuthorizer",
@@ -36,6 +38,14 @@ def client(node: Server, role: str) -> Any:
 def page(session: Any, state: bytes | None) -> Any:
     session.default_fetch_size = 1
     return session.execute(QUERY, paging_state=state, timeout=60)
+
+
+def reaches_all_replicas(session: Any) -> bool:
+    try:
+        session.execute(SimpleStatement(QUERY, consistency_level=ConsistencyLevel.ALL), timeout=60)
+    except (NoHostAvailable, Unavailable):
+        return False
+    return True
 
 
 def resume(nodes: list[Server], state: bytes | None, rows: list[int]) -> bytes:
@@ -76,6 +86,9 @@ def main() -> None:
             wait_until("states are encrypted", lambda: b"secret" not in page(session, None).paging_state)
         state = resume(nodes, state, rows)
         start(nodes[0], HELENUS)
+        with client(nodes[1], "app") as cluster:
+            session = cluster.connect()
+            wait_until("the restarted node is seen as up", lambda: reaches_all_replicas(session))
         nodes[2].process.terminate()
         nodes[2].process.wait()
         assert b"secret" not in resume(nodes[:2], state, rows) and len(rows) == 14
