@@ -264,8 +264,8 @@ step_migration() { test/cluster/migrate.sh --first-address 127.0.28.1; }
 extended_step bulk-copy 900 'a table gets a new key under writes, with the tool and a node killed'
 step_bulk_copy() { test/cluster/bulk_copy.py --network 127.0.36; }
 
-extended_step dynamodb-faults 900 'the DynamoDB API under a kill, a pause and a bootstrap, and after a restore'
-step_dynamodb_faults() { test/cluster/dynamodb_faults.py 127.0.37.; }
+extended_step dynamodb-faults 900 'the DynamoDB API under a kill, a pause, partitions and a bootstrap, and after a restore'
+step_dynamodb_faults() { test/cluster/dynamodb_faults.py; }
 
 extended_step dynamodb-limits 600 'oversized, concurrent and stalled DynamoDB requests on a small heap'
 step_dynamodb_limits() { test/cluster/dynamodb_limits.py 127.0.37.20; }

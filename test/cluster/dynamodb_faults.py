@@ -1,17 +1,15 @@
 #!/usr/bin/python3
-"""Runs DynamoDB requests while one node is killed, another is paused and a fourth bootstraps.
+"""Runs DynamoDB requests while nodes are paused, partitioned and killed, and a fourth bootstraps.
 
 Checks that no update is lost, no transaction is partial, the indexes converge, and the stream has each change
 once and in order per item. Items must expire although one node is down and the fourth has no DynamoDB port.
-A backup is then restored into a new cluster, with the indexes. Needs python3-cassandra.
-
-    test/cluster/dynamodb_faults.py [ADDRESS_PREFIX]      (default: 127.0.37.)
+A backup is then restored into a new cluster, with the indexes.
+Needs python3-cassandra, iproute2 and user namespaces.
 """
 
 import json
 import random
 import signal
-import sys
 import threading
 import time
 from collections import Counter, defaultdict
@@ -23,8 +21,8 @@ from pathlib import Path
 from typing import Any
 
 from harness import Server, helenus, say, wait_until, workspace
+from private_network import PREFIX, HostedServer, enter_private_network, partition
 
-PREFIX = sys.argv[1] if len(sys.argv) > 1 else "127.0.37."
 PORT, TABLE = 8000, "bank.ledger-1"
 ACCOUNTS = [f"account{i}" for i in range(8)]
 COUNTERS = [f"counter{i}" for i in range(4)]
@@ -265,7 +263,7 @@ def main(work: Path, cleanup: ExitStack) -> None:
                    "--set=dynamodb_expiry_interval=1s", *[f"--set=dynamodb_port={PORT}"] * has_port).ready()
 
     location = f"file://{work}/backups"
-    first, second, third, fourth, *fresh = [Server(cleanup, work, f"{PREFIX}{i}") for i in range(1, 7)]
+    first, second, third, fourth, *fresh = [HostedServer(cleanup, work, f"{PREFIX}{i}") for i in range(1, 7)]
     client = Client([first, second, third])
     for node in client.nodes:
         start(node, first)
@@ -282,6 +280,11 @@ def main(work: Path, cleanup: ExitStack) -> None:
         third.process.send_signal(signal.SIGCONT)
         client.nodes = [first, second, third]
         load.progress("after the pause")
+        with partition(first, [second, third]):
+            load.progress("with a node isolated")
+        load.progress("after the partition")
+        with partition(second, [third]):
+            load.progress("with a link cut")
         second.kill()
         load.progress("with a node killed")
         start(second, first)
@@ -309,7 +312,7 @@ def main(work: Path, cleanup: ExitStack) -> None:
     for node in fresh:
         start(node, fresh[0])
     helenus("backup", "restore", "--from", location, "--name", "ledger", "--host", fresh[0].address)
-    client = Client(fresh)
+    client = Client([*fresh])
     assert client.scan(ConsistentRead=True) == items
     check_indexes(client, items)
     restored = Consumer(client)
@@ -323,5 +326,6 @@ def main(work: Path, cleanup: ExitStack) -> None:
 
 
 if __name__ == "__main__":
+    enter_private_network()
     with workspace(keep_on_failure=True) as (directory, stack):
         main(directory, stack)

@@ -14,9 +14,9 @@ from collections.abc import Iterator
 from typing import TypeVar
 
 from harness import say, workspace
+from private_network import enter_private_network
 from soaktest.faults import FAULTS, during
 from soaktest.load import Load
-from soaktest.network import enter_private_network
 from soaktest.nodes import Nodes
 from soaktest.operations import OPERATIONS, Operator
 from soaktest.resources import Resources

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, contextmanager
 
+from private_network import partition
 from soaktest.nodes import Node, Nodes
 
 Fault = AbstractContextManager[None]
@@ -27,17 +28,6 @@ def pause(nodes: Nodes, victim: Node) -> Iterator[None]:
     victim.process.send_signal(signal.SIGSTOP)
     yield
     victim.process.send_signal(signal.SIGCONT)
-
-
-@contextmanager
-def partition(victim: Node, others: list[Node]) -> Iterator[None]:
-    """Clients still reach both sides."""
-    for other in others:
-        victim.host.drop_packets_to(other.host)
-        other.host.drop_packets_to(victim.host)
-    yield
-    for node in victim, *others:
-        node.host.heal()
 
 
 FAULTS: dict[str, Callable[[Nodes, Node], Fault]] = {

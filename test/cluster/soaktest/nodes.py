@@ -10,9 +10,9 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Any, Self
 
-from harness import HELENUS, Server, admin, helenus, say
+from harness import HELENUS, admin, helenus, say
+from private_network import PREFIX, HostedServer
 from soaktest.client import DEADLINE_SECONDS, Client, Failed, Rows, eventually
-from soaktest.network import PREFIX, Host
 
 LOGIN = "cassandra", os.urandom(12).hex()
 NO_MAJORITY = "metadata members have to agree"
@@ -27,11 +27,9 @@ PROGRAMMING_ERROR = re.compile(
     r"|IllegalReferenceCount|OutOfMemoryError|StackOverflowError|LEAK:")
 
 
-class Node(Server):
+class Node(HostedServer):
     def __init__(self, cleanup: ExitStack, work: Path, address: str, keys: list[str]) -> None:
-        self.host = Host(cleanup, address)
         super().__init__(cleanup, work, address)
-        self.launcher = [*self.host.enter, HELENUS]
         self.security, self.keys = work / "security", list(keys)
         self.client = Client(address, self.security / "ca.pem", LOGIN)
 

@@ -3,9 +3,11 @@
 import os
 import subprocess
 import sys
-from contextlib import ExitStack
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
 
-from harness import helenus, run
+from harness import HELENUS, Server, helenus, run
 
 PREFIX = "127.0.34."
 UNUSED_MAC = "02:00:00:00:ff:ff"
@@ -13,9 +15,9 @@ UNUSED_MAC = "02:00:00:00:ff:ff"
 
 def enter_private_network() -> None:
     """Restarts the script in a network namespace that has only a bridge."""
-    if os.environ.get("HELENUS_SOAK_PID") != str(os.getpid()):
+    if os.environ.get("HELENUS_NAMESPACE_PID") != str(os.getpid()):
         helenus("version")  # a build may need the real network
-        os.environ.update(HELENUS_SOAK_PID=str(os.getpid()), HELENUS_BUILDING="1",
+        os.environ.update(HELENUS_NAMESPACE_PID=str(os.getpid()), HELENUS_BUILDING="1",
                           PATH=os.environ["PATH"] + ":/usr/sbin:/sbin")
         os.execvp("unshare", ["unshare", "--map-root-user", "--net", sys.executable, *sys.argv])
     # Without an address of its own, a bridge changes it whenever a port is added.
@@ -52,3 +54,23 @@ class Host:
 
     def heal(self) -> None:
         run(*self.enter, "ip", "neighbour", "flush", "dev", "eth0", "nud", "permanent")
+
+
+class HostedServer(Server):
+    """A server on a host of its own."""
+
+    def __init__(self, cleanup: ExitStack, work: Path, address: str) -> None:
+        self.host = Host(cleanup, address)
+        super().__init__(cleanup, work, address)
+        self.launcher = [*self.host.enter, HELENUS]
+
+
+@contextmanager
+def partition(victim: HostedServer, others: Sequence[HostedServer]) -> Iterator[None]:
+    """Clients still reach both sides."""
+    for other in others:
+        victim.host.drop_packets_to(other.host)
+        other.host.drop_packets_to(victim.host)
+    yield
+    for node in victim, *others:
+        node.host.heal()
