@@ -1,5 +1,9 @@
 package io.helenus.test.simulation.cluster.bugs;
 
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.util.Set;
+import java.util.TreeSet;
 import io.helenus.test.simulation.machine.SimulatedJvm;
 import io.helenus.test.simulation.machine.SimulationAgent;
 import java.io.IOException;
@@ -95,11 +99,38 @@ public record KnownBug(String name, long seed, List<String> needs, List<Edit> ed
                 != 0) {
             throw new IllegalStateException("Cannot compile '" + name + "'");
         }
+        for (Map.Entry<String, byte[]> changed : changedClasses(directory).entrySet()) {
+            if (!members(changed.getValue())
+                    .equals(members(SimulationAgent.classFile(changed.getKey())))) {
+                throw new IllegalStateException(
+                        "Cannot inject '%s': it changes the fields or methods of %s"
+                                .formatted(name, changed.getKey()));
+            }
+        }
+    }
+
+    /// Includes lambdas and captured variables. The JVM redefines a class only if all of them stay.
+    private static Set<String> members(byte[] classFile) {
+        ClassModel model = ClassFile.of().parse(classFile);
+        Set<String> members = new TreeSet<>();
+        model.fields().forEach(each -> members.add(each.fieldName() + " " + each.fieldType()));
+        model.methods().forEach(each -> members.add(each.methodName() + " " + each.methodType()));
+        return members;
     }
 
     /// Swaps its compiled classes, or the correct ones, into this JVM.
     public void inject(Path directory, boolean isActive)
             throws IOException, ClassNotFoundException, UnmodifiableClassException {
+        Map<String, byte[]> classes = changedClasses(directory);
+        if (!isActive) {
+            for (Map.Entry<String, byte[]> each : classes.entrySet()) {
+                each.setValue(SimulationAgent.classFile(each.getKey()));
+            }
+        }
+        SimulationAgent.redefine(classes);
+    }
+
+    private Map<String, byte[]> changedClasses(Path directory) throws IOException {
         Path own = directory.resolve(name);
         Map<String, byte[]> classes = new TreeMap<>();
         try (Stream<Path> files = Files.walk(own)) {
@@ -109,11 +140,11 @@ public record KnownBug(String name, long seed, List<String> needs, List<Edit> ed
                 byte[] right = SimulationAgent.classFile(className);
                 byte[] wrong = Files.readAllBytes(file);
                 if (!Arrays.equals(right, wrong)) { // the JVM refuses to redefine some nested types
-                    classes.put(className, isActive ? wrong : right);
+                    classes.put(className, wrong);
                 }
             }
         }
-        SimulationAgent.redefine(classes);
+        return classes;
     }
 
     @Override

@@ -87,13 +87,11 @@ final class ReplicationBugs {
                             100007,
                             "counters spare-nodes lost-messages",
                             "replication/counter/ReplicatedCounterWrites.java",
-                            "ReplicaFailedException said = ReplicaFailedException.of(failure);",
+                            "if (!isUnapplied || !passToNext()) {",
                             """
-                            ReplicaFailedException said = ReplicaFailedException.of(failure);
                             if (said == null) {
                                 calls.add(leader, payload, this);
-                                return;
-                            }
+                            } else if (!isUnapplied || !passToNext()) {
                             """),
                     KnownBug.of(
                             "a counter lock is released before the write",

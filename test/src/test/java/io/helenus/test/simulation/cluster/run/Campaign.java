@@ -1,5 +1,7 @@
 package io.helenus.test.simulation.cluster.run;
 
+import java.util.Set;
+import java.util.HashSet;
 import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
@@ -30,6 +32,9 @@ public final class Campaign {
 
     private final Options options;
     private final Coverage coverage = new Coverage();
+
+    /// Seeds that have passed without a bug. Many bugs share a seed.
+    private final Set<Long> passed = new HashSet<>();
 
     private Campaign(Options options) {
         this.options = options;
@@ -201,8 +206,9 @@ public final class Campaign {
             Violation violation = run(scenario(seed));
             if (violation != null) {
                 bug.inject(compiled, false);
-                Violation without = run(scenario(seed));
+                Violation without = passed.contains(seed) ? null : run(scenario(seed));
                 if (without == null) {
+                    passed.add(seed);
                     System.out.printf(
                             "found '%s' with seed %d, in scenario %d: %s%n",
                             bug,
