@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class ClusterQueryScanTest {
     private static final int TOMBSTONES_MAX = 9;
+    private static final String CONSISTENT_KEYS =
+            "'IndexName':'local','ConsistentRead':true,'ProjectionExpression':'s'";
 
     @Test
     void readsAcrossReplicas(@TempDir Path directory) throws IOException {
@@ -38,6 +40,10 @@ class ClusterQueryScanTest {
             deletedPartitionsShortenPages(cluster.node(1));
             consistentReadsSkipStaleIndexRows(cluster.nodes());
             consistentReadsFollowAMovingItem(cluster.node(0), cluster.node(1));
+            // Several replica responses, and then also more than the coordinator reads ahead.
+            longPagesHaveAMovingItemOnce(cluster.node(0), cluster.node(1), 5);
+            longPagesHaveAMovingItemOnce(cluster.node(0), cluster.node(1), 16);
+            largeMovedItemsShortenPages(cluster.node(0));
 
             cluster.stop(2);
             cluster.awaitGossip(node -> node.helenus().adminAddress().orElseThrow());
@@ -49,6 +55,11 @@ class ClusterQueryScanTest {
                     .isEqualTo(503);
             anIndexIsUnreadableUntilItIsBuilt(cluster.node(0));
         }
+    }
+
+    @Test
+    void aSingleNodeReadsOneSnapshot() {
+        longPagesHaveAMovingItemOnce(DynamoNode.shared(), DynamoNode.shared(), 16);
     }
 
     private static DynamoNode start(TestCluster.Member member) {
@@ -147,6 +158,52 @@ class ClusterQueryScanTest {
             }
         } while (!writes.isDone());
         writes.join();
+    }
+
+    /// The item alternates between both ends of the index, so a page that covers the whole range must have it.
+    private static void longPagesHaveAMovingItemOnce(
+            DynamoNode writer, DynamoNode reader, int count) {
+        String table = "long" + count;
+        QueryScanTest.create(writer, table);
+        for (int s = 0; s < count; s++) {
+            QueryScanTest.put(writer, table, s, s, "v".repeat(120_000));
+        }
+        Runnable move =
+                () -> {
+                    for (int i = 0; i < 200; i++) {
+                        QueryScanTest.put(writer, table, 0, i % 2 * count, "moves");
+                    }
+                };
+        String request = "{'TableName':'" + table + "'," + CONSISTENT_KEYS;
+        String query = "," + QueryScanTest.PARTITION;
+        var writes = CompletableFuture.runAsync(move);
+        boolean isSettled;
+        do {
+            isSettled = writes.isDone();
+            for (String range : List.of("", query, query + ",'ScanIndexForward':false")) {
+                var page = reader.ok(range.isEmpty() ? "Scan" : "Query", request + range + "}");
+                List<Object> items = ReadPages.items(List.of(page));
+                assertThat(items).as(range).isNotEmpty().doesNotHaveDuplicates();
+                if (isSettled || !page.containsKey("LastEvaluatedKey")) {
+                    assertThat(items).as(range).hasSize(count);
+                }
+            }
+        } while (!isSettled);
+        writes.join();
+    }
+
+    /// The tombstones follow the first replica response, and their items exceed the coordinator's buffer.
+    private static void largeMovedItemsShortenPages(DynamoNode node) {
+        QueryScanTest.create(node, "moved");
+        String large = "\\u0001".repeat(100_000); // 600 KB of JSON
+        QueryScanTest.put(node, "moved", 0, 0, large);
+        for (int s = 1; s <= 8; s++) {
+            QueryScanTest.put(node, "moved", s, s, "small");
+            QueryScanTest.put(node, "moved", s, 100 + s, large);
+        }
+        var pages = ReadPages.all(node, "Scan", "{'TableName':'moved'," + CONSISTENT_KEYS + "}");
+        assertThat(pages).hasSize(2);
+        assertThat(ReadPages.items(pages)).hasSize(9).doesNotHaveDuplicates();
     }
 
     /// The build cannot complete while a node is down.

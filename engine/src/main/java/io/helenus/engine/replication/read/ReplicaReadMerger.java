@@ -47,6 +47,7 @@ public final class ReplicaReadMerger implements RowAccess {
     private final ByteWriter row = new ByteWriter(0);
     private @Nullable ReplicaIndexScan narrowed;
     private @Nullable Requests early;
+    private boolean hasResumed;
 
     /// @param waiting who reads
     public ReplicaReadMerger(
@@ -314,6 +315,11 @@ public final class ReplicaReadMerger implements RowAccess {
     }
 
     @Override
+    public boolean hasResumed() {
+        return hasResumed;
+    }
+
+    @Override
     public boolean hasFarther() {
         ReplicaIndexScan last = narrowed;
         narrowed = null;
@@ -419,6 +425,7 @@ public final class ReplicaReadMerger implements RowAccess {
             boolean isSkipped = isSkipping && isBefore(end, 0, end.length, wanted.toArray());
             range = isSkipped ? range.rest(wanted.toArray(), 0) : range.rest(end, restRowBytes);
             reads.enlarge();
+            hasResumed = true;
             if (range.isEmpty()) {
                 restAt = null;
                 current = new MergeCursor().open(new RowCursor[0], 0, range.reversed);

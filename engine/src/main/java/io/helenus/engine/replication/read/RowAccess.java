@@ -30,6 +30,11 @@ public interface RowAccess extends AutoCloseable {
     /// Whether cursors since the last call have left rows out whose vectors are farther than those of as many others.
     boolean hasFarther();
 
+    /// Whether a cursor has requested the rest of a range from the replicas, which read it from a later snapshot.
+    default boolean hasResumed() {
+        return false;
+    }
+
     @Override
     void close();
 }

@@ -12,6 +12,7 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowReader;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Iterates over the items of a cursor, for one page. One thread.
@@ -24,12 +25,18 @@ final class ItemRows {
     private static final int ROWS_PER_CHECKPOINT = 1024;
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Row(byte[] key, byte[] json) {}
+    record Row(byte[] key, byte[] json) {
+        /// Only for an index, whose live rows are never empty.
+        boolean isDeleted() {
+            return json.length == 0;
+        }
+    }
 
     private final Source source;
     private final RowCursor cursor;
     private final RowReader reader = new RowReader();
     private final int tombstonesMax;
+    private BooleanSupplier includesDeleted = () -> false;
     private int rows;
     private int tombstones;
     private @Nullable Item stoppedAt;
@@ -46,6 +53,11 @@ final class ItemRows {
         }
         int[] slots = ItemCursor.slots(source.table().itemColumn());
         reader.open(cursor, reversed, slots, 1, false, nowSeconds);
+    }
+
+    /// Makes [#next] also return deleted index rows while the condition holds.
+    void includeDeletedWhen(BooleanSupplier condition) {
+        includesDeleted = condition;
     }
 
     /// @return null at the end of the range, or after [#stoppedAt]
@@ -65,6 +77,8 @@ final class ItemRows {
             }
             if (row != null) {
                 return row;
+            } else if (includesDeleted.getAsBoolean() && pagingKey() != null) {
+                return new Row(key(), new byte[0]);
             }
         }
         return null;

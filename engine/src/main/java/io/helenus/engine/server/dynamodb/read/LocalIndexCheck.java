@@ -21,9 +21,8 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -35,21 +34,26 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A row also differs from the base table if its item was written after the index was read, and then the new row is
 /// missing. So such a row is replaced by the item's current one. That may sort earlier, hence the read-ahead of a page.
+///
+/// Each replica response is a separate snapshot. An item that moves from a later response into an earlier one leaves
+/// only a tombstone, so deleted rows after the first response are checked too.
+///
+/// If the page has already passed an item's new position, it ends before the old one. A page therefore has each item
+/// that stays within its key range, exactly once.
 final class LocalIndexCheck {
     private static final int BATCH_ROWS_MAX = 256;
     private static final int BATCH_BYTES_MAX = 256 << 10;
     private static final int READ_AHEAD_BYTES = 1 << 20;
     private static final int ROW_OVERHEAD_BYTES = 200;
+    private static final int KEY_OVERHEAD_BYTES = 100;
 
-    /// Current items can be much larger than their stale rows. Beyond this size, stale rows are only removed.
-    private static final int CHECKED_BYTES_MAX = 4 * READ_AHEAD_BYTES;
+    /// Limits the buffered rows, which can be much larger than the stale ones, and separately the keys of seen items.
+    private static final int HELD_BYTES_MAX = 4 * READ_AHEAD_BYTES;
 
-    /// An index row, and the row key of its item in the base table.
-    private record Checked(Row row, ByteBuffer item) {
-        int bytes() {
-            return ROW_OVERHEAD_BYTES + row.key().length + row.json().length + item.capacity();
-        }
-    }
+    /// Limits a page's reads of the base table. The lookup for a deleted row counts as one block.
+    private static final int BASE_BYTES_MAX = 64 << 20;
+
+    private static final int LOOKUP_BYTES = 4096;
 
     private final Backend backend;
     private final Source source;
@@ -59,13 +63,18 @@ final class LocalIndexCheck {
     private final int batchRows;
     private final List<PositionRange> positions;
     private final Comparator<byte[]> order;
-    private final Queue<Checked> checked;
-    private final Set<ByteBuffer> checkedItems = new HashSet<>();
+    private final byte @Nullable [] start;
+    private final NavigableMap<byte[], Row> checked;
+    private final Set<ByteBuffer> seenItems = new HashSet<>(); // row keys of the base table
     private int checkedBytes;
+    private int seenBytes;
+    private long baseBytes;
     private long addedBytes;
     private int rowsLeft;
     private byte @Nullable [] lastCandidate;
-    private byte @Nullable [] lastReturned; // by this page or the previous one
+    private byte @Nullable [] lastReturned;
+    private byte @Nullable [] firstEvicted; // the page has to end before this key
+    private byte @Nullable [] end; // inclusive; null unless the page ends early
     private boolean isExhausted;
 
     LocalIndexCheck(
@@ -85,26 +94,45 @@ final class LocalIndexCheck {
         positions = command.isByKey() ? command.positions(0) : List.of(PositionRange.rows());
         Comparator<byte[]> ascending = Arrays::compareUnsigned;
         order = request.isReversed() ? ascending.reversed() : ascending;
-        checked = new PriorityQueue<>(Comparator.comparing(each -> each.row().key(), order));
-        Item start = request.startKey();
-        lastReturned = start == null ? null : rowKey(start);
+        checked = new TreeMap<>(order);
+        Item startKey = request.startKey();
+        start = startKey == null ? null : rowKey(startKey);
     }
 
     /// As [ItemRows#next].
     @Nullable Row next() {
+        if (checked.isEmpty() && firstEvicted != null) {
+            endAt(lastReturned);
+        }
         while (!isExhausted && (!hasRowUpTo(lastCandidate) || needsReadAhead())) {
             check(nextBatch());
+            if (!isExhausted && (baseBytes > BASE_BYTES_MAX || seenBytes > HELD_BYTES_MAX)) {
+                endAt(lastCandidate);
+            }
         }
-        Item end = candidates.stoppedAt();
-        if (checked.isEmpty() || (end != null && !hasRowUpTo(rowKey(end)))) {
+        if (checked.isEmpty() || (end != null && !hasRowUpTo(end))) {
             return null;
         }
-        Checked first = checked.remove();
-        checkedItems.remove(first.item());
-        checkedBytes -= first.bytes();
+        Row first = checked.pollFirstEntry().getValue();
+        checkedBytes -= sizeOf(first);
         rowsLeft--;
-        lastReturned = first.row().key();
-        return first.row();
+        lastReturned = first.key();
+        return first;
+    }
+
+    /// As [ItemRows#stoppedAt].
+    @Nullable Item stoppedAt() {
+        return end == null ? null : source.requirePagingKey(end);
+    }
+
+    /// @param key null for the end of the range
+    private void endAt(byte @Nullable [] key) {
+        end = key;
+        isExhausted = true;
+    }
+
+    private static int sizeOf(Row row) {
+        return ROW_OVERHEAD_BYTES + row.key().length + row.json().length;
     }
 
     private boolean needsReadAhead() {
@@ -112,8 +140,11 @@ final class LocalIndexCheck {
     }
 
     private boolean hasRowUpTo(byte @Nullable [] key) {
-        Checked first = checked.peek();
-        return first != null && key != null && order.compare(first.row().key(), key) <= 0;
+        return !checked.isEmpty() && isUpTo(checked.firstKey(), key);
+    }
+
+    private boolean isUpTo(byte @Nullable [] key, byte @Nullable [] bound) {
+        return key != null && bound != null && order.compare(key, bound) <= 0;
     }
 
     private byte[] rowKey(Item pagingKey) {
@@ -126,7 +157,13 @@ final class LocalIndexCheck {
         }
         lastCandidate = batch.getLast().key();
         Map<byte[], Row> indexed = new TreeMap<>(order);
-        batch.forEach(row -> indexed.put(row.key(), row));
+        for (Row row : batch) {
+            if (row.isDeleted()) {
+                baseBytes += LOOKUP_BYTES;
+            } else {
+                indexed.put(row.key(), row);
+            }
+        }
         ReadCommand command = baseRowsOf(batch);
         int bytes =
                 backend.processor()
@@ -138,13 +175,16 @@ final class LocalIndexCheck {
     private List<Row> nextBatch() {
         List<Row> batch = new ArrayList<>();
         int bytes = 0;
-        while (batch.size() < batchRows && bytes < BATCH_BYTES_MAX) {
+        int live = 0;
+        while (live < batchRows && batch.size() < BATCH_ROWS_MAX && bytes < BATCH_BYTES_MAX) {
             Row row = candidates.next();
             if (row == null) {
-                isExhausted = true;
+                Item stoppedAt = candidates.stoppedAt();
+                endAt(stoppedAt == null ? null : rowKey(stoppedAt));
                 break;
             }
             batch.add(row);
+            live += row.isDeleted() ? 0 : 1;
             bytes += row.key().length + row.json().length;
         }
         Charge.peakOf("the rows of a local index").accept(bytes);
@@ -167,7 +207,7 @@ final class LocalIndexCheck {
 
     /// A repeated call adds no item twice.
     ///
-    /// @return the size of the checked rows
+    /// @return the size of the buffered rows and keys
     private int addAll(ReadCommand command, RowAccess rows, Map<byte[], Row> indexed) {
         long now = backend.coordinator().replicaClient().nowSeconds();
         for (int partition = 0; partition < command.partitions(); partition++) {
@@ -181,21 +221,31 @@ final class LocalIndexCheck {
                 }
             }
         }
-        return checkedBytes;
+        return checkedBytes + seenBytes;
     }
 
     private void add(Row item, Map<byte[], Row> indexed) {
+        baseBytes += item.json().length;
         byte[] key = indexKey(item);
-        if (key == null || (lastReturned != null && order.compare(key, lastReturned) <= 0)) {
+        if (key == null
+                || isUpTo(key, start)
+                || isUpTo(firstEvicted, key)
+                || !seenItems.add(ByteBuffer.wrap(item.key()))) {
+            return;
+        }
+        seenBytes += KEY_OVERHEAD_BYTES + item.key().length;
+        if (isUpTo(key, lastReturned)) {
+            endAt(lastReturned);
             return;
         }
         Row row = indexed.getOrDefault(key, new Row(key, item.json()));
-        Checked current = new Checked(row, ByteBuffer.wrap(item.key()));
-        boolean fits = indexed.containsKey(key) || checkedBytes < CHECKED_BYTES_MAX;
-        if (fits && checkedItems.add(current.item())) {
-            checked.add(current);
-            checkedBytes += current.bytes();
-            addedBytes += current.bytes();
+        checked.put(key, row);
+        checkedBytes += sizeOf(row);
+        addedBytes += sizeOf(row);
+        while (checkedBytes > HELD_BYTES_MAX && checked.size() > 1) {
+            Row last = checked.pollLastEntry().getValue();
+            checkedBytes -= sizeOf(last);
+            firstEvicted = last.key();
         }
     }
 

@@ -54,10 +54,16 @@ final class Page {
         }
     }
 
+    /// @param stoppedAt the paging key after the rows have ended; null at the end of the range
+    void write(Supplier<@Nullable Row> rows, Supplier<@Nullable Item> stoppedAt) {
+        Item lastKey = fill(rows);
+        finish(lastKey == null ? stoppedAt.get() : lastKey);
+    }
+
     /// As in DynamoDB, a full page has a `LastEvaluatedKey` even if no item follows.
     ///
     /// @return the key of the last item if the page is full; null if the rows have ended
-    @Nullable Item fill(Supplier<@Nullable Row> rows) {
+    private @Nullable Item fill(Supplier<@Nullable Row> rows) {
         for (Row row = rows.get(); row != null; row = rows.get()) {
             add(row.json());
             if (++scanned == request.limit() || bytes + fetchedBytes >= BYTES_MAX) {
@@ -99,7 +105,7 @@ final class Page {
         }
     }
 
-    void finish(@Nullable Item lastKey) {
+    private void finish(@Nullable Item lastKey) {
         if (request.select() != Select.COUNT) {
             out.endArray();
         }

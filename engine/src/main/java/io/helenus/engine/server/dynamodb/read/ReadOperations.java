@@ -20,13 +20,10 @@ import io.helenus.engine.server.dynamodb.read.PageRequest.Select;
 import io.helenus.engine.server.dynamodb.table.ItemIndex;
 import io.helenus.engine.server.dynamodb.table.ItemTable;
 import io.helenus.engine.server.dynamodb.table.ItemTables;
-import io.helenus.engine.server.dynamodb.table.KeyAttribute;
-import io.helenus.engine.types.item.Item;
 import io.helenus.sstable.model.RowCursor;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Executes Query and Scan. Any thread that may block.
@@ -55,12 +52,7 @@ public final class ReadOperations {
         ReadCommand command =
                 isQuery ? KeyRanges.ofQuery(source, request) : KeyRanges.ofScan(source, request);
         command.expectRows(request.limit());
-        request.expressions()
-                .checkKeyPaths(
-                        name -> isAmong(name, table.keys()),
-                        name ->
-                                table.indexes().stream()
-                                        .anyMatch(each -> isAmong(name, each.keys())));
+        request.expressions().checkKeyPaths(table::isKey, table::isIndexKey);
         ItemIndex index = source.index();
         if (index != null && !index.projectsAll()) {
             checkProjection(index, request, isQuery);
@@ -95,10 +87,6 @@ public final class ReadOperations {
                     "Cannot read from backfilling global secondary index: " + name);
         }
         return index;
-    }
-
-    private static boolean isAmong(String name, List<KeyAttribute> keys) {
-        return keys.stream().anyMatch(key -> key.name().equals(name));
     }
 
     private static void checkProjection(ItemIndex index, PageRequest request, boolean isQuery) {
@@ -150,15 +138,15 @@ public final class ReadOperations {
                                 new ItemRows(
                                         source, cursor, request.isReversed(), now, tombstonesMax);
                         Page page = new Page(request, source, out);
-                        Supplier<ItemRows.@Nullable Row> items = rows::next;
                         if (mayBeStale) {
-                            items =
+                            rows.includeDeletedWhen(access::hasResumed);
+                            var checked =
                                     new LocalIndexCheck(
-                                                    backend, source, request, command, rows, level)
-                                            ::next;
+                                            backend, source, request, command, rows, level);
+                            page.write(checked::next, checked::stoppedAt);
+                        } else {
+                            page.write(rows::next, rows::stoppedAt);
                         }
-                        Item lastKey = page.fill(items);
-                        page.finish(lastKey == null ? rows.stoppedAt() : lastKey);
                         return rows;
                     }
                 };

@@ -111,6 +111,18 @@ public record ItemTable(
                 .orElse(null);
     }
 
+    public boolean isKey(String attribute) {
+        return contains(keys, attribute);
+    }
+
+    public boolean isIndexKey(String attribute) {
+        return indexes.stream().anyMatch(index -> contains(index.keys(), attribute));
+    }
+
+    private static boolean contains(List<KeyAttribute> keys, String attribute) {
+        return keys.stream().anyMatch(key -> key.name().equals(attribute));
+    }
+
     public boolean hasLocalIndexes() {
         return !indexes.stream().allMatch(ItemIndex::isGlobal);
     }
