@@ -1,7 +1,7 @@
 """Where Helenus differs from dynalite or moto on purpose, and why. dynalite.js has further corrections.
 
-A reason starts with its source: AWS's `reference`, a user's `report` that quotes DynamoDB, `moto`'s wording,
-or `unconfirmed` where none of them settles the difference. `order` marks a request with two errors.
+A reason starts with its source: AWS's `reference`, a user's `report` that quotes DynamoDB, or `moto`'s
+wording. `order` marks a request with two errors.
 """
 
 import json
@@ -26,11 +26,6 @@ WORDINGS = [
      r"ExpressionAttributeValues contains invalid value: (.*) for key :\w+$",
      r"1 validation error detected: \1"),
     ("moto: an empty key is 'not valid'", "were invalid: (The AttributeValue for)", r"are not valid. \1"),
-    ("unconfirmed: Query's error for Limit omits the value", r"Value '-?\d' at 'limit'", "Value at 'Limit'"),
-    ("unconfirmed: the error for empty Keys omits the value",
-     r"Value '\[\]' at 'requestItems(.\w+.member).keys'", r"Value at 'RequestItems\1.Keys'"),
-    ("unconfirmed: the error for ADD and DELETE names a type set",
-     r"operator: (ADD|DELETE), operand type: \w+$", r"\g<0>, typeSet: ALLOWED_FOR_\1_OPERAND"),
 ]
 
 # Pairs of errors: reason, pattern of Helenus's, pattern of dynalite's.
@@ -39,14 +34,6 @@ PAIRS = [
     ("report: a map is printed as {table=[]}",
      r"=\[\].*' at 'requestItems' .* Map value must", r":\[\].*' at 'requestItems' .* Map value must"),
     ("moto: the error names the existing table", "Table already exists: ", "^ResourceInUseException: $"),
-    ("unconfirmed: the error for a batch without tables",
-     "requestItems parameter is required", "Value (null|'{}') at 'requestItems'"),
-    ("unconfirmed: CreateTable reports a name's length like other operations",
-     "at 'tableName' .* Member must have length", "TableName must be at least 3"),
-    ("unconfirmed: only an equality limits a query to one row",
-     "outside query boundaries", "at most one row"),
-    ("unconfirmed: the error for a key condition on a list or a Boolean",
-     "Condition parameter type does not match", "ComparisonOperator EQ is not valid for (L|BOOL) "),
     ("order: an update with a wrong operand and a wrong path",
      "has an incorrect data type|refers to an attribute that does not exist", "is invalid for update"),
     ("order: a query with a key in its filter and a wrong starting key",
@@ -89,8 +76,6 @@ CHECKS = [
     ("reference: the operators in Expected, other than EQ and NE, take scalars",
      r"ComparisonOperator (?!EQ|NE)\w+ is not valid for (SS|L|BOOL) ",
      r'"Expected": .*List": \[{"(SS|L|BOOL)"'),
-    ("unconfirmed: ConditionalOperator needs conditions",
-     "ConditionalOperator can only", '^(?!.*(Expected|Filter)": {").*ConditionalOperator'),
 ]
 
 
@@ -170,9 +155,6 @@ def correct(case: Case, theirs: Json) -> Iterator[str]:
         theirs["stored"] = [None]
         theirs.pop("Attributes", None)
         yield "reference: the action DELETE does not create an item"
-    if theirs.get("Attributes") == {}:
-        del theirs["Attributes"]
-        yield "unconfirmed: an update without updated values omits Attributes"
     if case.operation == "TransactGetItems" and {"Item": {}} in theirs["Responses"]:
         theirs["Responses"] = [each if each.get("Item") else {} for each in theirs["Responses"]]
         yield "reference: the response for an item without projected attributes is empty"

@@ -4,6 +4,7 @@ import io.helenus.engine.server.dynamodb.api.ApiException;
 import io.helenus.engine.server.dynamodb.expression.Term.Apply;
 import io.helenus.engine.server.dynamodb.expression.Term.Constant;
 import io.helenus.engine.types.item.AttributeValue.Scalar;
+import io.helenus.engine.types.item.AttributeValue.SetValue;
 import io.helenus.engine.types.item.AttributeValue.ValueType;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -128,6 +129,10 @@ final class KeyRestrictions {
     private static List<Scalar> operands(Apply condition, ValueType type) {
         List<Scalar> operands = new ArrayList<>();
         for (int i = 1; i < condition.operands().size(); i++) {
+            if (condition.operand(i) instanceof Constant(var operand)
+                    && !(operand instanceof Scalar || operand instanceof SetValue)) {
+                throw LegacyParameters.invalidOperand(condition.op().name(), operand);
+            }
             if (!(condition.operand(i) instanceof Constant(Scalar value)) || value.type() != type) {
                 throw ApiException.invalidParameter(
                         "Condition parameter type does not match schema type");

@@ -136,11 +136,6 @@ final class LegacyParameters {
             return new Condition(
                     new Apply(operator == null ? Op.AND : Op.valueOf(operator), terms));
         }
-        if (operator != null) {
-            throw ApiException.validation(
-                    "ConditionalOperator can only be used when Filter or Expected has two or more"
-                            + " elements");
-        }
         return null;
     }
 
@@ -212,6 +207,12 @@ final class LegacyParameters {
         };
     }
 
+    static ApiException invalidOperand(String operator, AttributeValue value) {
+        return ApiException.invalidParameter(
+                "ComparisonOperator %s is not valid for %s AttributeValue type"
+                        .formatted(operator, value.type()));
+    }
+
     private static void checkArguments(String operator, List<AttributeValue> values) {
         int count =
                 switch (operator) {
@@ -239,9 +240,7 @@ final class LegacyParameters {
                     default -> first instanceof Scalar;
                 };
         if (!valid) {
-            throw ApiException.invalidParameter(
-                    "ComparisonOperator %s is not valid for %s AttributeValue type"
-                            .formatted(operator, first.type()));
+            throw invalidOperand(operator, first);
         }
         if (operator.equals("BETWEEN") && Condition.compare(Op.GT, first, values.get(1))) {
             throw ApiException.validation(

@@ -146,10 +146,7 @@ final class OperandChecks {
                 "Incorrect operand type for operator or function; operator: "
                         + op
                         + ", operand type: "
-                        + type
-                        + ", typeSet: ALLOWED_FOR_"
-                        + op
-                        + "_OPERAND");
+                        + type);
     }
 
     private static InvalidExpressionException wrongType(Apply term, String type) {

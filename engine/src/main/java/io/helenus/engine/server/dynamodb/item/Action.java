@@ -48,17 +48,8 @@ record Action(
             update.checkKey(request.item().attributes().keySet());
             table.checkIndexKeys(update.constants(), true);
         }
-        request.expressions()
-                .checkKeyPaths(
-                        name -> hasKey(table.keys(), name),
-                        name ->
-                                table.indexes().stream()
-                                        .anyMatch(each -> hasKey(each.keys(), name)));
+        request.expressions().checkKeyPaths(table::isKey, table::isIndexKey);
         return action;
-    }
-
-    private static boolean hasKey(List<KeyAttribute> keys, String name) {
-        return keys.stream().anyMatch(key -> key.name().equals(name));
     }
 
     /// @throws ApiException with the message, if two actions are on one item
@@ -132,7 +123,8 @@ record Action(
                     case "ALL_OLD" -> stored;
                     case "ALL_NEW" -> json;
                     case "UPDATED_OLD" -> before == null ? null : jsonOf(update.updatedOld(before));
-                    case "UPDATED_NEW" -> jsonOf(update.updatedNew(withKey(before)));
+                    case "UPDATED_NEW" ->
+                            after == null ? null : jsonOf(update.updatedNew(withKey(before)));
                     default -> null;
                 };
         if (!measures) {
@@ -200,8 +192,6 @@ record Action(
     }
 
     private static byte @Nullable [] jsonOf(@Nullable Item item) {
-        return item == null || item.isEmpty()
-                ? null
-                : ItemJson.toBytes(item, Charge.peakOf("an item's JSON"));
+        return item == null ? null : ItemJson.toBytes(item, Charge.peakOf("an item's JSON"));
     }
 }

@@ -62,7 +62,7 @@ final class KeyRanges {
                         "The provided starting key does not match the range key predicate");
             } else if (!Arrays.equals(start.partitionKey(), partitionKey)) {
                 throw ApiException.validation(
-                        condition.operator() == KeyCondition.Operator.EQ && source.index() == null
+                        condition.operator() != KeyCondition.Operator.ALL
                                 ? "The query can return at most one row and cannot be restarted"
                                 : "The provided starting key is outside query boundaries based on provided conditions");
             }

@@ -67,7 +67,7 @@ record PageRequest(
         String table = input.tableName();
         Expressions.constrain(input, kind);
         Integer number = isQuery ? null : input.integer("Segment", 0, SEGMENTS_MAX - 1);
-        int limit = limit(input, isQuery);
+        Integer limit = input.integer("Limit", 1, Integer.MAX_VALUE);
         boolean isConsistent = input.bool("ConsistentRead", false);
         boolean isReversed = isQuery && !input.bool("ScanIndexForward", true);
         Map<String, Object> start = input.map("ExclusiveStartKey");
@@ -91,22 +91,12 @@ record PageRequest(
                 index,
                 selected,
                 expressions,
-                limit,
+                limit == null ? Integer.MAX_VALUE : limit,
                 isConsistent,
                 isReversed,
                 startKey,
                 segment,
                 capacity);
-    }
-
-    /// DynamoDB words this error differently for the two operations.
-    private static int limit(Input input, boolean isQuery) {
-        Integer limit = input.integer("Limit", isQuery ? Integer.MIN_VALUE : 1, Integer.MAX_VALUE);
-        if (isQuery && limit != null && limit < 1) {
-            input.violation(
-                    "Value at 'Limit' failed to satisfy constraint: Member must have value greater than or equal to 1");
-        }
-        return limit == null ? Integer.MAX_VALUE : limit;
     }
 
     private static Item parseStartKey(Map<String, Object> tree) {

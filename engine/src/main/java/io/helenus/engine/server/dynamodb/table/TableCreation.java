@@ -77,6 +77,10 @@ final class TableCreation {
                     "The parameter 'TableName' is required but was not present in the request");
         }
         String name = in.tableName();
+        if (!name.startsWith("arn:") && (name.length() < 3 || name.length() > 255)) {
+            throw ApiException.validation(
+                    "TableName must be at least 3 characters long and at most 255 characters long");
+        }
         in.check();
         return ItemTables.nameOf(name);
     }
