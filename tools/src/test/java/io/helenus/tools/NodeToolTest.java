@@ -410,7 +410,8 @@ class NodeToolTest {
         assertThat(console.out()).contains("  lost: ");
         succeed("discard", "ks", "t", name);
         assertThat(console.out())
-                .isEqualTo("%s is now in %s\n".formatted(name, file.resolveSibling("lost+found")));
+                .startsWith("%s is now in %s\n".formatted(name, file.resolveSibling("lost+found")))
+                .endsWith("are lost, so deleted data can reappear\n");
         assertThat(session.execute("SELECT * FROM ks.t").rows()).isEmpty();
         assertThat(file.resolveSibling("lost+found").resolve(name)).hasBinaryContent(bytes);
 

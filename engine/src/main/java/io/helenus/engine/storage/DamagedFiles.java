@@ -7,24 +7,44 @@ import io.helenus.engine.storage.manifest.Component;
 import io.helenus.engine.storage.manifest.Manifest;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.manifest.MissingRanges;
+import io.helenus.engine.storage.verification.VerifiedRange;
 import io.helenus.sstable.file.ColdReadException;
 import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.SSTableMetadata;
 import io.helenus.sstable.file.SSTableVerifier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Checks and discards the corrupt SSTables of a table, and records the token ranges that are missing as a result.
 /// Called on any thread that may do I/O.
 public final class DamagedFiles {
+    /// Bounds of the tombstones and expiring cells of an SSTable.
+    public record Deletions(long maxTimestamp, long minDropTime, boolean hasExpiring) {
+        private static final Deletions UNKNOWN =
+                new Deletions(Long.MAX_VALUE, Long.MIN_VALUE, true);
+
+        public static Deletions of(SSTable sstable) {
+            long maxTimestamp = sstable.file().maxTimestamp();
+            if (!sstable.isOpen()) {
+                return new Deletions(maxTimestamp, Long.MIN_VALUE, true);
+            }
+            SSTableMetadata content = sstable.reader().metadata();
+            return new Deletions(maxTimestamp, content.minDropTime(), content.expiring() > 0);
+        }
+    }
+
     private final TableStore table;
     private final StorageFiles files;
     private final IndexParts parts;
     private final OrphanFiles remains;
+    private final Map<MissingRanges.Entry, Deletions> discarded = new ConcurrentHashMap<>();
     private volatile @Nullable MissingRanges missing; // changed under the file lock
 
     DamagedFiles(TableStore table, StorageFiles files, IndexParts parts, OrphanFiles remains) {
@@ -186,15 +206,34 @@ public final class DamagedFiles {
     ///
     /// @param becomesMissing whether its token range is recorded as missing
     void discard(SSTable sstable, boolean becomesMissing) throws IOException {
+        remove(sstable, () -> {
+            if (becomesMissing) { // first: no crash and no read may find the range empty
+                MissingRanges.Entry entry = MissingRanges.Entry.of(sstable.file());
+                discarded.put(entry, Deletions.of(sstable));
+                markMissing(entry);
+                table.verification().noteLoss();
+            } else {
+                table.verification().lapse();
+            }
+        });
+    }
+
+    /// Those of a discarded SSTable; the widest bounds if the node has restarted since.
+    public Deletions deletions(MissingRanges.Entry entry) {
+        return discarded.getOrDefault(entry, Deletions.UNKNOWN);
+    }
+
+    @FunctionalInterface
+    private interface Preparation {
+        void run() throws IOException;
+    }
+
+    private void remove(SSTable sstable, Preparation preparation) throws IOException {
         synchronized (table.tracker().fileLock()) {
             if (!table.sstables().contains(sstable)) {
                 throw new IllegalArgumentException(sstable + " is not in the table");
             }
-            if (becomesMissing) { // first: no crash and no read may find the range empty
-                changeMissing(entries -> entries.add(MissingRanges.Entry.of(sstable.file())));
-                table.engine().healer().onDamage();
-            }
-            table.verification().lapse();
+            preparation.run();
             table.tracker().manifest().append(new ManifestEdit().discard(sstable.generation()));
             table.tracker().swap(List.of(), List.of(sstable), List.of());
             if (files.exists(sstable.path())) {
@@ -209,6 +248,11 @@ public final class DamagedFiles {
     /// Moves a damaged file to `lost+found` after its content has been restored to the table.
     public void retire(SSTable sstable) throws IOException {
         discard(sstable, false);
+    }
+
+    /// As [#retire(SSTable)], but only the verifications of some tokens lapse.
+    public void retire(SSTable sstable, List<VerifiedRange> unverified) throws IOException {
+        remove(sstable, () -> table.verification().noteHealed(unverified));
     }
 
     /// Moves a finished SSTable that never entered the table to `lost+found`, under a name that `refresh` skips.
@@ -229,6 +273,7 @@ public final class DamagedFiles {
     /// Serves missing ranges again, durably.
     public void restoreRanges(Collection<MissingRanges.Entry> restored) throws IOException {
         changeMissing(entries -> entries.removeAll(restored));
+        restored.forEach(discarded::remove);
     }
 
     private void changeMissing(Consumer<List<MissingRanges.Entry>> change) throws IOException {

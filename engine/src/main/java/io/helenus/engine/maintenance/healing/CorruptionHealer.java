@@ -158,6 +158,7 @@ public final class CorruptionHealer implements Healer {
             return true;
         }
         try {
+            table.verification().lapse();
             table.damaged().restoreRanges(missing.entries());
             LOG.warn(
                     "Table {} has no other replica: the rows of its discarded SSTables are lost",

@@ -44,6 +44,9 @@ final class ReplicaRefetch {
     private long bytesDone;
     private RangeSet withoutQuorum = RangeSet.EMPTY;
 
+    /// The tokens that were streamed from replicas that may have discarded a part of them.
+    private RangeSet partial = RangeSet.EMPTY;
+
     ReplicaRefetch(Transfers transfers, Transfer transfer, TableStore table) {
         this.transfers = transfers;
         this.transfer = transfer;
@@ -60,7 +63,7 @@ final class ReplicaRefetch {
             throws TransferException {
         boolean _ = rolledBack.refresh();
         do {
-            withoutQuorum = RangeSet.EMPTY;
+            withoutQuorum = withoutQuorum.minus(lost);
             planAndFetch(state, keyspace, lost, isLossAccepted);
         } while (rolledBack.refresh());
     }
@@ -70,26 +73,41 @@ final class ReplicaRefetch {
         received.replaceAll((_, sent) -> sent.minus(tokens));
     }
 
-    /// The tokens for which the last fetch may have missed quorum writes, because it skipped corrupt replicas.
+    /// The tokens whose last fetch may have missed quorum writes, because it skipped corrupt replicas.
     RangeSet withoutQuorum() {
         return withoutQuorum;
     }
 
+    /// Makes the next fetch try the replicas that have reported corruption, which may have healed by then.
+    void retryCorruptSources() {
+        corruptReports.clear();
+    }
+
     /// Those of some tokens that were received from a replica that still has all their verified rows.
+    ///
+    /// @throws TransferException if that depends on a source that is unreachable
     RangeSet restored(VerifiedRange verified, RangeSet tokens) throws TransferException {
-        RangeSet left = tokens;
+        ClusterState state = transfers.environment().cluster().state();
+        RangeSet complete = tokens.minus(partial);
+        RangeSet left = complete;
+        ReplicaSyncException failure = null;
         for (UUID source : verified.replicas()) {
             RangeSet sent = left.intersect(received.getOrDefault(source, RangeSet.EMPTY));
             try {
                 if (!sent.isEmpty()
+                        && !state.operations().isWrittenOff(source)
                         && transfers.verification().isShared(table.name().id(), verified, source)) {
                     left = left.minus(sent);
                 }
             } catch (ReplicaSyncException e) {
-                throw new TransferException(Reason.TRANSIENT, String.valueOf(e.getMessage()), e);
+                failure = e;
             }
         }
-        return tokens.minus(left);
+        if (failure != null && !left.isEmpty()) {
+            throw new TransferException(
+                    Reason.TRANSIENT, String.valueOf(failure.getMessage()), failure);
+        }
+        return complete.minus(left);
     }
 
     private void planAndFetch(
@@ -201,6 +219,9 @@ final class ReplicaRefetch {
         for (List<SizedRange> segment : SizedRange.segments(sizes)) {
             receiver(source).receive(segment, acceptsIncomplete, offloads);
             received.merge(source, SizedRange.ranges(segment), RangeSet::plus);
+            if (acceptsIncomplete) {
+                partial = partial.plus(SizedRange.ranges(segment));
+            }
             bytesDone += SizedRange.bytes(segment);
         }
     }

@@ -25,15 +25,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Removes the data that the tombstones in corrupt blocks may have shadowed. The other replicas may have purged those
+/// Removes the data that the tombstones in corrupt blocks or discarded SSTables may have shadowed. The other replicas may have purged those
 /// tombstones, so streaming cannot restore them. In the lost ranges, every SSTable that may have verified content loses
 /// its old live data, after a replica with the same verification has streamed its version. If the SSTable also has
 /// unverified content, a copy of the ranges goes to `lost+found` first. Blocks; one thread at a time.
 final class ShadowedRows {
     private static final Logger LOG = LoggerFactory.getLogger(ShadowedRows.class);
+
+    /// The lost tokens of one corrupt or discarded SSTable, and its highest write timestamp.
+    record Loss(RangeSet tokens, long maxTimestamp) {}
 
     /// Lost tokens that have one verification.
     private record Part(VerifiedRange verified, RangeSet tokens) {}
@@ -46,7 +50,7 @@ final class ShadowedRows {
     /// The SSTables that are still to be rewritten.
     private final Map<SSTable, List<Part>> pending = new LinkedHashMap<>();
 
-    private List<SSTableDamage> planned = List.of();
+    private List<Loss> planned = List.of();
     private long newestLost;
     private long lapsesAtPlan;
 
@@ -55,6 +59,9 @@ final class ShadowedRows {
 
     /// The tokens in which some attempt at this plan may have left shadowed rows.
     private RangeSet skipped = RangeSet.EMPTY;
+
+    /// What last made [#requireDecidable] fail, so that a retry need not read it again.
+    private @Nullable SSTableSlice undecidable;
 
     ShadowedRows(Transfers transfers, Transfer transfer, TableStore table, ReplicaRefetch refetch) {
         this.transfers = transfers;
@@ -66,16 +73,17 @@ final class ShadowedRows {
     /// Chooses the SSTables, and reserves them so that compaction does not mix them with the streamed rows. A retry
     /// keeps the choice if it can, because a new one has to stream again.
     ///
-    /// @param damages those that may have lost purgeable tombstones
+    /// @param losses those that may have lost purgeable tombstones
     /// @return the SSTables that the caller has to unreserve
-    List<SSTable> reserve(List<SSTableDamage> damages) throws TransferException {
-        if (!damages.equals(planned) || hasLapsed() || !table.tracker().holds(pending.keySet())) {
+    List<SSTable> reserve(List<Loss> losses) throws TransferException {
+        if (!losses.equals(planned) || hasLapsed() || !table.tracker().holds(pending.keySet())) {
             planned = List.of();
             pending.clear();
+            undecidable = null;
             skipped = RangeSet.EMPTY;
             lapsesAtPlan = table.verification().lapses();
-            plan(damages);
-            planned = damages;
+            plan(losses);
+            planned = losses;
         }
         List<SSTable> files = intactFiles();
         if (!files.isEmpty() && !table.reserve(files)) {
@@ -94,12 +102,12 @@ final class ShadowedRows {
         return pending.keySet().stream().filter(file -> !file.isDamaged()).toList();
     }
 
-    private void plan(List<SSTableDamage> damages) {
+    private void plan(List<Loss> losses) {
         RangeSet lost = RangeSet.EMPTY;
         newestLost = Long.MIN_VALUE;
-        for (SSTableDamage each : damages) {
-            lost = lost.plus(each.lost());
-            newestLost = Math.max(newestLost, each.file().file().maxTimestamp());
+        for (Loss each : losses) {
+            lost = lost.plus(each.tokens());
+            newestLost = Math.max(newestLost, each.maxTimestamp());
         }
         List<SSTable> pinned = SSTableSlice.pinAll(table);
         try {
@@ -125,12 +133,12 @@ final class ShadowedRows {
     }
 
     /// After [#remove]: the lost tokens that again have all their verified rows, and none that the damaged file had deleted.
-    RangeSet stillVerified(SSTableDamage damage, boolean mayHavePurgedData) {
+    RangeSet stillVerified(Loss loss, boolean mayHavePurgedData) {
         if (mayHavePurgedData) {
-            return planned.contains(damage) ? skipped.complement() : RangeSet.EMPTY;
+            return planned.contains(loss) ? skipped.complement() : RangeSet.EMPTY;
         }
         try {
-            return restored(parts(damage.lost()));
+            return restored(parts(loss.tokens()));
         } catch (TransferException e) {
             LOG.debug("Table {}: cannot compare verifications with the other replicas", table, e);
             return RangeSet.EMPTY;
@@ -153,6 +161,50 @@ final class ShadowedRows {
                 pending.computeIfAbsent(file, _ -> new ArrayList<>()).add(part);
                 refetch.forget(part.tokens()); // the file may have the rows of an earlier attempt
             }
+        }
+    }
+
+    /// Fails if streaming has skipped corrupt replicas, and this node has data that may be either deleted or the last
+    /// readable copy of a quorum write. Keeping it and removing it may both be wrong, so the corrupt files have to stay.
+    ///
+    /// @param damages of the files that the operator has not discarded
+    void requireDecidable(List<SSTableDamage> damages) throws TransferException, IOException {
+        RangeSet corrupt =
+                damages.stream().map(SSTableDamage::lost).reduce(RangeSet.EMPTY, RangeSet::plus);
+        for (Map.Entry<SSTable, List<Part>> each : pending.entrySet()) {
+            SSTable file = each.getKey();
+            RangeSet tokens = RangeSet.EMPTY;
+            for (Part part : each.getValue()) {
+                tokens = tokens.plus(part.tokens().intersect(irreplaceable(part, file)));
+            }
+            for (SSTableDamage damage : damages) {
+                if (damage.file().equals(file)) {
+                    tokens = tokens.minus(damage.lost());
+                }
+            }
+            SSTableSlice slice = new SSTableSlice(file, tokens.intersect(corrupt));
+            if (slice.equals(undecidable) || hasOldLiveData(slice)) {
+                undecidable = slice;
+                refetch.retryCorruptSources();
+                throw new TransferException(
+                        Reason.BLOCKED,
+                        "Too many replicas are corrupt to tell deleted rows from unrepaired writes. Restore a corrupt SSTable from a backup, or discard it to accept that deleted rows can reappear");
+            }
+        }
+    }
+
+    private boolean hasOldLiveData(SSTableSlice slice) throws TransferException, IOException {
+        if (slice.ranges().isEmpty() || table.retain(List.of(slice.file())).isEmpty()) {
+            return false;
+        }
+        try (IncomingSSTables scratch = new IncomingSSTables(table)) {
+            transfers.requireDiskSpace(table, slice.file().file().bytes());
+            return filter(slice, scratch);
+        } catch (CorruptSSTableException e) {
+            table.engine().noteDamage(e);
+            throw e;
+        } finally {
+            slice.file().release();
         }
     }
 

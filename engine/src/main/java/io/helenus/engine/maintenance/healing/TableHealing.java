@@ -1,6 +1,7 @@
 package io.helenus.engine.maintenance.healing;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.maintenance.healing.ShadowedRows.Loss;
 import io.helenus.engine.maintenance.streaming.IncomingSSTables;
 import io.helenus.engine.maintenance.streaming.RangeSet;
 import io.helenus.engine.maintenance.streaming.SSTableSlice;
@@ -9,12 +10,12 @@ import io.helenus.engine.maintenance.streaming.TransferException;
 import io.helenus.engine.maintenance.streaming.Transfers;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.DamagedFiles.Deletions;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.manifest.MissingRanges;
 import io.helenus.engine.storage.verification.VerifiedRange;
 import io.helenus.sstable.file.CorruptSSTableException;
-import io.helenus.sstable.file.SSTableMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -83,39 +84,85 @@ final class TableHealing implements AutoCloseable {
 
     private void heal(KeyspaceSchema keyspace) throws TransferException, IOException {
         List<SSTableDamage> files = verified();
+        List<Loss> purgeable = new ArrayList<>();
         RangeSet corrupt = RangeSet.EMPTY;
         for (SSTableDamage each : files) {
             corrupt = corrupt.plus(each.lost());
+            if (mayHavePurgedData(Deletions.of(each.file()))) {
+                purgeable.add(loss(each));
+            }
         }
         RangeSet missing = RangeSet.EMPTY;
         for (MissingRanges.Entry each : discarded) {
-            missing = missing.plus(RangeSet.between(each.firstToken(), each.lastToken()));
+            missing = missing.plus(loss(each).tokens());
+            if (isOfFile(each) && mayHavePurgedData(table.damaged().deletions(each))) {
+                purgeable.add(loss(each));
+            }
         }
         ClusterState state = transfers.environment().cluster().state();
-        refetch.fetch(state, keyspace, missing, true);
-        if (discarded(table).stream().anyMatch(discarded::contains)) {
-            table.damaged().restoreRanges(discarded);
-            LOG.info(
-                    "Table {}: the ranges of discarded SSTables have been streamed from other replicas",
-                    table);
-        }
-        List<SSTable> reserved =
-                shadowed.reserve(
-                        files.stream().filter(each -> mayHavePurgedData(each.file())).toList());
+        List<SSTable> reserved = shadowed.reserve(purgeable);
         try {
+            refetch.fetch(state, keyspace, missing, true);
+            if (purgeable.isEmpty()) {
+                restoreDiscarded(); // need not wait for the corrupt files
+            }
             refetch.fetch(state, keyspace, corrupt, false);
+            shadowed.requireDecidable(files);
             shadowed.remove(this::isCurrent);
+        } catch (CorruptSSTableException e) {
+            verified = null; // a file may have more damage by now
+            throw e;
         } finally {
             table.unreserve(reserved);
         }
         for (SSTableDamage each : files) {
             retire(each);
         }
+        restoreDiscarded();
         if (table.followers() != null && transfer.partitions() > 0) {
             table.engine()
                     .listener()
                     .onImported(table); // the other replicas may have had more rows
         }
+    }
+
+    private static Loss loss(SSTableDamage damage) {
+        return new Loss(damage.lost(), damage.file().file().maxTimestamp());
+    }
+
+    private Loss loss(MissingRanges.Entry entry) {
+        return new Loss(
+                RangeSet.between(entry.firstToken(), entry.lastToken()),
+                table.damaged().deletions(entry).maxTimestamp());
+    }
+
+    /// False for the entry of a missed restore, which has lost no tombstones.
+    private static boolean isOfFile(MissingRanges.Entry entry) {
+        return entry.generation() >= 0;
+    }
+
+    private void restoreDiscarded() throws IOException {
+        if (discarded(table).stream().noneMatch(discarded::contains)) {
+            return;
+        }
+        for (MissingRanges.Entry each : discarded) {
+            if (isOfFile(each)) {
+                Loss loss = loss(each);
+                boolean mayHavePurged = mayHavePurgedData(table.damaged().deletions(each));
+                RangeSet kept = shadowed.stillVerified(loss, mayHavePurged);
+                table.verification().noteHealed(lapsing(loss.tokens().minus(kept)));
+            }
+        }
+        table.damaged().restoreRanges(discarded);
+        LOG.info(
+                "Table {}: the ranges of discarded SSTables have been streamed from other replicas",
+                table);
+    }
+
+    private static List<VerifiedRange> lapsing(RangeSet tokens) {
+        return tokens.ranges().stream()
+                .map(range -> VerifiedRange.none(range.left(), range.right()))
+                .toList();
     }
 
     private List<SSTableDamage> verified() throws IOException {
@@ -164,11 +211,7 @@ final class TableHealing implements AutoCloseable {
             }
             long _ = salvaged.publish();
         }
-        List<VerifiedRange> lapsing =
-                unverified.ranges().stream()
-                        .map(range -> VerifiedRange.none(range.left(), range.right()))
-                        .toList();
-        table.verification().keepAcross(lapsing, () -> table.damaged().retire(file));
+        table.damaged().retire(file, lapsing(unverified));
         LOG.info(
                 "Table {}: healed {} from other replicas. The damaged file is in lost+found and can be deleted",
                 table,
@@ -177,25 +220,24 @@ final class TableHealing implements AutoCloseable {
 
     /// The tokens whose verification ends with a damaged file. The next healing needs the others to remove shadowed rows.
     private RangeSet unverified(SSTableDamage damage) {
-        boolean mayHavePurged = mayHavePurgedData(damage.file());
+        boolean mayHavePurged = mayHavePurgedData(Deletions.of(damage.file()));
         if (!mayHavePurged && table.sstables().stream().anyMatch(SSTable::isCold)) {
             // All replicas had the verified rows, so streaming has restored them. Verifying the
             // table again would download its cold SSTables on every replica.
             return RangeSet.EMPTY;
         }
-        return damage.lost().minus(shadowed.stillVerified(damage, mayHavePurged));
+        return damage.lost().minus(shadowed.stillVerified(loss(damage), mayHavePurged));
     }
 
-    /// Whether a streaming source may have purged tombstones or expired cells that the file had.
-    private boolean mayHavePurgedData(SSTable file) {
+    /// Whether a streaming source may have purged tombstones or expired cells that a file had.
+    private boolean mayHavePurgedData(Deletions content) {
         TableSchema schema =
                 transfers.environment().cluster().state().schema().table(table.name().id());
-        if (!file.isOpen() || schema == null) {
+        if (schema == null) {
             return true;
         }
-        SSTableMetadata content = file.reader().metadata();
         // The grace period of a cell with a TTL may be over by the time it expires.
-        long graceSeconds = content.expiring() > 0 ? 0 : schema.options().gcGraceSeconds();
+        long graceSeconds = content.hasExpiring() ? 0 : schema.options().gcGraceSeconds();
         long nowSeconds = TimeUnit.MICROSECONDS.toSeconds(table.engine().wallMicros());
         return content.minDropTime() <= nowSeconds - graceSeconds;
     }

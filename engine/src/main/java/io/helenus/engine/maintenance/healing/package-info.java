@@ -27,10 +27,12 @@
 /// opened again.
 ///
 /// If an operator discards the file first, storage records its token range
-/// ([io.helenus.engine.storage.manifest.MissingRanges]) and fails reads of it until step 3 is done.
+/// ([io.helenus.engine.storage.manifest.MissingRanges]) and fails reads of it until steps 3 and 4 are done.
 ///
 /// A replica that keeps reporting corruption of its own in the ranges is skipped. If all do, the file stays until the
-/// operator has restored or discarded it on each of them; the replicas then exchange what they have left.
+/// operator has restored or discarded it on each of them; the replicas then exchange what they have left. The file also
+/// stays if the remaining sources do not overlap every quorum and step 4 would remove unverified data. After a discard,
+/// that data is kept.
 ///
 /// Nothing is healed in a table without other replicas, or while a node's release cannot stream SSTables. Damaged index
 /// parts are rebuilt by storage.

@@ -93,7 +93,7 @@ public final class RepairService {
                 .pull(pace);
     }
 
-    /// Whether a replica is up, can read a range, and has the same verification of it as this node. Blocks.
+    /// Whether a replica has the same verification of a range as this node. Blocks.
     public boolean sharesVerification(UUID table, VerifiedRange range, UUID replica)
             throws ReplicaSyncException {
         return SegmentRepair.sharesVerification(server, table, range, replica);

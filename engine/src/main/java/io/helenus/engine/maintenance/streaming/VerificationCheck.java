@@ -10,6 +10,6 @@ public interface VerificationCheck {
     /// Whether the replica has the same verification, which it forgets when it loses rows. Blocks.
     ///
     /// @param range as this node has verified it
-    /// @throws ReplicaSyncException if the replica is up but has not responded
+    /// @throws ReplicaSyncException if the replica is down or has not responded
     boolean isShared(UUID table, VerifiedRange range, UUID replica) throws ReplicaSyncException;
 }

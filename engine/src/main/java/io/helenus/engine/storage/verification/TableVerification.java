@@ -34,7 +34,6 @@ public final class TableVerification {
     private volatile long expiryLimitSeconds = Long.MAX_VALUE;
     private volatile State state = new State(VerifiedRanges.NONE, 0, 0); // set under the file lock
     private volatile long lastRestoredArrival; // set under the file lock
-    private long cleanups; // guarded by the file lock
     private long lossCount; // guarded by the file lock
     private volatile TokenMap losses = TokenMap.constant(0); // set under the file lock
     private long savedAtMillis; // guarded by the file lock
@@ -198,7 +197,7 @@ public final class TableVerification {
         state = new State(ranges().with(newer), mark.lapses(), mark.truncatedAtMicros());
     }
 
-    /// How often [#lapse] was called in this process.
+    /// How often [#lapse] or [#noteLoss] was called in this process.
     public long lapses() {
         return state.lapses();
     }
@@ -224,7 +223,6 @@ public final class TableVerification {
     /// @param removed each made by [VerifiedRange#none]
     public void forget(List<VerifiedRange> removed) throws IOException {
         synchronized (table.fileLock()) {
-            cleanups++;
             lossCount++;
             TokenMap lost = losses;
             for (VerifiedRange range : removed) {
@@ -243,34 +241,32 @@ public final class TableVerification {
         }
     }
 
-    /// A change that makes the verifications lapse once.
-    @FunctionalInterface
-    public interface Removal {
-        void run() throws IOException;
+    /// As [#lapse], but keeps the verifications, which healing needs. The lost tokens must be recorded as missing.
+    public void noteLoss() {
+        synchronized (table.fileLock()) {
+            losses = TokenMap.constant(++lossCount);
+            State before = state;
+            state = new State(before.ranges(), before.lapses() + 1, before.truncatedAtMicros());
+        }
     }
 
-    /// Removes an SSTable and keeps the verifications. The caller must have restored all of its verified content. A
-    /// crash in between loses them, which is safe.
+    /// Records that healing has restored the verified content of a lost SSTable. To be called before its tokens are
+    /// served again. The file is replaced atomically, so a crash keeps the verifications for the next healing.
     ///
     /// @param except the tokens that were not restored, each made by [VerifiedRange#none]
-    public void keepAcross(List<VerifiedRange> except, Removal removal) throws IOException {
-        State before;
-        long cleanupsBefore;
+    public void noteHealed(List<VerifiedRange> except) throws IOException {
         synchronized (table.fileLock()) {
-            before = state;
-            cleanupsBefore = cleanups;
-        }
-        removal.run();
-        synchronized (table.fileLock()) {
-            if (state.lapses() == before.lapses() + 1
-                    && state.ranges().all().isEmpty()
-                    && cleanups == cleanupsBefore) {
-                lastRestoredArrival = mark().arrival();
-                VerifiedRanges kept = before.ranges().with(except);
-                state = new State(kept, state.lapses(), before.truncatedAtMicros());
-                if (!table.isClosed()) {
-                    saveIfPossible();
-                }
+            if (table.isClosed()) {
+                return;
+            }
+            noteLoss();
+            lastRestoredArrival = mark().arrival();
+            State before = state;
+            state = new State(ranges().with(except), before.lapses(), before.truncatedAtMicros());
+            if (ranges().all().isEmpty()) {
+                file.delete();
+            } else {
+                save();
             }
         }
     }

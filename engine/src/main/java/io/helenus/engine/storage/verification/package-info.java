@@ -24,7 +24,7 @@
 /// arrival, and a tombstone counts as verified if it is older than that of every arrival after the mark.
 ///
 /// A verification does not count for a range that has gained a replica since. All verifications of a table *lapse* when
-/// the node loses rows: by a truncation, or when a damaged SSTable is discarded. They also lapse if the table opens
+/// the node loses rows: by a truncation, or when a damaged SSTable that cannot heal is discarded. They also lapse if the table opens
 /// without any of its SSTables, with a torn manifest and unlisted SSTables, or with a manifest older than they are.
 /// Healing keeps those of the tokens whose verified content is intact or restored.
 /// Cleanup forgets those of the tokens that it removes.

@@ -41,11 +41,14 @@ final class SnapshotCommands {
                         "discard",
                         "/v1/discard",
                         "Remove a corrupt SSTable from its table and move it to lost+found.",
-                        "Its tombstones are lost too, so deleted data can reappear. Use \"import\" to add",
+                        "This accepts the loss of whatever other replicas cannot restore: its rows, and its",
+                        "tombstones, so deleted data can reappear. Use \"import\" to add",
                         "the rows that \"helenus sstable scrub\" has salvaged.")
                 .ofTable()
                 .required("file", "FILE", String.class, "The file name, such as 7.sst.")
-                .printsLine("%s is now in %s", "discarded", "kept_in");
+                .printsLine(
+                        "%s is now in %s%nRows and tombstones that no other replica can restore are lost, so deleted data can reappear",
+                        "discarded", "kept_in");
         commands.get("statusbackup", "/v1/backup", "Print whether incremental backups are enabled.")
                 .printsRunning("running");
         commands.post("enablebackup", "/v1/backup/enable", "Enable incremental backups.");

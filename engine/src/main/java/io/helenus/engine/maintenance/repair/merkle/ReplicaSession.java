@@ -50,6 +50,7 @@ final class ReplicaSession {
     private final RowTree tree;
     private final boolean isFull;
     private final boolean trustsCold;
+    private final boolean isFingerprintOnly;
     private final long flushAgeNanos;
 
     /// Reads an `OPEN` request, flushes if it asks for that, and takes the mark.
@@ -77,12 +78,15 @@ final class ReplicaSession {
         int flags = in.get();
         isFull = (flags & Wire.READS_ALL) != 0;
         trustsCold = (flags & Wire.TRUSTS_COLD) != 0;
+        isFingerprintOnly = (flags & Wire.FINGERPRINT_ONLY) != 0;
         flushAgeNanos = in.getLong();
         if (table.flusher().hasMemtableOlderThan(flushAgeNanos)) {
             await(table.flush(), "flush");
         }
         mark = table.verification().mark();
-        requireIntact();
+        if (!isFingerprintOnly) {
+            requireIntact();
+        }
     }
 
     TableStore table() {
@@ -118,8 +122,10 @@ final class ReplicaSession {
     }
 
     void describe(ByteWriter out) {
+        boolean isComplete = isFingerprintOnly || table.missingRanges() == null;
         List<VerifiedRange> verified = environment.topology().verifications(table, ranges);
-        long fingerprint = fingerprint(verified);
+        // Repair must not skip the range of a discarded SSTable as unchanged.
+        long fingerprint = isComplete ? fingerprint(verified) : 0;
         int tokensMax = Math.min(CHANGED_TOKENS_MAX, soughtTokensMax());
         ChangedTokens search = new ChangedTokens(table.tracker(), tokensMax);
         SortedSet<Long> changed = isFull || fingerprint == 0 ? null : search.find(verified);

@@ -184,23 +184,27 @@ public final class SegmentRepair {
             throws ReplicaSyncException {
         assert range.isVerified();
         ReplicaNode node = server.environment().replicas().node(replica);
-        if (node == null || !node.isUp()) {
+        if (node == null) {
             return false;
+        }
+        if (!node.isUp()) {
+            throw new ReplicaSyncException(
+                    Reason.UNREACHABLE, "Replica %s is down".formatted(node.endpoint()));
         }
         SessionClient client = new SessionClient(server, server.messenger(), new RepairCounters());
         ReplicatedRange tokens =
                 new ReplicatedRange(range.left(), range.right(), range.replicas(), false);
         ByteWriter request = beginOpen(client, table, range.replicas(), List.of(tokens));
         try {
-            ByteBuffer in =
-                    client.call(node, request.writeByte(Wire.READS_ALL).writeLong(Long.MAX_VALUE));
+            request.writeByte(Wire.READS_ALL | Wire.FINGERPRINT_ONLY).writeLong(Long.MAX_VALUE);
+            ByteBuffer in = client.call(node, request);
             long fingerprint = in.getLong(2 * Long.BYTES); // after the clock and the truncation
             return fingerprint == ReplicaSession.fingerprint(List.of(range));
         } catch (ReplicaSyncException e) {
             if (e.reason() == Reason.UNREACHABLE) {
                 throw e;
             }
-            return false; // as with a corrupt SSTable of its own
+            return false; // as from an older release with a corrupt SSTable of its own
         } finally {
             client.close(List.of(node));
         }

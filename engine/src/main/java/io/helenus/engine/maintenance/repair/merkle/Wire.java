@@ -17,6 +17,7 @@ final class Wire {
     // Flags of OPEN.
     static final int READS_ALL = 1;
     static final int TRUSTS_COLD = 2;
+    static final int FINGERPRINT_ONLY = 4;
 
     // Flags of SCAN.
     static final int LEADING = 1;

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("ci")
 @ExtendWith(Directed.class)
 final class ResurrectionTest {
-    private static final int ROWS = 30;
-    private static final int DELETED = 5;
+    static final int ROWS = 30;
+    static final int DELETED = 5;
     private static final String SHORT_GRACE = "ALTER TABLE kv WITH gc_grace_seconds = 5";
     private static final String NO_COMPACTION =
             "{'class': 'SizeTieredCompactionStrategy', 'enabled': false}";
@@ -41,14 +41,14 @@ final class ResurrectionTest {
         script.post(script.node(0), "/v1/repair", Json.object().put("keyspace", "ks"));
     }
 
-    private static List<Integer> keys(Script script, SimulatedNode node) {
+    static List<Integer> keys(Script script, SimulatedNode node) {
         return script.execute(node, ONE, CorruptFiles.SCAN).stream()
                 .map(row -> (Integer) row.getFirst())
                 .sorted()
                 .toList();
     }
 
-    private static List<Integer> range(int from, int to) {
+    static List<Integer> range(int from, int to) {
         return IntStream.range(from, to).boxed().toList();
     }
 
@@ -56,7 +56,7 @@ final class ResurrectionTest {
     ///
     /// @param deletedEarlier keys whose tombstones are in the first SSTable
     /// @return the second SSTable
-    private static SSTable purgeOnOtherReplicas(Script script, int nodes, int... deletedEarlier) {
+    static SSTable purgeOnOtherReplicas(Script script, int nodes, int... deletedEarlier) {
         script.disableHints();
         script.start(nodes, SHORT_GRACE);
         script.insert(script.node(0), ALL, ROWS);
@@ -75,14 +75,15 @@ final class ResurrectionTest {
                 .orElseThrow();
     }
 
-    private static void corrupt(Script script, SSTable file) {
+    static void corrupt(Script script, SSTable file) {
         script.node(0).disk.corrupt(file.path(), 40);
         assertThat(script.inside(script.node(0), () -> file.table().recheck(file))).isNotNull();
     }
 
-    private static void awaitHealed(Script script) {
+    static void awaitHealed(Script script) {
         TableStore table = script.table(script.node(0), "kv");
         script.await("healing", 120, () -> table.sstables().stream().noneMatch(SSTable::isDamaged));
+        script.await("healing of discarded files", 120, () -> table.missingRanges() == null);
     }
 
     @Test
@@ -310,6 +311,8 @@ final class ResurrectionTest {
             table.sstables().forEach(file -> script.inside(node, () -> table.recheck(file)));
         }
         script.sleep(60 * SECOND);
+        CorruptFiles.discard(script, script.node(0)); // the writes look like deleted rows
+        script.sleep(90 * SECOND);
 
         assertThat(script.execute(ALL, CorruptFiles.SCAN)).hasSize(ROWS);
     }
