@@ -8,7 +8,9 @@ import io.helenus.tools.lib.client.Retries;
 import io.helenus.tools.lib.client.UnmaskCheck;
 import io.helenus.tools.lib.output.Report;
 import io.helenus.tools.lib.scan.Parallel;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Copies or verifies the rows of the selected tables, one table after the other.
@@ -26,6 +28,10 @@ record RowMigration(
                     DefaultConsistencyLevel.LOCAL_QUORUM,
                     DefaultConsistencyLevel.ALL);
 
+    private interface Step {
+        void run() throws InterruptedException;
+    }
+
     /// A failure of one table is reported, and the others continue. An unreachable cluster ends the run.
     void run(ClusterSchema sourceSchema, ClusterSchema targetSchema, boolean verifies)
             throws InterruptedException {
@@ -33,6 +39,7 @@ record RowMigration(
         target.routeToReplicas();
         int number = 0;
         boolean hasFailedPass = false;
+        Map<String, Step> finalChecks = new LinkedHashMap<>();
         for (TableDefinition table : sourceSchema.tables().values()) {
             number++;
             TableDefinition other = targetSchema.tables().get(table.name());
@@ -44,7 +51,11 @@ record RowMigration(
             }
             String title =
                     "%s (%s of %s)".formatted(table.name(), number, sourceSchema.tables().size());
-            hasFailedPass |= !process(table, other, title, verifies);
+            Step pass = () -> finalChecks.put(table.name(), process(table, other, title, verifies));
+            hasFailedPass |= !attempt(table.name(), pass);
+        }
+        for (Map.Entry<String, Step> check : finalChecks.entrySet()) {
+            hasFailedPass |= !attempt(check.getKey(), check.getValue());
         }
         if (hasFailedPass && !verifies) {
             report.warning(
@@ -55,40 +66,65 @@ record RowMigration(
         }
     }
 
-    /// @return false if it failed
-    private boolean process(
+    /// @return the check for a truncation, which runs after the last table
+    private Step process(
             TableDefinition table, TableDefinition other, String title, boolean verifies)
             throws InterruptedException {
+        SchemaGuard from = new SchemaGuard(source, table, table);
+        SchemaGuard to = new SchemaGuard(target, other, table);
+        String ids = from.checkpointId() + "/" + to.checkpointId();
+        requireUnmasked(source, table);
+        requireUnmasked(target, other);
+        TruncationGuard truncation =
+                new TruncationGuard(new Retries(source.retries().limit(), report::warning));
+        Step check;
+        if (verifies) {
+            String key = ids + options.comparisonKey();
+            checkpoint.forgetVerifications(ids, key);
+            check = verify(table, truncation, key, title);
+        } else {
+            checkpoint.forgetVerifications(ids, null);
+            TableReader reader =
+                    new TableReader(
+                            source,
+                            table,
+                            row -> {
+                                to.requireVisible(row, from, options.assumedWriteTime);
+                                truncation.offer(row);
+                            });
+            check = copy(reader, table, other, truncation, ids, title);
+        }
+        requireUnchanged(List.of(from, to), ids);
+        return () -> {
+            requireUnchanged(List.of(from, to), ids); // the check may write to the target
+            try {
+                check.run();
+            } catch (CommandFailure e) {
+                checkpoint.forget(ids);
+                throw e;
+            }
+        };
+    }
+
+    private void requireUnchanged(List<SchemaGuard> guards, String ids)
+            throws InterruptedException {
+        for (SchemaGuard guard : guards) {
+            if (guard.hasChanged()) {
+                checkpoint.forget(ids);
+                throw guard.changed();
+            }
+        }
+    }
+
+    /// @return false if it failed
+    private boolean attempt(String table, Step step) throws InterruptedException {
         try {
-            SchemaGuard from = new SchemaGuard(source, table, table);
-            SchemaGuard to = new SchemaGuard(target, other, table);
-            String ids = from.checkpointId() + "/" + to.checkpointId();
-            requireUnmasked(source, table);
-            requireUnmasked(target, other);
-            if (verifies) {
-                String key = ids + options.comparisonKey();
-                checkpoint.forgetVerifications(ids, key);
-                verify(table, key, title);
-            } else {
-                checkpoint.forgetVerifications(ids, null);
-                TableReader reader =
-                        new TableReader(
-                                source,
-                                table,
-                                row -> to.requireVisible(row, from, options.assumedWriteTime));
-                copy(reader, table, other, ids, title);
-            }
-            for (SchemaGuard guard : List.of(from, to)) {
-                if (guard.hasChanged()) {
-                    checkpoint.forget(ids);
-                    throw guard.changed();
-                }
-            }
+            step.run();
             return true;
         } catch (CommandFailure e) {
-            report.error(table.name() + ": " + e.getMessage());
+            report.error(table + ": " + e.getMessage());
         } catch (DriverException e) {
-            String message = table.name() + ": " + DriverFailures.describe(e);
+            String message = table + ": " + DriverFailures.describe(e);
             if (DriverFailures.isTransient(e)) {
                 throw new CommandFailure(message + "; run the same command to resume", e);
             }
@@ -109,10 +145,11 @@ record RowMigration(
         }
     }
 
-    private void copy(
+    private Step copy(
             TableReader reader,
             TableDefinition table,
             TableDefinition other,
+            TruncationGuard truncation,
             String ids,
             String title)
             throws InterruptedException {
@@ -145,6 +182,11 @@ record RowMigration(
         TablePass pass = resume(table, reader, written, "copy/" + ids);
         pass.run(title, parallel, report, copier);
         report.result("%s: copied %s".formatted(table.name(), pass.summary()));
+        return () -> {
+            if (!pass.hasDifferences()) {
+                truncation.check(reader, written, row -> copier.run(pass.rangeOf(row.token())));
+            }
+        };
     }
 
     private TablePass resume(TableDefinition table, TableReader from, TableReader to, String key)
@@ -187,11 +229,11 @@ record RowMigration(
                                         }));
     }
 
-    private void verify(TableDefinition table, String ids, String title)
+    private Step verify(TableDefinition table, TruncationGuard truncation, String ids, String title)
             throws InterruptedException {
         RowComparison comparison =
                 new RowComparison(table, options.ttlTolerance, options.ignoresWriteTimes);
-        TableReader sourceReader = new TableReader(source, table);
+        TableReader sourceReader = new TableReader(source, table, truncation::offer);
         TableReader targetReader = new TableReader(target, table);
         warnOfUntimedColumns(table, sourceReader, source, "these are not compared");
         warnOfUntimedColumns(table, targetReader, target, "these are not compared");
@@ -223,6 +265,11 @@ record RowMigration(
                                 verifier.hasReachedLimit()
                                         ? " (stopped at --max-differences)"
                                         : ""));
+        return () -> {
+            if (verifier.differences() == 0) {
+                truncation.check(sourceReader, targetReader, null);
+            }
+        };
     }
 
     private void warnOfUntimedColumns(

@@ -87,6 +87,19 @@ final class TablePass {
         }
     }
 
+    /// Whether a range has reported a difference.
+    boolean hasDifferences() {
+        return ranges.stream().anyMatch(range -> range.holdsCheckpoint);
+    }
+
+    /// The range of one token, which the checkpoint does not record.
+    Range rangeOf(BigInteger token) {
+        BigInteger before = token.subtract(BigInteger.ONE);
+        Range range = new Range(0, before, before, token);
+        range.holdCheckpoint();
+        return range;
+    }
+
     /// As in `1,200 rows in 0.4 s`.
     String summary() {
         return String.format(

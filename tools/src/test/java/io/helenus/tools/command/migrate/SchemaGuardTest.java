@@ -19,8 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// A copy fails if a schema change keeps the rows from arriving.
+/// A copy fails if a schema change or a truncation keeps the rows from arriving.
 @Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
@@ -133,16 +135,39 @@ class SchemaGuardTest {
         assertThat(migrate(output, "--verify")).as(output.toString()).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"source, false", "target, false", "source, true", "target, true"})
+    void aTruncationDuringTheRunFailsIt(String side, boolean verifies) throws InterruptedException {
+        for (Helenus node : List.of(source, target)) {
+            cql(node, "CREATE TABLE $.u (k int PRIMARY KEY)");
+        }
+        StringWriter output =
+                altering(side.equals("source") ? source : target, ".u: co", "TRUNCATE $.t");
+        int exit = verifies ? migrate(output, "--verify") : migrate(output);
+        assertThat(exit).as(output.toString()).isOne();
+        assertThat(output.toString()).contains(".t: the " + side + " lost rows");
+    }
+
+    @Test
+    void aDeletionOnTheTargetIsNoTruncation() throws InterruptedException {
+        StringWriter output = alteringTheTarget("DELETE FROM $.t WHERE k = 1");
+        assertThat(migrate(output)).as(output.toString()).isZero();
+    }
+
     /// An output that runs statements when the rows have been copied.
     private StringWriter alteringTheTarget(String... statements) {
+        return altering(target, "copied", statements);
+    }
+
+    private StringWriter altering(Helenus node, String trigger, String... statements) {
         return new StringWriter() {
             private boolean isAltered;
 
             @Override
             public void flush() {
-                if (!isAltered && toString().contains("copied")) {
+                if (!isAltered && toString().contains(trigger)) {
                     isAltered = true;
-                    List.of(statements).forEach(statement -> cql(target, statement));
+                    List.of(statements).forEach(statement -> cql(node, statement));
                 }
             }
         };
