@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 
 /// One verification of the whole target against the source: [#scan], [#forMismatches], then [#report].
 final class Comparison implements AutoCloseable {
     private static final int BATCH_ROWS = 500;
+    private static final int SAMPLE_ROWS = 32;
 
     private final CopyContext copy;
     private final RowDigests digests;
@@ -19,6 +21,7 @@ final class Comparison implements AutoCloseable {
     private final ScanProgress progress = new ScanProgress("Verifying", 0, 2 * Partitioner.RANGES);
     private final LongAdder rows = new LongAdder();
     private final LongAdder keyOnlyRows = new LongAdder();
+    private final List<RowDigests.Mismatch> sample = new CopyOnWriteArrayList<>();
 
     Comparison(CopyContext copy) {
         this.copy = copy;
@@ -63,10 +66,12 @@ final class Comparison implements AutoCloseable {
     }
 
     private void add(TargetRow row, boolean isSource) throws IOException {
-        digests.add(
-                copy.target().keys().encode(row.key()),
-                isSource ? copy.source().keys().encode(row.sourceKey()) : null,
-                row.digest());
+        RowKey key = copy.target().keys().encode(row.key());
+        RowKey sourceKey = isSource ? copy.source().keys().encode(row.sourceKey()) : null;
+        digests.add(key, sourceKey, row.digest());
+        if (sourceKey != null && sample.size() < SAMPLE_ROWS) {
+            sample.add(new RowDigests.Mismatch(key, List.of(sourceKey)));
+        }
         if (isSource && !row.isStatic()) {
             rows.increment();
             if (row.marker().isAssumed()) {
@@ -125,6 +130,25 @@ final class Comparison implements AutoCloseable {
                                 findings.compare(key, expected, copy.target().find(key, now));
                             }
                         });
+    }
+
+    /// Looks up the first rows again, because the scans miss a `TRUNCATE` of rows that they have already read.
+    void confirmSample() throws InterruptedException {
+        if (!findings.problems().isEmpty()) {
+            return;
+        }
+        int now = copy.session().nowSeconds();
+        List<RowDigests.Mismatch> lost = new CopyOnWriteArrayList<>();
+        copy.session()
+                .forEach(
+                        sample,
+                        row -> {
+                            if ((copy.source().lookUp(row.sources().getFirst(), now) == null)
+                                    != (copy.target().find(row.target(), now) == null)) {
+                                lost.add(row);
+                            }
+                        });
+        confirm(lost);
     }
 
     /// Prints the result if the tables are equal.

@@ -160,6 +160,7 @@ public final class TableCopy {
             copy.progress().show(comparison::progress);
             comparison.scan();
             comparison.forMismatches(comparison::confirm);
+            comparison.confirmSample();
             comparison.report();
             return comparison.findings();
         }

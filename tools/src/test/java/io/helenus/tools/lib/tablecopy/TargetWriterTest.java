@@ -70,7 +70,7 @@ class TargetWriterTest {
         var _ = node.session().execute(statement);
     }
 
-    private static CopySettings settings(Path work, InetSocketAddress contact) {
+    static CopySettings settings(Path work, InetSocketAddress contact) {
         return new CopySettings(
                 new TableOption("k", "a"),
                 TARGET,
