@@ -41,11 +41,8 @@ record RestoreOptions(
         RoleCatalog roles = withRoles ? all : RoleCatalog.EMPTY;
         // The server warns of each grant that a role has already.
         RoleRestore restore = new RoleRestore(cluster.quiet(), admin, problems);
-        for (String key : restore.run(roles, withRoles ? keySource : null)) {
-            cluster.warnings()
-                    .printf(
-                            "Warning: %s was not restored: an existing role keeps its own keys%n",
-                            key);
+        for (String warning : restore.run(roles, withRoles ? keySource : null)) {
+            cluster.warnings().println("Warning: " + warning);
         }
         if (!problems.isEmpty()) {
             throw new BackupException(

@@ -26,46 +26,41 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the roles, permissions, identities, access keys, CIDR groups and service levels of a backup. Those that exist keep their
-/// passwords, access keys and options, so the operator cannot be locked out and a revoked key stays revoked.
+/// passwords, identities, access keys and options, so the operator cannot be locked out and a revoked credential stays revoked.
 /// It continues after a statement that the cluster rejects.
 ///
 /// @param admin for CIDR groups, which have no CQL statement
 /// @param problems receives each rejection
 record RoleRestore(TargetCluster cluster, AdminClient admin, List<String> problems) {
     private static final String CIDR_GROUPS = "/v1/cidr-groups";
+    private static final String GAINED = "an existing role has gained access from the source: ";
 
     /// @param keySource see [RestoreOptions#finish]
-    /// @return the access keys that the cluster lacks, and that were skipped because their role existed
+    /// @return warnings about roles that existed: the credentials that were skipped, and the grants that were added
     List<String> run(RoleCatalog catalog, Json.@Nullable Members keySource) throws IOException {
         restoreCidrGroups(catalog);
         List<String> created = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         for (Role role : catalog.roles().values()) {
             String rejection = cluster.tryExecute(create(role).replaceFirst(" IF NOT EXISTS", ""));
             if (rejection == null) {
                 created.add(role.name());
             } else if (!rejection.endsWith(" already exists")) {
                 problems.add("Role " + role.name() + ": " + rejection);
+                continue;
             }
+            restoreIdentities(catalog, role, rejection == null, warnings);
         }
         List<String> skipped =
                 keySource == null
                         ? restoreAccessKeys(catalog, created)
                         : restoreAccessKeysOnNode(keySource, created);
-        restoreMemberships(catalog);
-        for (Role role : catalog.roles().values()) {
-            for (Map.Entry<Resource, Set<Permission>> grant : role.grants().entrySet()) {
-                execute(
-                        "GRANT %s ON %s TO %s"
-                                .formatted(
-                                        Cql.join(grant.getValue(), ", ", Permission::name),
-                                        resource(grant.getKey()),
-                                        string(role.name())));
-            }
+        for (String key : skipped) {
+            warnings.add(key + " was not restored: an existing role keeps its own keys");
         }
-        for (Map.Entry<String, String> identity : catalog.identities().entrySet()) {
-            execute(
-                    "ADD IDENTITY IF NOT EXISTS %s TO ROLE %s"
-                            .formatted(string(identity.getKey()), string(identity.getValue())));
+        restoreMemberships(catalog, created, warnings);
+        for (Role role : catalog.roles().values()) {
+            restorePermissions(role, created.contains(role.name()), warnings);
         }
         for (ServiceLevel level : catalog.serviceLevels().values()) {
             execute(create(level));
@@ -75,7 +70,42 @@ record RoleRestore(TargetCluster cluster, AdminClient admin, List<String> proble
                     "ATTACH SERVICE LEVEL %s TO %s"
                             .formatted(string(attachment.getValue()), string(attachment.getKey())));
         }
-        return skipped;
+        return warnings;
+    }
+
+    private void restoreIdentities(
+            RoleCatalog catalog, Role role, boolean isNew, List<String> warnings)
+            throws IOException {
+        for (Map.Entry<String, String> identity : catalog.identities().entrySet()) {
+            if (!identity.getValue().equals(role.name())) {
+                continue;
+            }
+            String add =
+                    "ADD IDENTITY IF NOT EXISTS %s TO ROLE %s"
+                            .formatted(string(identity.getKey()), string(role.name()));
+            if (isNew) {
+                execute(add);
+            } else if (!cluster.hasIdentity(identity.getKey())) {
+                warnings.add("an existing role keeps its own identities; skipped: " + add);
+            }
+        }
+    }
+
+    private void restorePermissions(Role role, boolean isNew, List<String> warnings)
+            throws IOException {
+        for (Map.Entry<Resource, Set<Permission>> grant : role.grants().entrySet()) {
+            String statement =
+                    "GRANT %s ON %s TO %s"
+                            .formatted(
+                                    Cql.join(grant.getValue(), ", ", Permission::name),
+                                    resource(grant.getKey()),
+                                    string(role.name()));
+            int before = isNew ? 0 : cluster.permissionCount(role.name());
+            execute(statement);
+            if (!isNew && cluster.permissionCount(role.name()) > before) {
+                warnings.add(GAINED + statement);
+            }
+        }
     }
 
     private List<String> restoreAccessKeys(RoleCatalog catalog, List<String> roles)
@@ -134,7 +164,8 @@ record RoleRestore(TargetCluster cluster, AdminClient admin, List<String> proble
     }
 
     /// Members come before the roles that they inherit from, because a role cannot be granted to an indirect member.
-    private void restoreMemberships(RoleCatalog catalog) throws IOException {
+    private void restoreMemberships(
+            RoleCatalog catalog, List<String> created, List<String> warnings) throws IOException {
         List<Role> membersFirst = new ArrayList<>(catalog.roles().values());
         membersFirst.sort(
                 Comparator.comparingInt(role -> -catalog.withInherited(role.name()).size()));
@@ -145,6 +176,8 @@ record RoleRestore(TargetCluster cluster, AdminClient admin, List<String> proble
                 if (rejection != null
                         && !rejection.endsWith(member.name() + " is a member of " + granted)) {
                     problems.add(grant + ": " + rejection);
+                } else if (rejection == null && !created.contains(member.name())) {
+                    warnings.add(GAINED + grant);
                 }
             }
         }

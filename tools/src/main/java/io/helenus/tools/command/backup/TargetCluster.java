@@ -19,6 +19,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,24 @@ record TargetCluster(CqlContact contact, PrintWriter warnings) {
                     .anyMatch(row -> id.equals(row.getString("access_key_id")));
         } catch (QueryValidationException _) {
             return false; // the session has no role
+        } catch (DriverException e) {
+            throw new IOException(DriverFailures.describe(e), e);
+        }
+    }
+
+    boolean hasIdentity(String identity) throws IOException {
+        return hasRow("SELECT role FROM system_auth.identity_to_role WHERE identity = ?", identity);
+    }
+
+    /// The number of permissions that were granted to the role itself.
+    int permissionCount(String role) throws IOException {
+        String query = "SELECT permissions FROM system_auth.role_permissions WHERE role = ?";
+        try {
+            return contact.session().execute(query, role).all().stream()
+                    .mapToInt(row -> Objects.requireNonNull(row.getSet(0, String.class)).size())
+                    .sum();
+        } catch (QueryValidationException _) {
+            return 0; // the session may not read the table
         } catch (DriverException e) {
             throw new IOException(DriverFailures.describe(e), e);
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Access keys follow their roles through each kind of restore.
+/// Access keys and identities follow their roles through each kind of restore.
 @Tag("extended")
 @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
 final class AccessKeyRestoreTest {
@@ -29,6 +29,11 @@ final class AccessKeyRestoreTest {
             CREATE ROLE app;
             CREATE ROLE rotated;
             CREATE ROLE locked;
+            ADD IDENTITY 'spiffe://k/restored' TO ROLE 'app';
+            ADD IDENTITY 'spiffe://k/revoked' TO ROLE 'locked';
+            GRANT rotated TO locked;
+            GRANT SELECT ON k.t TO locked;
+            GRANT SELECT ON k.t TO app;
             CREATE ACCESS KEY 'revoked-last' FOR locked WITH SECRET = '0123456789abcdef';
             CREATE ACCESS KEY 'restored' FOR app WITH SECRET = $$%s$$;
             CREATE ACCESS KEY 'revoked' FOR rotated WITH SECRET = '0123456789abcdef'
@@ -63,7 +68,13 @@ final class AccessKeyRestoreTest {
                             .formatted(source, directory.resolve("source-location"));
 
             assertThat(throughTool ? node.runWithoutAdminPort(0, line) : node.run(0, line))
-                    .doesNotContain(SECRET);
+                    .contains("skipped: ADD IDENTITY IF NOT EXISTS 'spiffe://k/revoked'")
+                    .contains("GRANT 'rotated' TO 'locked'", "k.t TO 'locked'")
+                    .doesNotContain(SECRET, "'app'");
+
+            assertThat(node.rows("SELECT identity FROM system_auth.identity_to_role").toString())
+                    .contains("restored")
+                    .doesNotContain("revoked");
 
             assertThat(node.rows("LIST ACCESS KEYS").toString())
                     .contains("restored", "HKEY")
