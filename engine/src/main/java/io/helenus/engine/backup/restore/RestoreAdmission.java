@@ -151,7 +151,7 @@ record RestoreAdmission(
 
     /// Tombstones count as rows.
     private boolean hasRows(TableSchema target) throws IOException {
-        ReplicatedTable stored = environment.stored(target);
+        ReplicatedTable stored = environment.stored(target).onExistingReplicas();
         for (int i = 0; ; i++) {
             try {
                 return hasRows(stored, LEVELS.get(i));

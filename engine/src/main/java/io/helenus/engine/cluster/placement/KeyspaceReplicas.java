@@ -22,6 +22,7 @@ public final class KeyspaceReplicas {
     private volatile ReplicaLayout layout;
     private volatile @Nullable ViewReplicaPairing pairing; // created by the first view update
     private final AtomicLong placementChanges = new AtomicLong();
+    private @Nullable KeyspaceReplicas existing; // created on first use; guarded by this
 
     KeyspaceReplicas(ReplicaLayout layout, Gate gate) {
         this.layout = layout;
@@ -29,12 +30,25 @@ public final class KeyspaceReplicas {
     }
 
     /// The cluster, or the replication of the keyspace, is another one now.
-    void areAt(ReplicaLayout now) {
+    synchronized void areAt(ReplicaLayout now) {
         if (!now.equals(layout)) {
             placementChanges.incrementAndGet();
             layout = now;
             pairing = null; // the same layout may come back later
+            if (existing != null) {
+                existing.areAt(now.onExistingReplicas());
+            }
         }
+    }
+
+    /// See [ReplicatedTable#onExistingReplicas]. The result follows changes of the cluster too.
+    synchronized KeyspaceReplicas onExistingReplicas() {
+        if (existing == null) {
+            existing = new KeyspaceReplicas(layout.onExistingReplicas(), gate);
+        }
+        return existing.required(ConsistencyLevel.ALL) < required(ConsistencyLevel.ALL)
+                ? existing
+                : this;
     }
 
     /// How often the replicas of the keyspace have changed in this process.

@@ -10,12 +10,23 @@ final class ReplicaCounts {
     private final String localDatacenter;
     private final Map<String, Integer> byDatacenter;
     private final int total;
+    private final int all;
 
     ReplicaCounts(ReplicationParams params, String localDatacenter) {
+        this(params, localDatacenter, params.totalFactor());
+    }
+
+    private ReplicaCounts(ReplicationParams params, String localDatacenter, int all) {
+        this.all = all;
         this.params = params;
         this.localDatacenter = localDatacenter;
         byDatacenter = params.factorByDatacenter();
         total = params.totalFactor();
+    }
+
+    /// The same counts, except that `ALL` requires no more replicas than exist.
+    ReplicaCounts limitedTo(int existing) {
+        return new ReplicaCounts(params, localDatacenter, Math.min(total, Math.max(1, existing)));
     }
 
     /// Copies in this data centre.
@@ -46,7 +57,7 @@ final class ReplicaCounts {
             case TWO -> 2;
             case THREE -> 3;
             case QUORUM, SERIAL -> total / 2 + 1;
-            case ALL -> total;
+            case ALL -> all;
             case LOCAL_QUORUM, LOCAL_SERIAL -> here() / 2 + 1;
             case EACH_QUORUM -> {
                 if (params.strategy() != ReplicationParams.Strategy.NETWORK_TOPOLOGY) {

@@ -69,6 +69,18 @@ public final class ReplicaLayout {
         return new ReplicaLayout(false, counts, others, placement, sets, 0, 0);
     }
 
+    /// See [ReplicatedTable#onExistingReplicas].
+    ReplicaLayout onExistingReplicas() {
+        if (isAlone) {
+            return alone(counts.limitedTo(1));
+        }
+        int existing = 0;
+        for (ReplicaSet set : sets) {
+            existing = Math.max(existing, set.size());
+        }
+        return spread(counts.limitedTo(existing), others, placement, sets);
+    }
+
     /// Whether the keyspace is moving from one replication to another.
     boolean isRelocating() {
         return others != null;

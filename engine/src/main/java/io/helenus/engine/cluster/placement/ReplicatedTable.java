@@ -34,6 +34,13 @@ public final class ReplicatedTable {
         this.options = options;
     }
 
+    /// The table for internal requests, whose `ALL` means every replica that exists. For a client it means the replication
+    /// factor, which a cluster with fewer nodes can never meet.
+    public ReplicatedTable onExistingReplicas() {
+        return new ReplicatedTable(
+                store, replicas.onExistingReplicas(), hasStatic, options, incarnation);
+    }
+
     public TableStore store() {
         return store;
     }

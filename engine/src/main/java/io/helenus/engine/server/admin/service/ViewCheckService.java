@@ -85,8 +85,8 @@ public final class ViewCheckService implements ViewCheckRoutes.Checks {
                 coordinator,
                 base,
                 view,
-                tables.apply(keyspace, base),
-                tables.apply(keyspace, view),
+                tables.apply(keyspace, base).onExistingReplicas(),
+                tables.apply(keyspace, view).onExistingReplicas(),
                 level,
                 wallMicros);
     }

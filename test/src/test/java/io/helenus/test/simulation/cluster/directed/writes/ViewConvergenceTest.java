@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A materialized view converges to its base table, whichever writes the base replicas missed at first.
 @ExtendWith(Directed.class)
@@ -203,6 +204,33 @@ final class ViewConvergenceTest {
                     .isEqualTo(script.execute(ONE, "SELECT g, k FROM base"));
         }
         assertThat(script.execute(ONE, "SELECT * FROM by_g")).hasSize(1);
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void anImportRemovesStaleRowsOnFewerNodesThanReplicas(int nodes, Script script) {
+        script.start(nodes, BASE, VIEW, "CREATE TABLE source LIKE base");
+        SimulatedNode node = script.node(0);
+        TableStore base = script.table(node, "base");
+        script.define(
+                "ALTER KEYSPACE %s WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}"
+                        .formatted(base.name().keyspace()));
+        script.topology.awaitMovement();
+        script.execute(ONE, SET_G, 1, 1);
+        script.sleep(SECOND);
+        script.execute(ONE, "UPDATE source SET g = 2 WHERE k = 1");
+        script.sleep(SECOND);
+        script.postAll("/v1/flush");
+        var files = script.table(node, "source").sstables().stream().map(f -> f.path()).toList();
+
+        node.process().start("import", () -> base.importer().run(files));
+        script.sleep(5 * SECOND);
+
+        for (SimulatedNode each : script.nodes()) {
+            assertThat(script.execute(each, ONE, "SELECT k FROM by_g WHERE g = 1")).isEmpty();
+            assertThat(script.execute(each, ONE, "SELECT k FROM by_g WHERE g = 2")).hasSize(1);
+        }
     }
 
     /// The bootstrap changes which view replica is paired with which base replica.
