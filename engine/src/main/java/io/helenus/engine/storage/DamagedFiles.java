@@ -206,16 +206,18 @@ public final class DamagedFiles {
     ///
     /// @param becomesMissing whether its token range is recorded as missing
     void discard(SSTable sstable, boolean becomesMissing) throws IOException {
-        remove(sstable, () -> {
-            if (becomesMissing) { // first: no crash and no read may find the range empty
-                MissingRanges.Entry entry = MissingRanges.Entry.of(sstable.file());
-                discarded.put(entry, Deletions.of(sstable));
-                markMissing(entry);
-                table.verification().noteLoss();
-            } else {
-                table.verification().lapse();
-            }
-        });
+        remove(
+                sstable,
+                () -> {
+                    if (becomesMissing) { // first: no crash and no read may find the range empty
+                        MissingRanges.Entry entry = MissingRanges.Entry.of(sstable.file());
+                        discarded.put(entry, Deletions.of(sstable));
+                        markMissing(entry);
+                        table.verification().noteLoss();
+                    } else {
+                        table.verification().lapse();
+                    }
+                });
     }
 
     /// Those of a discarded SSTable; the widest bounds if the node has restarted since.

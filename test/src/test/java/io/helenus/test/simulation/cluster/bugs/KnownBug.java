@@ -1,12 +1,10 @@
 package io.helenus.test.simulation.cluster.bugs;
 
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassModel;
-import java.util.Set;
-import java.util.TreeSet;
 import io.helenus.test.simulation.machine.SimulatedJvm;
 import io.helenus.test.simulation.machine.SimulationAgent;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import java.lang.instrument.UnmodifiableClassException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +12,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

@@ -1,7 +1,5 @@
 package io.helenus.test.simulation.cluster.run;
 
-import java.util.Set;
-import java.util.HashSet;
 import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
@@ -14,8 +12,10 @@ import io.helenus.test.simulation.machine.Watchdog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.PrimitiveIterator;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
