@@ -51,9 +51,6 @@ public final class CsvFile implements Rows {
     private boolean hadEmptyField;
     private boolean hasSequenceNulls;
 
-    /// Whether only doubled backslashes and CR LF suggested that `COPY TO` wrote the file.
-    private boolean isCopyGuessed;
-
     /// Whether `COPY TO` cannot have written one of the records so far.
     private boolean isFromOtherWriter;
 
@@ -179,8 +176,7 @@ public final class CsvFile implements Rows {
         backslashes =
                 quoting.backslashes(dialect(), hasSequenceNulls, given.contains(Setting.NULL));
         if (backslashes == Backslashes.COPY && !quoting.hasEscapedQuote()) {
-            isCopyGuessed = !isFromOtherWriter;
-            backslashes = isCopyGuessed ? Backslashes.COPY : Backslashes.USUAL;
+            backslashes = isFromOtherWriter ? Backslashes.USUAL : Backslashes.PERHAPS_COPY;
         }
         switch (backslashes) {
             case COPY ->
@@ -266,16 +262,11 @@ public final class CsvFile implements Rows {
     }
 
     /// Any later record can show that earlier backslashes were no escapes.
-    private void checkWriter(RawRow row) throws IOException {
+    private void checkWriter(RawRow row) {
         isFromOtherWriter = isFromOtherWriter || contradictsCopy(row);
-        if (isCopyGuessed && isFromOtherWriter) {
-            throw new IOException(
-                    "%s: a quote has no backslash here, but earlier backslashes were read as escapes: %s"
-                            .formatted(row.place(), escapeChoice(true)));
-        }
         if (firstUnescaped != null
                 && !hasBackslashWarning
-                && (isCopyGuessed || isFromOtherWriter || !rows.isAtReturn())) {
+                && (isFromOtherWriter || !rows.isAtReturn())) {
             warnOfBackslashes(firstUnescaped, "were read as escapes: " + escapeChoice(true));
         }
     }
@@ -304,9 +295,6 @@ public final class CsvFile implements Rows {
         }
         if (backslashes == Backslashes.PROBABLY_USUAL && !hasBackslashWarning) {
             warnOfBackslashes(row.place(), "may be escapes: " + escapeChoice(false));
-        }
-        if (isCopyGuessed && firstUnescaped == null) {
-            firstUnescaped = row.place();
         }
         if (isCopy || backslashes == Backslashes.SEQUENCES) {
             if (!QuotingDetector.escapesOnly(

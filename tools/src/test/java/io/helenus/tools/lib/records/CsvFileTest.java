@@ -45,7 +45,7 @@ class CsvFileTest {
                 new Case("v\nC:\\logs\\\nC:\\temp\nD:\\x\n", "C:\\logs\\", "C:\\temp", "D:\\x"),
                 new Case("id,v\nC:\\logs\\,a\n", "a"),
                 new Case("id,v\r\n1,{\\\"a\\\":1}\r\n2,\"\\\",\\\\\"\r\n", "{\"a\":1}", "\",\\"),
-                new Case("id,v\r\n1,C:\\\\temp\r\n", "C:\\temp"),
+                new Case("id,v\r\n1,C:\\\\temp\r\n2,a\\\"\r\n", "C:\\temp", "a\""),
                 new Case(
                         "id\tv\n1\t\\N\n2\t\"a\\tb\\n\\\\\n3\t\n4\t\\\\N\n\\.\n",
                         "(null)",
@@ -104,7 +104,7 @@ class CsvFileTest {
         assertThat(read("id\tv\r\n" + filler + "2\ta\\\"b\r\n", BULK).getLast()).isEqualTo("a\"b");
         assertThat(read("id\tv\r\n" + filler + "2\t\"a\r\n" + "3\t\"b\" c\r\n", BULK))
                 .endsWith("\"a", "\"b\" c");
-        assertThatThrownBy(() -> read("id\tv\r\n0\ta\\\\b\r\n" + filler + "2\tC:\\x\r\n", BULK))
+        assertThatThrownBy(() -> read("id\tv\r\n0\ta\\\"b\r\n" + filler + "2\tC:\\x\r\n", BULK))
                 .hasMessageContaining("f:60003: a backslash is no escape here");
     }
 

@@ -1,7 +1,6 @@
 package io.helenus.tools.lib.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.StringReader;
@@ -30,16 +29,16 @@ class DoubledBackslashTest {
     }
 
     @Test
-    void laterDoubledQuotesStopTheImport() {
-        assertThatThrownBy(() -> read(PAIR + FILLER + QUOTES, BULK))
-                .hasMessageContaining("f:102")
-                .hasMessageContaining("--escape ''");
+    void aPairWithoutOtherEvidenceIsRejected() throws IOException {
+        for (String text : List.of(PAIR, PAIR + FILLER + QUOTES)) {
+            assertThat(read(text, BULK).getFirst())
+                    .startsWith("rejected: ")
+                    .contains("--escape '\\'", "--escape ''");
+        }
     }
 
     @Test
-    void aGuessCausesAWarning() throws IOException {
-        assertThat(read(PAIR, BULK)).containsExactly("a\\b");
-        assertThat(warnings).singleElement().asString().contains("f:1", "--escape ''");
+    void anEscapedQuoteShowsThatPairsAreEscapes() throws IOException {
         assertThat(read(PAIR + "2,a\\\"\r\n", BULK)).containsExactly("a\\b", "a\"");
         assertThat(warnings).isEmpty();
     }
@@ -63,8 +62,7 @@ class DoubledBackslashTest {
                         new CsvFile.Limits(1 << 16, 1 << 17),
                         OptionNames.BULK)) {
             for (RawRow row = file.next(); row != null; row = file.next()) {
-                assertThat(row.problem()).isNull();
-                values.add(row.field(1));
+                values.add(row.problem() == null ? row.field(1) : "rejected: " + row.problem());
             }
             warnings = file.takeWarnings();
         }
