@@ -91,6 +91,7 @@ final class NodePeers implements NodeService {
             LatencyPacer pacer)
             throws IOException {
         NodeMetadata agreed = opened.agreed();
+        replayHints(node);
         if (options.settings().storagePort() == 0) {
             if (agreed.hasOthers()) {
                 throw new IOException("A node in a cluster needs a storage_port, but it is 0");
@@ -117,9 +118,18 @@ final class NodePeers implements NodeService {
                         List.copyOf(allListeners));
         moves.fetcher().compareWith(repairs::pull);
         moves.fetcher().checkVerificationWith(repairs::sharesVerification);
-        messenger.onStart(() -> node.hints().deliverWith(coordinator::deliver));
         driveReplicationChanges(node, moves);
         isAlone = !agreed.hasOthers();
+    }
+
+    /// Messaging never starts on the last node of a cluster, which may still have hints for those that have left.
+    private void replayHints(NodeContext node) {
+        Runnable start = () -> node.hints().deliverWith(node.coordinator()::deliver);
+        if (opened.agreed().hasOthers() || node.hints().isEmpty()) {
+            messenger.onStart(start);
+        } else {
+            start.run();
+        }
     }
 
     private ClusterEvents newClusterEvents(NodeContext node) {

@@ -80,7 +80,8 @@ public final class HintSender {
                 && !replicas.keepersFor(node).isEmpty()) {
             // Also if its range is moving: a replay would store the same hint here again.
             forward(node, left, begunMillis, answer);
-        } else if (node == null || !replay.isPlaceOf(node, left)) {
+        } else if (node == null || !replicas.peers().exist() || !replay.isPlaceOf(node, left)) {
+            // A node without peers has no messaging, not even to itself.
             replay.write(
                     left,
                     begunMicros,

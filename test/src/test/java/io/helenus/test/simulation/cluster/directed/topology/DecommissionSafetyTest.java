@@ -1,6 +1,7 @@
 package io.helenus.test.simulation.cluster.directed.topology;
 
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
+import static io.helenus.engine.coordinator.ConsistencyLevel.ANY;
 import static io.helenus.engine.coordinator.ConsistencyLevel.LOCAL_QUORUM;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
@@ -48,6 +49,29 @@ final class DecommissionSafetyTest {
             assertThat(force(script, leaving).join().error()).isNull();
             script.topology.awaitMovement();
         }
+
+        assertThat(script.execute(staying, ONE, "SELECT k FROM kv")).hasSize(ROWS);
+    }
+
+    @Test
+    void theRemainingNodeReplaysItsHintsAfterARestart(Script script) {
+        script.start(
+                2,
+                "ALTER KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
+        script.topology.awaitMovement();
+        SimulatedNode staying = script.node(0);
+        SimulatedNode leaving = script.node(1);
+        script.post(staying, "/v1/hints/pause");
+        script.stop(leaving);
+        script.insert(staying, ANY, ROWS);
+        script.startAll();
+        assertThat(force(script, leaving).join().error()).isNull();
+        script.topology.awaitMovement();
+        assertThat(script.execute(staying, ONE, "SELECT k FROM kv")).hasSizeLessThan(ROWS);
+
+        script.stop(staying);
+        script.startAll();
+        script.awaitReplay();
 
         assertThat(script.execute(staying, ONE, "SELECT k FROM kv")).hasSize(ROWS);
     }
