@@ -207,7 +207,7 @@ public final class DamagedFiles {
     /// @param becomesMissing whether its token range is recorded as missing
     void discard(SSTable sstable, boolean becomesMissing) throws IOException {
         remove(
-                sstable,
+                List.of(sstable),
                 () -> {
                     if (becomesMissing) { // first: no crash and no read may find the range empty
                         MissingRanges.Entry entry = MissingRanges.Entry.of(sstable.file());
@@ -230,19 +230,25 @@ public final class DamagedFiles {
         void run() throws IOException;
     }
 
-    private void remove(SSTable sstable, Preparation preparation) throws IOException {
+    private void remove(List<SSTable> sstables, Preparation preparation) throws IOException {
         synchronized (table.tracker().fileLock()) {
-            if (!table.sstables().contains(sstable)) {
-                throw new IllegalArgumentException(sstable + " is not in the table");
+            ManifestEdit edit = new ManifestEdit();
+            for (SSTable sstable : sstables) {
+                if (!table.sstables().contains(sstable)) {
+                    throw new IllegalArgumentException(sstable + " is not in the table");
+                }
+                edit.discard(sstable.generation());
             }
             preparation.run();
-            table.tracker().manifest().append(new ManifestEdit().discard(sstable.generation()));
-            table.tracker().swap(List.of(), List.of(sstable), List.of());
-            if (files.exists(sstable.path())) {
-                remains.putAside(sstable.path());
+            table.tracker().manifest().append(edit);
+            table.tracker().swap(List.of(), sstables, List.of());
+            for (SSTable sstable : sstables) {
+                if (files.exists(sstable.path())) {
+                    remains.putAside(sstable.path());
+                }
+                table.tracker().deleteComponents(sstable, sstable.file().components());
+                table.tracker().manifest().forget(sstable.generation());
             }
-            table.tracker().deleteComponents(sstable, sstable.file().components());
-            table.tracker().manifest().forget(sstable.generation());
         }
         table.engine().filesChanged(table);
     }
@@ -252,9 +258,9 @@ public final class DamagedFiles {
         discard(sstable, false);
     }
 
-    /// As [#retire(SSTable)], but only the verifications of some tokens lapse.
-    public void retire(SSTable sstable, List<VerifiedRange> unverified) throws IOException {
-        remove(sstable, () -> table.verification().noteHealed(unverified));
+    /// As [#retire(SSTable)], but for several files atomically, and only the verifications of some tokens lapse.
+    public void retire(List<SSTable> sstables, List<VerifiedRange> unverified) throws IOException {
+        remove(sstables, () -> table.verification().noteHealed(unverified));
     }
 
     /// Moves a finished SSTable that never entered the table to `lost+found`, under a name that `refresh` skips.

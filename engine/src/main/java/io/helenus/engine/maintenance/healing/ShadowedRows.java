@@ -93,7 +93,7 @@ final class ShadowedRows {
         return files;
     }
 
-    /// Whether a damaged SSTable, perhaps a streamed one, was scrubbed or discarded since the plan was made.
+    /// Whether a damaged SSTable, perhaps a streamed one, was retired or discarded since the plan was made.
     private boolean hasLapsed() {
         return table.verification().lapses() != lapsesAtPlan;
     }
@@ -212,7 +212,14 @@ final class ShadowedRows {
     ///
     /// @param hasNoNewDamage false if the streamed rows may be corrupt too
     void remove(BooleanSupplier hasNoNewDamage) throws TransferException, IOException {
-        restored = restored(pending.values().stream().flatMap(List::stream).distinct().toList());
+        List<Part> parts = pending.values().stream().flatMap(List::stream).distinct().toList();
+        restored = restored(parts);
+        if (parts.stream().anyMatch(part -> !part.tokens().minus(restored).isEmpty())) {
+            LOG.warn(
+                    "Table {}: no other replica is known to have all repaired rows of some lost ranges."
+                            + " Healing keeps this node's rows there, so deleted rows can reappear",
+                    table);
+        }
         skipped = skipped.plus(restored.complement()).plus(refetch.withoutQuorum());
         for (SSTable file : intactFiles()) {
             if (table.retain(List.of(file)).isEmpty()) {

@@ -7,6 +7,7 @@ import io.helenus.engine.maintenance.streaming.RangeSet;
 import io.helenus.engine.maintenance.streaming.SSTableSlice;
 import io.helenus.engine.maintenance.streaming.Transfer;
 import io.helenus.engine.maintenance.streaming.TransferException;
+import io.helenus.engine.maintenance.streaming.TransferException.Reason;
 import io.helenus.engine.maintenance.streaming.Transfers;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -115,8 +116,18 @@ final class TableHealing implements AutoCloseable {
         } finally {
             table.unreserve(reserved);
         }
+        // A file with purgeable tombstones has to fail reads for as long as another damaged file
+        // has the rows that it shadowed. Such files may shadow each other, so they leave together.
+        List<SSTableDamage> shadowing = new ArrayList<>();
         for (SSTableDamage each : files) {
-            retire(each);
+            if (purgeable.contains(loss(each))) {
+                shadowing.add(each);
+            } else {
+                retire(List.of(each));
+            }
+        }
+        if (!shadowing.isEmpty()) {
+            retire(shadowing);
         }
         restoreDiscarded();
         if (table.followers() != null && transfer.partitions() > 0) {
@@ -190,32 +201,53 @@ final class TableHealing implements AutoCloseable {
         return false;
     }
 
-    private void retire(SSTableDamage damage) throws IOException, TransferException {
-        SSTable file = damage.file();
-        RangeSet unverified = unverified(damage);
+    private void retire(List<SSTableDamage> damages) throws IOException, TransferException {
+        List<SSTable> files = damages.stream().map(SSTableDamage::file).toList();
+        RangeSet unverified =
+                damages.stream().map(this::unverified).reduce(RangeSet.EMPTY, RangeSet::plus);
         try (IncomingSSTables salvaged = new IncomingSSTables(table)) {
-            if (table.retain(List.of(file)).isEmpty()) {
-                return; // truncated or discarded meanwhile
-            }
-            try {
-                SSTableSlice intact = damage.intact();
-                if (!intact.ranges().isEmpty()) {
-                    transfers.requireDiskSpace(table, file.file().bytes());
-                    shadowed.salvage(intact, salvaged);
+            for (SSTableDamage each : damages) {
+                if (salvage(each, salvaged)) {
+                    continue;
                 }
-            } catch (CorruptSSTableException | UncheckedIOException e) {
-                verified = null; // it has more damage by now
-                throw e;
-            } finally {
-                file.release();
+                if (!isNeeded(table)) {
+                    return;
+                }
+                // A file that the operator has restored may have shadowed rows: plan again.
+                throw new TransferException(
+                        Reason.TRANSIENT, "A corrupt SSTable was restored or discarded meanwhile");
             }
             long _ = salvaged.publish();
         }
-        table.damaged().retire(file, lapsing(unverified));
-        LOG.info(
-                "Table {}: healed {} from other replicas. The damaged file is in lost+found and can be deleted",
-                table,
-                file);
+        table.damaged().retire(files, lapsing(unverified));
+        for (SSTable file : files) {
+            LOG.info(
+                    "Table {}: healed {} from other replicas. The damaged file is in lost+found and can be deleted",
+                    table,
+                    file);
+        }
+    }
+
+    /// @return false if the file has left the table
+    private boolean salvage(SSTableDamage damage, IncomingSSTables out)
+            throws IOException, TransferException {
+        SSTable file = damage.file();
+        if (table.retain(List.of(file)).isEmpty()) {
+            return false;
+        }
+        try {
+            SSTableSlice intact = damage.intact();
+            if (!intact.ranges().isEmpty()) {
+                transfers.requireDiskSpace(table, file.file().bytes());
+                shadowed.salvage(intact, out);
+            }
+            return true;
+        } catch (CorruptSSTableException | UncheckedIOException e) {
+            verified = null; // it has more damage by now
+            throw e;
+        } finally {
+            file.release();
+        }
     }
 
     /// The tokens whose verification ends with a damaged file. The next healing needs the others to remove shadowed rows.

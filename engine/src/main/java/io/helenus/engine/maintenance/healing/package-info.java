@@ -20,7 +20,8 @@
 ///    so the node again has every write that it acknowledged as part of one.
 /// 4. If the sources may have purged tombstones that the file had, old live data in the lost ranges is removed from every
 ///    SSTable that may have verified content, so that the streamed rows replace it. Unverified data is first copied to `lost+found`.
-/// 5. The intact blocks are copied to a new SSTable, and the damaged file moves to `lost+found`.
+/// 5. The intact blocks are copied to a new SSTable, and the damaged file moves to `lost+found`. Files that needed step 4
+///    leave last, in one manifest edit.
 ///
 /// A cold SSTable whose object repair has found missing or damaged counts as lost entirely. Its stub moves to
 /// `lost+found` only after step 3, so a wrong `backup_location` loses nothing; if the object returns first, the SSTable is

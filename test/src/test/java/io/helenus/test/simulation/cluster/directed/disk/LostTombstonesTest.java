@@ -15,10 +15,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import io.helenus.test.simulation.cluster.fault.DiskFaults;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,6 +110,58 @@ final class LostTombstonesTest {
         awaitHealed(script);
 
         assertThat(keys(script, node)).isEqualTo(range(DELETED, ROWS + 1));
+    }
+
+    /// The deleted rows are in the intact blocks of the second corrupt file.
+    @Test
+    void theNodeCrashesWhileItRetiresTwoFiles(Script script) {
+        script.disableHints();
+        script.start(2, ResurrectionTest.SHORT_GRACE);
+        SimulatedNode node = script.node(0);
+        script.insert(node, ALL, CorruptFiles.ROWS_OF_THREE_BLOCKS);
+        script.postAll("/v1/flush");
+        SSTable tombstones = ResurrectionTest.deleteAndPurge(script, 2, ResurrectionTest.DELETE);
+        TableStore table = tombstones.table();
+        script.stop(script.node(1));
+        corrupt(script, tombstones);
+        script.post(node, "/v1/compact"); // makes the file with the rows the newer one
+        table.sstables().stream().filter(f -> !f.isDamaged()).forEach(f -> corrupt(script, f));
+        node.disk.setLatency(SECOND / 50);
+        script.startAll();
+        script.awaitMoment("its removal", () -> !table.sstables().contains(tombstones));
+        node.kill();
+        node.disk.setLatency(0);
+        script.startAll();
+        script.table(node, "kv").sstables().forEach(file -> {
+            var _ = script.inside(node, () -> file.table().recheck(file));
+        });
+        awaitHealed(script);
+
+        assertThat(keys(script, node)).isEqualTo(range(DELETED, CorruptFiles.ROWS_OF_THREE_BLOCKS));
+    }
+
+    @Test
+    void aRowImportedAfterADiscardSurvivesHealing(Script script) {
+        SSTable tombstones = purgeOnOtherReplicas(script, 2);
+        SimulatedNode node = script.node(0);
+        TableStore table = tombstones.table();
+        List<SSTable> before = table.sstables();
+        range(ROWS, 2 * ROWS).forEach(k -> script.writeOnlyTo(node, Script.INSERT, k, k));
+        script.post(node, "/v1/flush");
+        SSTable rows =
+                table.sstables().stream().filter(f -> !before.contains(f)).findAny().orElseThrow();
+        byte[] saved = script.inside(node, () -> Files.readAllBytes(rows.path()));
+        script.stop(script.node(1));
+        corrupt(script, rows);
+        corrupt(script, tombstones);
+        CorruptFiles.discard(script, node);
+        script.inside(node, () -> Files.write(table.directory().resolve("saved.sst"), saved));
+        script.post(node, "/v1/refresh", Json.object().put("keyspace", "ks").put("table", "kv"));
+        node.kill();
+        script.startAll();
+        awaitHealed(script);
+
+        assertThat(keys(script, node)).isEqualTo(range(DELETED, 2 * ROWS));
     }
 
     /// Node 0 has deleted rows and quorum writes in one SSTable, and the other replica of the quorum is corrupt too.

@@ -32,10 +32,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class ResurrectionTest {
     static final int ROWS = 30;
     static final int DELETED = 5;
-    private static final String SHORT_GRACE = "ALTER TABLE kv WITH gc_grace_seconds = 5";
+    static final String SHORT_GRACE = "ALTER TABLE kv WITH gc_grace_seconds = 5";
     private static final String NO_COMPACTION =
             "{'class': 'SizeTieredCompactionStrategy', 'enabled': false}";
-    private static final String DELETE = "DELETE FROM kv WHERE k = ?";
+    static final String DELETE = "DELETE FROM kv WHERE k = ?";
 
     private static void repair(Script script) {
         script.post(script.node(0), "/v1/repair", Json.object().put("keyspace", "ks"));
@@ -65,7 +65,7 @@ final class ResurrectionTest {
         return deleteAndPurge(script, nodes, DELETE);
     }
 
-    private static SSTable deleteAndPurge(Script script, int nodes, String delete) {
+    static SSTable deleteAndPurge(Script script, int nodes, String delete) {
         range(0, DELETED).forEach(k -> script.execute(ALL, delete, k));
         repair(script);
         script.sleep(10 * SECOND);
