@@ -75,8 +75,9 @@ record RowMigration(
         String ids = from.checkpointId() + "/" + to.checkpointId();
         requireUnmasked(source, table);
         requireUnmasked(target, other);
+        Retries retries = new Retries(source.retries().limit(), report::warning);
         TruncationGuard truncation =
-                new TruncationGuard(new Retries(source.retries().limit(), report::warning));
+                new TruncationGuard(table, options.ttlTolerance, retries, report);
         Step check;
         if (verifies) {
             String key = ids + options.comparisonKey();

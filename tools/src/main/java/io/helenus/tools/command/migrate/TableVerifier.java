@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// It is reported if point reads of both clusters confirm it. Any thread.
 final class TableVerifier {
     /// Time for the second half of a dual write to arrive.
-    private static final long RECHECK_DELAY_MILLIS = 200;
+    static final long RECHECK_DELAY_MILLIS = 200;
 
     private final TableReader source;
     private final TableReader target;

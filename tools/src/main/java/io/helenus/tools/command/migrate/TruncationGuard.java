@@ -1,12 +1,15 @@
 package io.helenus.tools.command.migrate;
 
+import io.helenus.tools.command.migrate.RowImage.Cell;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.output.Report;
 import io.helenus.tools.lib.scan.Parallel;
+import io.helenus.tools.lib.scan.Partitioner;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Detects that one cluster's table was truncated during the run. Not all servers report a `TRUNCATE`, so it samples the
@@ -20,20 +23,34 @@ final class TruncationGuard {
     /// A row that is about to expire may have expired on the other cluster.
     private static final int EXPIRY_SECONDS = 60;
 
-    private final Retries retries;
-    private final List<RowImage> sample = new CopyOnWriteArrayList<>();
+    /// @param row without cells
+    /// @param ttl the seconds from the scan until a copy of the row expires
+    /// @param isTtlKnown false if the source's row may expire at any time
+    private record Sample(RowImage row, int ttl, boolean isTtlKnown) {}
 
-    TruncationGuard(Retries retries) {
+    private final TableDefinition table;
+    private final int expirySeconds;
+    private final Retries retries;
+    private final Report report;
+    private final long startMicros = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
+    private final List<Sample> sample = new CopyOnWriteArrayList<>();
+
+    TruncationGuard(TableDefinition table, int ttlTolerance, Retries retries, Report report) {
+        this.table = table;
+        expirySeconds = Math.max(EXPIRY_SECONDS, ttlTolerance);
         this.retries = retries;
+        this.report = report;
     }
 
     /// Receives each scanned row of the source.
     void offer(RowImage row) {
         if (sample.size() < SAMPLE_ROWS
-                && sample.stream().noneMatch(each -> each.token().equals(row.token()))) {
+                && sample.stream().noneMatch(each -> each.row().token().equals(row.token()))) {
             List<ByteBuffer> key = // copied, to release the page
                     row.key().stream().map(part -> ByteBuffer.wrap(Values.bytes(part))).toList();
-            sample.add(new RowImage(row.isStatic(), row.token(), key, List.of(), 0));
+            var bare = new RowImage(row.isStatic(), row.token(), key, List.of(), row.readNanos());
+            boolean isTtlKnown = table.hasCounters() || row.cells().stream().anyMatch(Cell::hasTtl);
+            sample.add(new Sample(bare, ttl(row), isTtlKnown));
         }
     }
 
@@ -41,22 +58,33 @@ final class TruncationGuard {
     /// @throws CommandFailure if either cluster has lost rows
     void check(TableReader source, TableReader target, Parallel.@Nullable Task<RowImage> copier)
             throws InterruptedException {
-        List<RowImage> rows = List.copyOf(sample);
+        long now = System.nanoTime();
+        List<Sample> rows = // an application may have extended a TTL on the source alone
+                sample.stream()
+                        .filter(each -> each.row().remainingTtl(each.ttl(), now) > expirySeconds)
+                        .toList();
         List<RowImage> missingOnTarget = new CopyOnWriteArrayList<>();
-        AtomicInteger missingOnSource = new AtomicInteger();
+        List<Sample> missingOnSource = new CopyOnWriteArrayList<>();
         Parallel.forEach(
                 rows,
                 TableCopier.REQUESTS_PER_RANGE,
-                row -> {
-                    if (isMissing(row, target, source)) {
-                        missingOnTarget.add(row);
-                    } else if (isMissing(row, source, target)) {
-                        missingOnSource.incrementAndGet();
+                each -> {
+                    if (isMissing(each.row(), target, source)) {
+                        missingOnTarget.add(each.row());
+                    } else if (isMissing(each.row(), source, target)) {
+                        missingOnSource.add(each);
                     }
                 });
-        // Applications may delete some rows of the source during a copy.
-        if (missingOnSource.get() > (copier == null ? 0 : rows.size() / 2)) {
-            throw lost("source", "truncate the target's table and copy it again");
+        // Applications may delete rows of the source during a copy.
+        if (copier == null
+                ? !missingOnSource.isEmpty()
+                : missingOnSource.size() > rows.size() / 2 && !hasOlderCell(source)) {
+            if (copier == null || missingOnSource.stream().anyMatch(Sample::isTtlKnown)) {
+                throw lost("source", "truncate the target's table and copy it again");
+            }
+            report.warning(
+                    "%s: the source lost rows during the run. They may have expired; after a TRUNCATE, truncate the target's table and copy it again"
+                            .formatted(table.name()));
         }
         for (RowImage row : missingOnTarget) {
             if (copier != null) {
@@ -68,9 +96,20 @@ final class TruncationGuard {
         }
     }
 
+    /// Whether the first page has a cell from before the run, which a truncation would have removed.
+    private boolean hasOlderCell(TableReader side) throws InterruptedException {
+        Partitioner ring = side.partitioner();
+        return side.scan(ring.boundary(0), ring.boundary(Partitioner.RANGES)).nextPage().stream()
+                .flatMap(row -> row.cells().stream())
+                .anyMatch(cell -> cell.hasWriteTime() && cell.writeTime() < startMicros);
+    }
+
     private boolean isMissing(RowImage row, TableReader side, TableReader other)
             throws InterruptedException {
         for (int i = 0; i < LOOKUPS; i++) {
+            if (i == LOOKUPS - 1) {
+                Thread.sleep(TableVerifier.RECHECK_DELAY_MILLIS);
+            }
             if (exists(row, side) || !retries.run(_ -> isLasting(other.lookup(row)))) {
                 return false;
             }
@@ -82,11 +121,17 @@ final class TruncationGuard {
         return retries.run(_ -> side.lookup(row) != null);
     }
 
-    private static boolean isLasting(@Nullable RowImage row) {
-        return row != null
-                && (row.cells().isEmpty()
-                        || row.cells().stream()
-                                .anyMatch(cell -> cell.ttl() == 0 || cell.ttl() > EXPIRY_SECONDS));
+    private boolean isLasting(@Nullable RowImage row) {
+        return row != null && ttl(row) > expirySeconds;
+    }
+
+    /// The seconds until a copy of the row expires; [Integer#MAX_VALUE] for never.
+    private int ttl(RowImage row) {
+        return row.cells().stream()
+                .filter(Cell::hasTtl)
+                .mapToInt(cell -> cell.ttl() == 0 ? Integer.MAX_VALUE : cell.ttl())
+                .max()
+                .orElse(table.defaultTtl() == 0 ? Integer.MAX_VALUE : table.defaultTtl());
     }
 
     private static CommandFailure lost(String side, String advice) {

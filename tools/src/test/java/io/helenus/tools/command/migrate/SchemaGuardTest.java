@@ -154,6 +154,55 @@ class SchemaGuardTest {
         assertThat(migrate(output)).as(output.toString()).isZero();
     }
 
+    /// As when an application removes the oldest row of each time series.
+    @Test
+    void deletingTheSampledRowsFromTheSourceIsNoTruncation() throws InterruptedException {
+        for (Helenus node : List.of(source, target)) {
+            cql(node, "CREATE TABLE $.u (k int, c int, v int, PRIMARY KEY (k, c))");
+        }
+        cql(source, "INSERT INTO $.u (k, c, v) VALUES (1, 1, 1) USING TIMESTAMP 1");
+        cql(source, "INSERT INTO $.u (k, c, v) VALUES (1, 2, 2) USING TIMESTAMP 2");
+        StringWriter output = altering(source, ".u: co", "DELETE FROM $.u WHERE k = 1 AND c = 1");
+        assertThat(migrate(output)).as(output.toString()).isZero();
+    }
+
+    @Test
+    void aSourceThatIsTruncatedAndWrittenAgainFailsTheCopy() throws InterruptedException {
+        StringWriter output =
+                altering(source, "copied", "TRUNCATE $.t", "INSERT INTO $.t (k, v) VALUES (2, 2)");
+        assertThat(migrate(output)).as(output.toString()).isOne();
+        assertThat(output.toString()).contains("the source lost rows");
+    }
+
+    /// CQL does not show the TTL of a row without cells. To a reader, its expiry equals this deletion.
+    @Test
+    void losingARowWithAnUnknownTtlOnlyWarns() throws InterruptedException {
+        for (Helenus node : List.of(source, target)) {
+            cql(node, "CREATE TABLE $.u (k int PRIMARY KEY)");
+        }
+        cql(source, "INSERT INTO $.u (k) VALUES (1) USING TTL 1000");
+        StringWriter output = altering(source, ".u: co", "DELETE FROM $.u WHERE k = 1");
+        assertThat(migrate(output)).as(output.toString()).isZero();
+        assertThat(output.toString()).contains("may have expired");
+    }
+
+    @Test
+    void aRowMayExpireOnOneClusterWithinTheTtlTolerance() throws InterruptedException {
+        cql(source, "INSERT INTO $.t (k, v) VALUES (2, 2) USING TTL 1000");
+        StringWriter output = new StringWriter();
+        int exit = migrate(output, "--verify", "--ttl-tolerance=2000");
+        assertThat(exit).as(output.toString()).isZero();
+    }
+
+    /// The deletion has the effect of an expiry: it hides only the copied version.
+    @Test
+    void aCopiedRowMayExpireAfterTheSourceHasExtendedItsTtl() throws InterruptedException {
+        cql(source, "INSERT INTO $.t (k, v) VALUES (2, 2) USING TTL 50 AND TIMESTAMP 1");
+        cql(target, "DELETE FROM $.t USING TIMESTAMP 1 WHERE k = 2");
+        StringWriter output = altering(source, "copied", "INSERT INTO $.t (k, v) VALUES (2, 2)");
+        assertThat(migrate(output)).as(output.toString()).isZero();
+    }
+
     /// An output that runs statements when the rows have been copied.
     private StringWriter alteringTheTarget(String... statements) {
         return altering(target, "copied", statements);
