@@ -132,9 +132,11 @@ final class LostTombstonesTest {
         node.kill();
         node.disk.setLatency(0);
         script.startAll();
-        script.table(node, "kv").sstables().forEach(file -> {
-            var _ = script.inside(node, () -> file.table().recheck(file));
-        });
+        script.table(node, "kv")
+                .sstables()
+                .forEach(file -> {
+                    var _ = script.inside(node, () -> file.table().recheck(file));
+                });
         awaitHealed(script);
 
         assertThat(keys(script, node)).isEqualTo(range(DELETED, CorruptFiles.ROWS_OF_THREE_BLOCKS));
