@@ -25,7 +25,7 @@ final class BackupBugs {
                             "false"),
                     KnownBug.of(
                             "hints of a dropped table reach the restored one",
-                            9727,
+                            10793,
                             "restore long-outage !no-hints !short-hint-window !short-grace",
                             "schema/ddl/RestoreDdl.java",
                             "context.newId(schema, null)",

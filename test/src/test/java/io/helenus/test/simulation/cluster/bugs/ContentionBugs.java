@@ -16,7 +16,7 @@ final class ContentionBugs {
             List.of(
                     KnownBug.of(
                             "a conditional batch is later only than the rows that it checks",
-                            1777,
+                            7424,
                             HOT + "clock-skew !hot-transactions",
                             BATCH,
                             "snapshot = before;",
@@ -40,7 +40,7 @@ final class ContentionBugs {
                             ""),
                     KnownBug.of(
                             "a statement that has waited sees an expired cell",
-                            12360,
+                            16214,
                             HOT + "slow-paxos !clock-skew !clock-step",
                             BATCH,
                             "next.now = next.nowSeconds(snapshot);",
@@ -61,7 +61,7 @@ final class ContentionBugs {
                             "members.size() == 1"),
                     KnownBug.of(
                             "a proposal omits its predecessor",
-                            317715,
+                            380916,
                             HOT + "lost-commits hot-transactions no-hints !mode-change",
                             CHAIN,
                             "all.addAll(each.mutations())",

@@ -8,7 +8,7 @@ final class RecoveryBugs {
             List.of(
                     KnownBug.of(
                             "a counter shard continues after a power loss",
-                            224240,
+                            240111,
                             "counters power-loss !synced-commit-log no-hints three-replicas !procedure !plain !batches !lwt !transactions !serialfeed !object-store",
                             "replication/replica/IncrementResolver.java",
                             "clock.shards.shardOf(table, reader.token())",

@@ -55,7 +55,7 @@ final class ReplicationBugs {
                             "new Side(result.from().getFirst(),"),
                     KnownBug.of(
                             "a read repair omits range tombstones",
-                            100049,
+                            101085,
                             DIVERGENT + " final-read-repair many-deletions",
                             "replication/read/ReplicaDiff.java",
                             "if (!known.found.contains(deletion)) {",
