@@ -25,13 +25,6 @@ final class ContentionBugs {
                             "BatchPart part = batch.parts().get(i);",
                             "BatchPart part = batch.parts().get(i); timestamp = batch.isTransactional() ? timestamp : checked;"),
                     KnownBug.of(
-                            "a transaction overlooks an LWT while the mode changes",
-                            31399,
-                            HOT + "mode-change",
-                            "replication/transaction/Attempt.java",
-                            "if (!wouldShow(state, earlier)) {",
-                            "if (state.isPlain() && !plan.isPlain()) { return earlier.change(); } if (!wouldShow(state, earlier)) {"),
-                    KnownBug.of(
                             "a serial read leaves an unknown write open",
                             2280,
                             HOT + "lone-proposal hot-transactions",

@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.cluster.directed.transactions;
 
+import io.helenus.test.simulation.machine.network.MessageFilter;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.LOCAL_QUORUM;
 import static io.helenus.engine.coordinator.ConsistencyLevel.LOCAL_SERIAL;
@@ -116,6 +117,46 @@ final class ModeChangeTest {
         script.define("ALTER TABLE x" + OFF);
         assertThat(applies(script, behind, 1, 3)).as("a second winner").isFalse();
         assertThat(applies(script, behind, 2, 3)).isTrue();
+    }
+
+    /// In one data centre the mode changes at once, so an LWT can overtake a transaction's proposal.
+    @Test
+    void aPreemptedTransactionSeesTheLwtThatOvertookIt(Script script) {
+        script.start(3, createTable("x") + FULL);
+        script.execute(script.node(1), ALL, append("x", 0, 1));
+        script.sleep(3 * SECOND);
+        SimulatedNode slow = script.node(0);
+        AtomicBoolean isPromised = new AtomicBoolean();
+        CompletableFuture<Boolean> transaction;
+        try (var _ =
+                script.faults.filter(frame -> {
+                    boolean isToSlow = frame.to().equals(slow.host);
+                    if (isToSlow && frame.isResponseTo(Verb.PAXOS)) {
+                        isPromised.set(true);
+                    }
+                    return isPromised.get()
+                                    && frame.isRequest(Verb.PAXOS)
+                                    && (isToSlow || frame.from().equals(slow.host))
+                            ? 500 * MILLI
+                            : MessageFilter.DELIVER;
+                })) {
+            transaction = script.fork(() -> applies(script, slow, 1, 2));
+            script.sleep(20 * MILLI);
+            script.execute(script.node(1), QUORUM, "ALTER TABLE x" + OFF);
+            assertThat(applies(script, script.node(1), 1, 3)).isTrue();
+        }
+        assertThat(transaction.join()).as("a second winner").isFalse();
+    }
+
+    @Test
+    void aTransactionThatOverlooksAnLwtIsFound() throws IOException {
+        String check = "if (!wouldShow(state, earlier)) {";
+        injectedBugsAreFound(
+                "replication/transaction/Attempt",
+                check,
+                "if (state.isPlain() && !plan.isPlain()) { return earlier.change(); } " + check,
+                "a second winner",
+                "aPreemptedTransactionSeesTheLwtThatOvertookIt");
     }
 
     @Test
