@@ -12,11 +12,12 @@ all_stages() {
   # start in the order of this file. Steps without deadlines use the CPU time in which those with real nodes wait.
   local exclusive='example manual nine-nodes packages old-cpu' name with_nodes=
   local computing='slow-simulation checks simulation slow-leaves fresh-simulation injected-bugs'
+  local measuring='stored-shapes start' # alone, because other processes inflate even their CPU times
   for name in "${steps[@]:?}"; do
-    [[ " $exclusive $computing start " == *" $name "* ]] || with_nodes+=" $name"
+    [[ " $exclusive $computing $measuring " == *" $name "* ]] || with_nodes+=" $name"
   done
   stage "$exclusive $with_nodes $computing" "$with_nodes $computing" "$computing"
-  stage start
+  stage "$measuring"
 }
 
 prepare_environment() { # step
