@@ -4,7 +4,6 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
@@ -13,8 +12,30 @@ import java.util.PriorityQueue;
 /// covers the levels of leveled compaction, the shards of unified compaction and bulk-loaded files alike.
 /// Immutable.
 public final class FileRuns {
-    /// One of them, and where it stood among those that were given.
-    private record Placed(TableFile file, int place) {
+    /// One of them, and where it stood among those that were given. Every flush sorts all files, and the tokens spare
+    /// most comparisons the keys.
+    private record Placed(TableFile file, int place, long firstToken, long lastToken) {
+        Placed(TableFile file, int place) {
+            this(file, place, token(file.file().firstKey()), token(file.file().lastKey()));
+        }
+
+        private static long token(byte[] key) {
+            byte[] padded = key.length < Long.BYTES ? Arrays.copyOf(key, Long.BYTES) : key;
+            return ByteWriter.getLong(padded, 0);
+        }
+
+        int compareFirstKeys(Placed other) {
+            return firstToken == other.firstToken
+                    ? Arrays.compareUnsigned(firstKey(), other.firstKey())
+                    : Long.compareUnsigned(firstToken, other.firstToken);
+        }
+
+        int compareLastKeys(Placed other) {
+            return lastToken == other.lastToken
+                    ? Arrays.compareUnsigned(lastKey(), other.lastKey())
+                    : Long.compareUnsigned(lastToken, other.lastToken);
+        }
+
         byte[] firstKey() {
             return file.file().firstKey();
         }
@@ -46,7 +67,7 @@ public final class FileRuns {
             for (Placed each : runs.get(run)) {
                 files[at] = each.file();
                 places[at] = each.place();
-                lastTokens[at++] = ByteWriter.getLong(each.lastKey(), 0);
+                lastTokens[at++] = each.lastToken();
             }
             bounds[run + 1] = at;
         }
@@ -57,14 +78,10 @@ public final class FileRuns {
         for (TableFile sstable : sstables) {
             sorted.add(new Placed(sstable, sorted.size()));
         }
-        sorted.sort(
-                Comparator.comparing(Placed::firstKey, Arrays::compareUnsigned)
-                        .thenComparingInt(Placed::place));
+        sorted.sort(Placed::compareFirstKeys);
         List<List<Placed>> runs = new ArrayList<>();
         PriorityQueue<List<Placed>> byEnd =
-                new PriorityQueue<>(
-                        Comparator.comparing(
-                                run -> run.getLast().lastKey(), Arrays::compareUnsigned));
+                new PriorityQueue<>((one, other) -> one.getLast().compareLastKeys(other.getLast()));
         for (Placed next : sorted) {
             List<Placed> run = byEnd.peek();
             if (run != null

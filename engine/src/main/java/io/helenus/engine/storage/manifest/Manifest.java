@@ -157,8 +157,7 @@ public final class Manifest implements AutoCloseable {
             files.forceDirectory(directory); // else a loss of power may bring them back
         }
         if (isRewrite) {
-            ManifestState changed = new ManifestState();
-            apply(changed, state.summary());
+            ManifestState changed = state.copy();
             apply(changed, edit);
             if (changed.replayPosition == 0 && !changed.files.isEmpty()) {
                 changed.replayPosition = FIRST_POSITION;

@@ -201,6 +201,22 @@ final class ManifestState {
         return retired.get(generation);
     }
 
+    ManifestState copy() {
+        ManifestState copy = new ManifestState();
+        copy.files.putAll(files);
+        copy.removed.addAll(removed);
+        copy.retired.putAll(retired);
+        copy.discarded.addAll(discarded);
+        copy.announced.addAll(announced);
+        copy.replayPosition = replayPosition;
+        copy.truncatedAtMicros = truncatedAtMicros;
+        copy.truncatedPosition = truncatedPosition;
+        copy.incarnation = incarnation;
+        copy.truncationsToFollow = truncationsToFollow;
+        copy.nextGeneration = nextGeneration;
+        return copy;
+    }
+
     /// Everything, as one edit.
     ManifestEdit summary() {
         ManifestEdit edit = new ManifestEdit();

@@ -1,6 +1,5 @@
 package io.helenus.test.simulation.cluster.directed.transactions;
 
-import io.helenus.test.simulation.machine.network.MessageFilter;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.LOCAL_QUORUM;
 import static io.helenus.engine.coordinator.ConsistencyLevel.LOCAL_SERIAL;
@@ -22,6 +21,7 @@ import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
