@@ -1,6 +1,5 @@
 package io.helenus.engine.compaction;
 
-import io.helenus.engine.storage.FragmentSet;
 import io.helenus.engine.storage.directory.Generations;
 import io.helenus.sstable.window.TimeWindows;
 import java.util.ArrayList;
@@ -12,7 +11,7 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// A table's SSTables as its strategy sees them: the files of a [FragmentSet] count as the one SSTable that a single thread
+/// A table's SSTables as its strategy sees them: the files of a `FragmentSet` count as the one SSTable that a single thread
 /// would have written. Thresholds and write amplification are then independent of the number of threads. Immutable.
 ///
 /// Streaming, cleanup and a split in several passes leave the fragments of a time window in different sets. Its large files

@@ -1,7 +1,6 @@
 package io.helenus.engine.replication.read;
 
 import io.helenus.engine.storage.index.format.IndexSearch;
-import io.helenus.engine.storage.index.format.PositionIterator;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -35,7 +34,7 @@ public final class SearchUnion {
                 new SearchKey(search.index(), search.kind(), from, to), _ -> search);
     }
 
-    /// Adds a row or a partition, as a [PositionIterator] names it.
+    /// Adds a row or a partition, as a `PositionIterator` names it.
     public void addPosition(byte[] position) {
         positions.add(position);
     }
