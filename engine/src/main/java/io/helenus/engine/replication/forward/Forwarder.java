@@ -104,7 +104,8 @@ public final class Forwarder {
     /// Blocks until the statement has a response, the replica turns silent or slow, or the session ends.
     ///
     /// @param deadlineNanos by this node's clock; the replica does not evaluate the statement after it
-    public ForwardResponse send(
+    /// @return incomplete if the wait has ended early; the response then wakes the session
+    public CompletableFuture<ForwardResponse> send(
             ReplicaNode to,
             ForwardedStatement statement,
             long deadlineNanos,
@@ -115,7 +116,7 @@ public final class Forwarder {
         }
         Reading clock = peer.recentReading();
         if (clock == null || session.nanosLeft() <= 0) {
-            return ForwardResponse.of(Status.DECLINED);
+            return CompletableFuture.completedFuture(ForwardResponse.of(Status.DECLINED));
         }
         ByteWriter out =
                 new ByteWriter()
@@ -152,7 +153,7 @@ public final class Forwarder {
             return last != null && now() - last.localNanos() < READING_NANOS ? last : null;
         }
 
-        ForwardResponse call(ByteWriter payload, RegisterSession session) {
+        CompletableFuture<ForwardResponse> call(ByteWriter payload, RegisterSession session) {
             long sentNanos = now();
             boolean wasSlow = isSlow(node); // then there was no better choice
             CompletableFuture<ForwardResponse> response = new CompletableFuture<>();
@@ -175,7 +176,7 @@ public final class Forwarder {
                 slow.probe(node);
                 pingIfDue();
             }
-            return response.getNow(ForwardResponse.of(Status.UNKNOWN));
+            return response;
         }
 
         /// Threads that race here only send a ping too many.

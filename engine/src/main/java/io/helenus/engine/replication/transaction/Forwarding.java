@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Sends the statements of contended partitions to the preferred replica, and executes those that this node receives. Any
@@ -126,34 +127,48 @@ final class Forwarding {
         // The rest of the time is for the decision, or for executing it here.
         long deadlineNanos = services.nanoTime() + session.nanosLeft() * 2 / 3;
         services.statistics().add(Event.FORWARDED);
-        ForwardResponse response;
+        CompletableFuture<ForwardResponse> pending;
         try {
-            response = forwarder.send(replica, forwarded, deadlineNanos, session);
+            pending = forwarder.send(replica, forwarded, deadlineNanos, session);
         } catch (CqlException e) { // the node is shutting down
             throw StatementErrors.unknown(services, plan, e);
         }
+        ForwardResponse response = pending.getNow(ForwardResponse.of(Status.UNKNOWN));
         if (response.isContended()) {
             services.hot().contended(forwarded.home());
         }
         return switch (response.status()) {
-            case READ, WRITTEN ->
-                    new TransactionResult(
-                            response.result(),
-                            false,
-                            response.status() == Status.WRITTEN,
-                            response.texts());
+            case READ, WRITTEN -> resultOf(response);
             case INVALID -> throw CqlException.invalid(response.texts().getFirst());
             case DECLINED -> runner.run(plan);
             case UNKNOWN ->
                     plan.first().transaction.isReadOnly()
                             ? runner.run(plan)
-                            : takeBack(plan, forwarded.id(), deadlineNanos);
+                            : takeBack(plan, forwarded.id(), deadlineNanos, pending);
         };
+    }
+
+    private static TransactionResult resultOf(ForwardResponse response) {
+        return new TransactionResult(
+                response.result(), false, response.status() == Status.WRITTEN, response.texts());
+    }
+
+    private static boolean awaitWritten(
+            RegisterSession session, CompletableFuture<ForwardResponse> pending) {
+        try {
+            return session.await(pending::isDone, Long.MAX_VALUE)
+                    && pending.resultNow().status() == Status.WRITTEN;
+        } catch (CqlException _) { // the node is shutting down
+            return false;
+        }
     }
 
     /// Executes a statement unless the register shows that the preferred replica has, and keeps that from doing so later.
     private TransactionResult takeBack(
-            TransactionPlan plan, StatementId id, long replicaDeadlineNanos) {
+            TransactionPlan plan,
+            StatementId id,
+            long replicaDeadlineNanos,
+            CompletableFuture<ForwardResponse> pending) {
         SerialStatement statement = plan.first();
         statement.id = id;
         statement.isTakenBack = true;
@@ -169,6 +184,12 @@ final class Forwarding {
             boolean isUnknown =
                     e instanceof CqlException known && known.code() == ErrorCode.CAS_WRITE_UNKNOWN;
             if (statement.isDecided && !isUnknown) {
+                // The register proves only a quorum. The replica may yet confirm a higher level.
+                if (e instanceof CqlException known
+                        && StatementErrors.mayBeApplied(known)
+                        && awaitWritten(plan.session(), pending)) {
+                    return resultOf(pending.resultNow());
+                }
                 throw e;
             }
             try { // a serial read settles the statement only after the replica's deadline

@@ -84,7 +84,7 @@ final class ContentionBugs {
                             478,
                             HOT + "late-forwards",
                             "replication/transaction/Forwarding.java",
-                            "takeBack(plan, forwarded.id(), deadlineNanos)",
+                            "takeBack(plan, forwarded.id(), deadlineNanos, pending)",
                             "runner.run(plan)"),
                     KnownBug.of(
                             "the floor of forwarded statements is forgotten",

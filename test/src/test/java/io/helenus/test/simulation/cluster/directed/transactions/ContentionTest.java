@@ -16,6 +16,7 @@ import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +133,21 @@ final class ContentionTest {
         }
         stopAndCheck();
         assertThat(lost.get()).isPositive();
+    }
+
+    @Test
+    void lateResponsesConfirmALevelAboveAQuorum(Script script) {
+        this.script = script;
+        script.start(3, createTable("x"));
+        startClients(ConsistencyLevel.ALL, ContentionTest::lwt);
+        awaitMore(60);
+        try (var _ =
+                script.faults.filter(frame ->
+                        frame.isResponseTo(Verb.FORWARD) ? 700 * MILLI : MessageFilter.DELIVER)) {
+            awaitMore(20);
+            stopAndCheck();
+        }
+        assertThat(slowestNanos).isGreaterThanOrEqualTo(700 * MILLI);
     }
 
     @Test
