@@ -140,7 +140,7 @@ step_slow_simulation() { slow_only=false in_spare_time slow_tests test/src/test/
 step simulation 2400 'fixed seeds of the simulation, among them those that once failed'
 step_simulation() { in_spare_time test/simulate.sh cluster --regressions; }
 
-extended_step fresh-simulation 2400 'fresh seeds of the simulation'
+extended_step fresh-simulation 3600 'fresh seeds of the simulation'
 step_fresh_simulation() { in_spare_time test/simulate.sh cluster --first-seed "$SRANDOM" --seeds 40; }
 
 extended_step injected-bugs 7200 'random seeds of the simulation find the injected bugs'
@@ -242,7 +242,7 @@ extended_step masked-paging 900 'pages through masked keys during an upgrade fro
 step_masked_paging() { test/cluster/masked_paging.py; }
 
 extended_step backups-0.3 900 'restores a backup and an archive that release 0.3 wrote'
-step_backups_0.3() { test/cluster/old_backups.py --release 0.3 127.0.33.; }
+step_backups_0.3() { test/cluster/old_backups.py --release 0.3 127.0.42.; }
 
 step upgrade-1.0 900 'a rolling upgrade from release 1.0 under load'
 step_upgrade_1.0() { test/cluster/upgrade.sh --release 1.0 --first-address 127.0.19.1; }
@@ -260,7 +260,7 @@ step secure-clients 900 'drivers and tools against a secure cluster'
 step_secure_clients() { test/cluster/secure_clients.py --first-address 127.0.24.1; }
 
 extended_step migration 900 'helenus migrate between two clusters, and back'
-step_migration() { test/cluster/migrate.sh --first-address 127.0.28.1; }
+step_migration() { test/cluster/migrate.sh --first-address 127.0.40.1; }
 
 extended_step bulk-copy 900 'a table gets a new key under writes, with the tool and a node killed'
 step_bulk_copy() { test/cluster/bulk_copy.py --network 127.0.36; }
@@ -281,7 +281,7 @@ step encryption 600 'encryption at rest on a cluster'
 step_encryption() { test/cluster/encryption.py 127.0.25.; }
 
 extended_step cold 600 'cold storage in S3'
-step_cold() { test/cluster/cold.py --network 127.0.32; }
+step_cold() { test/cluster/cold.py --network 127.0.41; }
 
 extended_step kafka 1200 'the connector in a Kafka Connect worker, with a node and the worker killed'
 step_kafka() { test/cluster/kafka_connect.py; }

@@ -24,7 +24,7 @@ from cassandra.query import SimpleStatement
 
 pytestmark = [pytest.mark.extended, pytest.mark.skipif(os.geteuid() != 0, reason="mounting needs root")]
 
-NODES = [f"127.0.163.{number}" for number in (1, 2, 3)]
+NODES = [f"127.0.164.{number}" for number in (1, 2, 3)]
 TIMEOUTS = ["write_request_timeout", "read_request_timeout", "counter_write_request_timeout",
             "cas_contention_timeout"]
 SCHEMA = [

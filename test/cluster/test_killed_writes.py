@@ -14,7 +14,7 @@ from cassandra.cluster import Cluster
 
 pytestmark = pytest.mark.extended
 
-ADDRESS = "127.0.155.1"
+ADDRESS = "127.0.157.1"
 TABLES = ("flushed", "unflushed")
 ENCRYPTION = "transparent_data_encryption_options"
 KILLS, WRITERS, WRITES_PER_FLUSH = 3, 3, 1000
