@@ -71,7 +71,8 @@ def test_a_backlog_of_large_blobs_is_compacted() -> None:
 
         def is_compacted() -> bool:
             state = call(node, "compactions")
-            return state["completed"] >= 10 and not state["running"] and not state["pending"]
+            sstables = list(node.data.glob("**/blobs-*/*.sst"))
+            return len(sstables) == 1 and not state["running"] and not state["pending"]
 
         wait_until("the backlog is compacted", is_compacted)
         assert session.execute("SELECT b FROM k.blobs WHERE k = 1 AND c = 23").one().b == blob
