@@ -6,18 +6,18 @@ last_release=14c0540a
 all_stages() {
   stage quickstart 'prerequisites lint site'
   ! grep -qE '^(quickstart|prerequisites) .*FAILED' "${work:?}/results" || exit 1
+  stage stored-shapes # alone, like start, because other processes inflate even CPU times
   stage tests
   stage 'all-checks caches' releases
   # One lane has the steps that need the packages or listen on 127.0.0.1. The others have addresses of their own, and
   # start in the order of this file. Steps without deadlines use the CPU time in which those with real nodes wait.
   local exclusive='example manual nine-nodes packages old-cpu' name with_nodes=
   local computing='slow-simulation checks simulation slow-leaves fresh-simulation injected-bugs'
-  local measuring='stored-shapes start' # alone, because other processes inflate even their CPU times
   for name in "${steps[@]:?}"; do
-    [[ " $exclusive $computing $measuring " == *" $name "* ]] || with_nodes+=" $name"
+    [[ " $exclusive $computing start " == *" $name "* ]] || with_nodes+=" $name"
   done
   stage "$exclusive $with_nodes $computing" "$with_nodes $computing" "$computing"
-  stage "$measuring"
+  stage start
 }
 
 prepare_environment() { # step

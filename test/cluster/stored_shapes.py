@@ -143,9 +143,10 @@ class Nodes:
         for node in self.both:
             call(node, "flush", {"keyspace": "s"})
 
-    def cpu_seconds(self) -> float:
+    def cpu_seconds(self) -> list[float]:
+        """In user mode and in the kernel."""
         stats = [Path(f"/proc/{node.process.pid}/stat").read_text().split() for node in self.both]
-        return sum(int(each[13]) + int(each[14]) for each in stats) / os.sysconf("SC_CLK_TCK")
+        return [sum(int(each[field]) for each in stats) / os.sysconf("SC_CLK_TCK") for field in (13, 14)]
 
 
 class Trial:
@@ -176,14 +177,15 @@ class Trial:
                            f" WITH {UNCOMPACTED}")
         for self.job in self.jobs:
             getattr(self, self.job)()
-            say(f"{self.name} {self.job}: {self.costs[self.job]:.2f} s of CPU")
         self.nodes.execute("DROP TABLE s.t")
 
     @contextmanager
     def measured(self) -> Iterator[None]:
         before = self.nodes.cpu_seconds()
         yield
-        self.costs[self.job] = self.nodes.cpu_seconds() - before
+        user, kernel = (end - start for start, end in zip(before, self.nodes.cpu_seconds()))
+        self.costs[self.job] = user + kernel
+        say(f"{self.name} {self.job}: {user + kernel:.2f} s of CPU, {kernel:.2f} s of it in the kernel")
 
     def reset(self) -> None:
         if not self.is_pristine:
