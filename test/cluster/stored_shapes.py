@@ -12,11 +12,13 @@ import time
 import urllib.error
 import uuid
 import zlib
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager
 from functools import cache
 from pathlib import Path
+from statistics import fmean
 from typing import Any
 
 import wire
@@ -25,7 +27,11 @@ from shape_catalog import SHAPES, Partition, Row, Shape
 from wire import int32, short, sized
 
 JOBS = ("flush", "hints", "scan", "index", "view", "repair", "streaming", "backup", "restore", "compaction")
+SIZES = ("1x", "10x")
 RATIO_MAX = 15
+# On a shared host the CPU time of equal work varies by half, which is all the margin that the ratio has.
+# A job above the ratio gets this many more samples, and the means of all of them decide.
+MORE_SAMPLES = 3
 # A job that takes less is compared as if it took this much: one garbage collection can double its cost.
 CPU_SECONDS_MIN = 0.2
 JOB_SECONDS = 600
@@ -295,28 +301,68 @@ class Trial:
         self.check(self.source)
 
 
+class Comparison:
+    """The trials of one shape at both sizes."""
+
+    def __init__(self, nodes: Nodes, name: str, heap_bytes: int) -> None:
+        self.nodes, self.name = nodes, name
+        self.shapes = {"warm-up": Partition(heap_bytes, 0.01), "1x": SHAPES[name](heap_bytes, 0.1),
+                       "10x": SHAPES[name](heap_bytes, 1)}
+        self.costs: dict[tuple[str, str], list[float]] = defaultdict(list)
+        self.failed: str | None = None
+
+    def run(self, jobs: list[str]) -> None:
+        self.sample(SIZES, jobs)
+        if not self.failed and (expensive := list(filter(self.exceeds_ratio, jobs))):
+            self.sample(SIZES * MORE_SAMPLES, expensive)
+
+    def sample(self, sizes: Iterable[str], jobs: list[str]) -> None:
+        for size in sizes:
+            if self.failed:
+                return
+            name = f"{self.name}-{size}-{len(self.costs[size, jobs[0]]) + 1}"
+            trial = Trial(self.nodes, self.shapes[size], name, with_prerequisites(jobs))
+            if trial.passes():
+                for job in jobs:
+                    self.costs[size, job].append(trial.costs[job])
+            self.failed = trial.failed
+
+    def means(self, job: str) -> list[float]:
+        return [fmean(self.costs[size, job]) for size in SIZES]
+
+    def exceeds_ratio(self, job: str) -> bool:
+        small, large = self.means(job)
+        return large > RATIO_MAX * max(small, CPU_SECONDS_MIN)
+
+    def cell(self, job: str) -> str:
+        """Ends with '!' if the job has failed."""
+        if self.failed:
+            return "failed!" * (job == self.failed)
+        return " / ".join(f"{mean:.2f}" for mean in self.means(job)) + "!" * self.exceeds_ratio(job)
+
+
+def with_prerequisites(jobs: Sequence[str]) -> list[str]:
+    wanted = {"flush", *jobs, *(["backup"] if "restore" in jobs else [])}
+    return [job for job in JOBS if job in wanted]
+
+
 def measure(work: Path, jobs: list[str], arguments: argparse.Namespace) -> Iterator[list[str]]:
-    """Yields the lines of the table. A cell that ends with '!' has failed."""
-    heap, jvm = arguments.heap << 20, f"-Xmx{arguments.heap}m {SHORT_LIVED} {arguments.jvm}"
+    """Yields the lines of the table."""
+    jvm = f"-Xmx{arguments.heap}m {SHORT_LIVED} {arguments.jvm}"
     with ExitStack() as cleanup:
-        nodes = None
+        nodes: Nodes | None = None
         for name in arguments.shapes:
-            sizes = [("1x", SHAPES[name](heap, 0.1)), ("10x", SHAPES[name](heap, 1))]
-            if not nodes:
-                nodes = Nodes(cleanup, work / name, arguments.network, jvm)
+            is_cold = nodes is None
+            nodes = nodes or Nodes(cleanup, work / name, arguments.network, jvm)
+            comparison = Comparison(nodes, name, arguments.heap << 20)
+            if is_cold:
                 # Class loading and compilation would make the small size look expensive.
-                sizes.insert(0, ("warm-up", Partition(heap, 0.01)))
-            trials = [Trial(nodes, shape, f"{name}-{size}", jobs) for size, shape in sizes]
-            if all(trial.passes() for trial in trials):
-                yield [name, *(cell(trials[-2].costs[job], trials[-1].costs[job]) for job in jobs)]
-            else:
-                yield [name, *("failed!" * any(trial.failed == job for trial in trials) for job in jobs)]
+                comparison.sample(["warm-up"], jobs)
+            comparison.run(jobs)
+            yield [name, *map(comparison.cell, jobs)]
+            if comparison.failed:
                 cleanup.close()
                 nodes = None
-
-
-def cell(small: float, large: float) -> str:
-    return f"{small:.2f} / {large:.2f}" + "!" * (large > RATIO_MAX * max(small, CPU_SECONDS_MIN))
 
 
 def main() -> None:
@@ -329,8 +375,7 @@ def main() -> None:
     parser.add_argument("--jvm", default="", help="more options for the nodes, such as a profiler's")
     parser.add_argument("--network", default="127.0.150.")
     arguments = parser.parse_args()
-    wanted = {"flush", *arguments.jobs, *(["backup"] if "restore" in arguments.jobs else [])}
-    jobs = [job for job in JOBS if job in wanted]
+    jobs = with_prerequisites(arguments.jobs)
     with workspace() as (work, _):
         table = list(measure(work, jobs, arguments))
     for line in (["CPU s, 1x / 10x", *jobs], ["---"] * (len(jobs) + 1), *table):
