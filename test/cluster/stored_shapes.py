@@ -315,6 +315,8 @@ class Comparison:
     def run(self, jobs: list[str]) -> None:
         self.sample(SIZES, jobs)
         if not self.failed and (expensive := list(filter(self.exceeds_ratio, jobs))):
+            if "flush" in expensive and "hints" in jobs and "hints" not in expensive:
+                expensive.append("hints")  # or flush would store none
             self.sample(SIZES * MORE_SAMPLES, expensive)
 
     def sample(self, sizes: Iterable[str], jobs: list[str]) -> None:
