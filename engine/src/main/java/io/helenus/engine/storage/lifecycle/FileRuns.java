@@ -2,7 +2,6 @@ package io.helenus.engine.storage.lifecycle;
 
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -12,11 +11,14 @@ import java.util.PriorityQueue;
 /// covers the levels of leveled compaction, the shards of unified compaction and bulk-loaded files alike.
 /// Immutable.
 public final class FileRuns {
-    /// One of them, and where it stood among those that were given. Every flush sorts all files, and the tokens spare
-    /// most comparisons the keys.
-    private record Placed(TableFile file, int place, long firstToken, long lastToken) {
-        Placed(TableFile file, int place) {
-            this(file, place, token(file.file().firstKey()), token(file.file().lastKey()));
+    static final FileRuns EMPTY = new FileRuns(new Placed[0]);
+
+    /// A file with the tokens of its bounds, which spare most comparisons the keys.
+    ///
+    /// @param age its position in the given list, counted from the end: a flush adds at the front and changes no age
+    private record Placed(TableFile file, int age, long firstToken, long lastToken) {
+        Placed(TableFile file, int age) {
+            this(file, age, token(file.file().firstKey()), token(file.file().lastKey()));
         }
 
         private static long token(byte[] key) {
@@ -25,9 +27,17 @@ public final class FileRuns {
         }
 
         int compareFirstKeys(Placed other) {
-            return firstToken == other.firstToken
-                    ? Arrays.compareUnsigned(firstKey(), other.firstKey())
-                    : Long.compareUnsigned(firstToken, other.firstToken);
+            if (firstToken != other.firstToken) {
+                return Long.compareUnsigned(firstToken, other.firstToken);
+            }
+            int order = Arrays.compareUnsigned(firstKey(), other.firstKey());
+            return order == 0 ? Integer.compare(other.age, age) : order;
+        }
+
+        boolean endsBefore(Placed other) {
+            return lastToken == other.firstToken
+                    ? Arrays.compareUnsigned(lastKey(), other.firstKey()) < 0
+                    : Long.compareUnsigned(lastToken, other.firstToken) < 0;
         }
 
         int compareLastKeys(Placed other) {
@@ -45,6 +55,8 @@ public final class FileRuns {
         }
     }
 
+    private final Placed[] byFirstKey;
+
     /// Run after run.
     private final TableFile[] files;
 
@@ -57,44 +69,68 @@ public final class FileRuns {
     /// Token of each file's last key, as unsigned number: most searches need no more.
     private final long[] lastTokens;
 
-    private FileRuns(List<List<Placed>> runs, int count) {
+    private FileRuns(Placed[] byFirstKey) {
+        this.byFirstKey = byFirstKey;
+        int count = byFirstKey.length;
+        int[] runByAge = new int[count];
+        int runs = assignRuns(byFirstKey, runByAge);
+        bounds = new int[runs + 1];
+        for (int run : runByAge) {
+            bounds[run + 1]++;
+        }
+        for (int run = 0; run < runs; run++) {
+            bounds[run + 1] += bounds[run];
+        }
+
         files = new TableFile[count];
         places = new int[count];
         lastTokens = new long[count];
-        bounds = new int[runs.size() + 1];
-        int at = 0;
-        for (int run = 0; run < runs.size(); run++) {
-            for (Placed each : runs.get(run)) {
-                files[at] = each.file();
-                places[at] = each.place();
-                lastTokens[at++] = each.lastToken();
-            }
-            bounds[run + 1] = at;
+        int[] next = bounds.clone();
+        for (Placed each : byFirstKey) {
+            int at = next[runByAge[each.age()]]++;
+            files[at] = each.file();
+            places[at] = count - 1 - each.age();
+            lastTokens[at] = each.lastToken();
         }
     }
 
+    /// Appends each file to the run that ends first, or starts a run with it.
+    ///
+    /// @return the number of runs
+    private static int assignRuns(Placed[] byFirstKey, int[] runByAge) {
+        PriorityQueue<Placed> ends = new PriorityQueue<>(Placed::compareLastKeys);
+        for (Placed next : byFirstKey) {
+            Placed end = ends.peek();
+            boolean fits = end != null && end.endsBefore(next);
+            runByAge[next.age()] = fits ? runByAge[ends.remove().age()] : ends.size();
+            ends.add(next);
+        }
+        return ends.size();
+    }
+
     public static FileRuns of(List<? extends TableFile> sstables) {
-        List<Placed> sorted = new ArrayList<>(sstables.size());
-        for (TableFile sstable : sstables) {
-            sorted.add(new Placed(sstable, sorted.size()));
-        }
-        sorted.sort(Placed::compareFirstKeys);
-        List<List<Placed>> runs = new ArrayList<>();
-        PriorityQueue<List<Placed>> byEnd =
-                new PriorityQueue<>((one, other) -> one.getLast().compareLastKeys(other.getLast()));
-        for (Placed next : sorted) {
-            List<Placed> run = byEnd.peek();
-            if (run != null
-                    && Arrays.compareUnsigned(run.getLast().lastKey(), next.firstKey()) < 0) {
-                byEnd.remove();
-            } else {
-                run = new ArrayList<>();
-                runs.add(run);
+        return EMPTY.regroup(sstables.toArray(TableFile[]::new));
+    }
+
+    /// The same result as [#of]. The files that kept their age are already in order, so a flush does not sort them again.
+    public FileRuns regroup(TableFile[] sstables) {
+        int last = sstables.length - 1;
+        Placed[] sorted = new Placed[sstables.length];
+        boolean[] isKept = new boolean[sstables.length];
+        int count = 0;
+        for (Placed old : byFirstKey) {
+            if (old.age() <= last && sstables[last - old.age()].equals(old.file())) {
+                isKept[old.age()] = true;
+                sorted[count++] = old;
             }
-            run.add(next);
-            byEnd.add(run);
         }
-        return new FileRuns(runs, sorted.size());
+        for (int age = 0; age <= last; age++) {
+            if (!isKept[age]) {
+                sorted[count++] = new Placed(sstables[last - age], age);
+            }
+        }
+        Arrays.sort(sorted, Placed::compareFirstKeys);
+        return new FileRuns(sorted);
     }
 
     public int count() {

@@ -46,12 +46,16 @@ public final class View {
     }
 
     static View of(List<CountedMemtable> memtables, Collection<? extends TableFile> sstables) {
+        return of(memtables, sstables, FileRuns.EMPTY);
+    }
+
+    private static View of(
+            List<CountedMemtable> memtables,
+            Collection<? extends TableFile> sstables,
+            FileRuns previous) {
         TableFile[] sorted = sstables.toArray(TableFile[]::new);
         Arrays.sort(sorted, NEWEST_DATA_FIRST);
-        return new View(
-                        memtables.toArray(CountedMemtable[]::new),
-                        sorted,
-                        FileRuns.of(List.of(sorted)))
+        return new View(memtables.toArray(CountedMemtable[]::new), sorted, previous.regroup(sorted))
                 .retained();
     }
 
@@ -81,7 +85,7 @@ public final class View {
         List<TableFile> keptSSTables = new ArrayList<>(List.of(sstables));
         keptSSTables.removeAll(new HashSet<>(goneSSTables));
         keptSSTables.addAll(added);
-        return of(keptMemtables, keptSSTables);
+        return of(keptMemtables, keptSSTables, runs);
     }
 
     public boolean holds(CountedMemtable memtable) {

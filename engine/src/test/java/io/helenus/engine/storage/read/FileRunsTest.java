@@ -35,8 +35,26 @@ class FileRunsTest {
             load(t, random);
             FileRuns runs = FileRuns.of(t.table().sstables());
             for (int i = 0; i < 20; i++) {
-                checkSpanning(t, runs, key(random));
+                checkSpanning(t.table().sstables(), runs, key(random));
                 checkWalk(t, random);
+            }
+        }
+    }
+
+    @Property(tries = 20, seed = "1")
+    void regroupingDoesNotDependOnThePreviousFiles(@ForAll long seed) throws IOException {
+        Random random = new Random(seed);
+        try (CompactedTable t = new CompactedTable(random)) {
+            t.start();
+            t.compactions().setEnabled(false);
+            load(t, random);
+            List<SSTable> all = t.table().sstables();
+            FileRuns runs = FileRuns.of(all);
+            for (int i = 0; i < 20; i++) {
+                List<SSTable> some = all.stream().filter(_ -> random.nextInt(4) > 0).toList();
+                runs = runs.regroup(some.toArray(SSTable[]::new));
+                assertThat(runs.count()).isEqualTo(FileRuns.of(some).count());
+                checkSpanning(some, runs, key(random));
             }
         }
     }
@@ -72,10 +90,9 @@ class FileRunsTest {
         return Cql.key(random.nextInt(PARTITIONS), Cql.row(random.nextInt(5)));
     }
 
-    private static void checkSpanning(CompactedTable t, FileRuns runs, byte[] key) {
+    private static void checkSpanning(List<SSTable> files, FileRuns runs, byte[] key) {
         int[] found = new int[runs.count()];
         int count = runs.spanning(key, 0, key.length, found);
-        List<SSTable> files = t.table().sstables();
         List<SSTable> expected =
                 files.stream().filter(file -> file.spans(key, 0, key.length)).toList();
         assertThat(Arrays.stream(found, 0, count).mapToObj(files::get)).isEqualTo(expected);
