@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Takes extreme shapes of stored data through every background job, on two nodes with a small heap.
 
-Prints the user CPU seconds of both nodes for a tenth of each shape and for all of it. Fails if a node exits,
+Prints the CPU seconds of both nodes for a tenth of each shape and for all of it. Fails if a node exits,
 if the rows are wrong after a job, or if ten times the size costs more than 15 times the CPU.
 """
 
@@ -190,8 +190,7 @@ class Trial:
         before = self.nodes.cpu_seconds()
         yield
         user, kernel = (end - start for start, end in zip(before, self.nodes.cpu_seconds()))
-        # Kernel time need not be proportional in a VM: dd took 27 times as much for 850 MB as for 85.
-        self.costs[self.job] = user
+        self.costs[self.job] = user + kernel
         say(f"{self.name} {self.job}: {user:.2f} s in user mode, {kernel:.2f} s in the kernel")
 
     def reset(self) -> None:
