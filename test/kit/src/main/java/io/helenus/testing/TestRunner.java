@@ -57,6 +57,13 @@ public final class TestRunner {
                     (summary.getTimeFinished() - summary.getTimeStarted()) / 1e3,
                     (cpuMillis() - cpu) / 1e3,
                     selector);
+            // The summary of .ci/run repeats only the lines that start with FAILED.
+            for (TestExecutionSummary.Failure failure : summary.getFailures()) {
+                out.printf(
+                        "FAILED %s: %.500s%n",
+                        failure.getTestIdentifier().getLegacyReportingName(),
+                        failure.getException().toString().replaceAll("\\s+", " "));
+            }
             passed += summary.getTestsSucceededCount();
             failed += summary.getTotalFailureCount();
         }
