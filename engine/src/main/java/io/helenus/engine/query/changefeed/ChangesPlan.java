@@ -8,6 +8,7 @@ import io.helenus.engine.query.select.SelectAnalyzer;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.selector.Masks;
 import io.helenus.engine.query.term.TermBinder;
+import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.view.HiddenCells;
@@ -34,11 +35,7 @@ public final class ChangesPlan {
             Masks masks,
             Function<TableSchema, ReplicatedTable> stored) {
         Select.Changes changes = Objects.requireNonNull(statement.changes());
-        TableSchema logSchema = table.changeLog();
-        if (logSchema == null) {
-            throw CqlException.invalid(
-                    "Table %s has no change feed: %s".formatted(table, whyNoFeed(table)));
-        }
+        TableSchema logSchema = logOf(table);
         requireSupported(statement);
         Masks ofWritten = masks.exceptNulls();
         ChangeSelectors functions = new ChangeSelectors(table, ofWritten);
@@ -52,6 +49,24 @@ public final class ChangesPlan {
         base = stored.apply(table);
         log = stored.apply(logSchema);
         this.schemaEpoch = schemaEpoch;
+    }
+
+    /// @throws CqlException as a new query would, if the table has been dropped or its feed disabled since the binding
+    public void requireFeed(Schema current) {
+        TableSchema table = current.table(select.table().id());
+        if (table == null) {
+            throw CqlException.invalid("table %s does not exist".formatted(select.table().name()));
+        }
+        var _ = logOf(table);
+    }
+
+    private static TableSchema logOf(TableSchema table) {
+        TableSchema logSchema = table.changeLog();
+        if (logSchema == null) {
+            throw CqlException.invalid(
+                    "Table %s has no change feed: %s".formatted(table, whyNoFeed(table)));
+        }
+        return logSchema;
     }
 
     private static String whyNoFeed(TableSchema table) {

@@ -2,6 +2,7 @@ package io.helenus.engine.query.execution;
 
 import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.cluster.clock.WriteClock;
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.ReadFollower;
@@ -329,11 +330,17 @@ public final class ReadExecution {
         long begun = wallMicros.getAsLong();
         worker.startEvaluation(request, values, begun);
         ChangeQueries feeds = new ChangeQueries(coordinator.changeReader(), wallMicros);
-        worker.select.executeSupplied(
-                read.plan().select(),
-                request,
-                page -> feeds.fill(read.plan(), request, page),
-                body);
+        try {
+            worker.select.executeSupplied(
+                    read.plan().select(),
+                    request,
+                    page -> feeds.fill(read.plan(), request, page),
+                    body);
+        } catch (CqlException.Request e) {
+            // A replica knows only that the log is missing, which looks like damage.
+            read.plan().requireFeed(schemas.current());
+            throw e;
+        }
         meter.read(worker, bound, read.asScan(), request, RequestMeter.NOT_LOCAL, begun);
         return Outcome.DONE;
     }

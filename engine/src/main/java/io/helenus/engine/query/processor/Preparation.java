@@ -88,8 +88,21 @@ public final class Preparation {
         PreparedStatement statement = known(keyspace, text);
         return statement != null
                 ? bound(statement).bound()
-                : StatementBinder.bind(
-                        schemas.current(), tables, keyspace, StatementBinder.parse(text), text);
+                : bindToCurrent(keyspace, StatementBinder.parse(text), text);
+    }
+
+    Statement.Bound bindToCurrent(@Nullable String keyspace, CqlParser.Parsed parsed, String text) {
+        Schema schema = schemas.current();
+        try {
+            return StatementBinder.bind(schema, tables, keyspace, parsed, text);
+        } catch (CqlException e) {
+            Schema later = schemas.current();
+            if (later.epoch() == schema.epoch()) {
+                throw e;
+            }
+            // A table that was dropped meanwhile has no files, which looks like damage.
+            return StatementBinder.bind(later, tables, keyspace, parsed, text);
+        }
     }
 
     /// The statement if it is there and can still be bound.
@@ -216,8 +229,7 @@ public final class Preparation {
             }
             String keyspace =
                     StatementBinder.namesKeyspaces(parsed.statement()) ? null : currentKeyspace;
-            Statement.Bound bound =
-                    StatementBinder.bind(schemas.current(), tables, keyspace, parsed, text);
+            Statement.Bound bound = bindToCurrent(keyspace, parsed, text);
             PreparedId id = PreparedId.of(keyspace, text);
             byte[] known = preparedStore.knownMetadata(id.bytes());
             return new PreparedStatement(

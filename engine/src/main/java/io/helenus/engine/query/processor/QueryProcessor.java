@@ -191,7 +191,10 @@ public final class QueryProcessor implements RequestHandler {
     @Override
     public Outcome query(
             String text, Request request, ByteWriter body, boolean ioAllowed, Completion later) {
-        return run(bind(text, schemas.current(), request), request, body, ioAllowed, later);
+        Statement.Bound bound =
+                preparation.bindToCurrent(
+                        request.effectiveKeyspace(), StatementBinder.parse(text), text);
+        return run(bound, request, body, ioAllowed, later);
     }
 
     private Statement.Bound bind(String text, Schema schema, Request request) {

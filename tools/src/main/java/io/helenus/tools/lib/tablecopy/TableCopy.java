@@ -4,6 +4,8 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import com.datastax.oss.driver.api.core.servererrors.ReadFailureException;
+import com.datastax.oss.driver.api.core.servererrors.WriteFailureException;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -66,7 +68,12 @@ public final class TableCopy {
                                 report,
                                 progress),
                         err);
-            } catch (InvalidQueryException | CqlException | FeedException | LoadException e) {
+            } catch (InvalidQueryException
+                    | ReadFailureException
+                    | WriteFailureException
+                    | CqlException
+                    | FeedException
+                    | LoadException e) {
                 mapping.checkTables(session); // the likely cause, with a clearer message
                 throw e;
             }
