@@ -57,7 +57,9 @@ public final class ChangesPlan {
         if (table == null) {
             throw CqlException.invalid("table %s does not exist".formatted(select.table().name()));
         }
-        var _ = logOf(table);
+        if (!logOf(table).id().equals(log.id())) {
+            throw FeedPosition.earlierFeedError(table);
+        }
     }
 
     private static TableSchema logOf(TableSchema table) {

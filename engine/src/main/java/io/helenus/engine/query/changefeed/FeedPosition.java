@@ -54,6 +54,12 @@ record FeedPosition(ChangeId change, int row) {
         return decodeBody(position, table, log);
     }
 
+    static CqlException earlierFeedError(TableSchema table) {
+        return CqlException.invalid(
+                "Change feed position belongs to an earlier feed of table %s: the feed has been disabled and enabled again, so changes may be missing"
+                        .formatted(table));
+    }
+
     /// @param body at least [#BODY_BYTES]
     static FeedPosition decodeBody(byte[] body, TableSchema table, UUID log) {
         if (ByteWriter.getInt(body, 1) != table.id().hashCode()) {
@@ -62,9 +68,7 @@ record FeedPosition(ChangeId change, int row) {
                             .formatted(table));
         }
         if (ByteWriter.getInt(body, 1 + Integer.BYTES) != log.hashCode()) {
-            throw CqlException.invalid(
-                    "Change feed position belongs to an earlier feed of table %s: the feed has been disabled and enabled again, so changes may be missing"
-                            .formatted(table));
+            throw earlierFeedError(table);
         }
         int index = PREFIX_BYTES + 2 * Long.BYTES;
         return new FeedPosition(
