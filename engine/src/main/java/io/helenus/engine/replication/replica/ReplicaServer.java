@@ -263,7 +263,8 @@ public final class ReplicaServer {
                         respondToHint(request, isKept);
                     }
                 };
-        // A leaving node sets the fsync flag on the hints that it hands over.
+        // A leaving node sets the fsync flag on the hints that it hands over. A sloppy
+        // quorum's hint gets it here, because it counts as a replica's copy until it is deleted.
         boolean isBeingKept =
                 WritePayload.isForced(write.payload())
                         ? missed.adopt(
@@ -274,7 +275,7 @@ public final class ReplicaServer {
                                 respond)
                         : missed.keep(
                                 write.host(),
-                                write.payload(),
+                                WritePayload.withFsync(write.payload()),
                                 write.begunMillis(),
                                 write.graceSeconds(),
                                 respond);

@@ -169,7 +169,8 @@ public final class ReplicaWriter {
         if (batch.count() == 0) {
             task.applied(); // it came too late
         } else {
-            if (!isForced && rejectsForSpace(batch, origin, task)) {
+            boolean isExemptFromSpace = isForced && origin != WriteOrigin.HINT; // a hint can wait
+            if (!isExemptFromSpace && rejectsForSpace(batch, origin, task)) {
                 return;
             }
             // Paxos commits are fsynced. Their holds protect their changes, not the fence.

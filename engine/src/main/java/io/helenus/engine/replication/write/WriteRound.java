@@ -13,6 +13,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.replica.ReplicaTask;
 import io.helenus.engine.replication.replica.WriteOrigin;
 import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
+import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.storage.mutation.WriteCallback;
@@ -85,7 +86,7 @@ public final class WriteRound implements ResponseHandler {
     private @Nullable ReplicaNode leader; // likewise
     private @Nullable ReplicaNode omitted; // likewise
 
-    /// @param payload see [io.helenus.engine.replication.replica.protocol.WritePayload]
+    /// @param payload see [WritePayload]
     /// @param graceSeconds of its tables, the shortest
     /// @throws CqlException.Unavailable if too few replicas are up; nothing is tried then
     public WriteRound(
@@ -455,7 +456,7 @@ public final class WriteRound implements ResponseHandler {
                 needsHint(node, failure)
                         && calls.keep(
                                 node,
-                                payload,
+                                hintPayload(),
                                 begunMillis,
                                 graceSeconds,
                                 mayCount ? this::hintStored : null);
@@ -471,6 +472,13 @@ public final class WriteRound implements ResponseHandler {
             openCounted -= node.countsFor(level) ? 1 : 0;
         }
         end(false, isLast);
+    }
+
+    /// At `ANY` the hint may be the only copy, so its replica has to fsync the write before the hint is deleted.
+    private byte[] hintPayload() {
+        return level == ConsistencyLevel.ANY && origin == WriteOrigin.CLIENT
+                ? WritePayload.withFsync(payload)
+                : payload;
     }
 
     /// The local replica gets a hint if it was only slow or short of space. A counter shard that the leader lacks must not

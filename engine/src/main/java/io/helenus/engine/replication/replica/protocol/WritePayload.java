@@ -57,6 +57,10 @@ public final class WritePayload {
         return copy.put(0, (byte) (copy.get(0) | FORCED));
     }
 
+    public static byte[] withFsync(byte[] payload) {
+        return withFsync(ByteBuffer.wrap(payload)).array();
+    }
+
     /// A copy that names its origin, for a peer of internode version 4 or later.
     public static ByteBuffer withOrigin(ByteBuffer payload, int code) {
         ByteBuffer copy = ByteBuffer.allocate(payload.remaining()).put(payload.duplicate()).flip();

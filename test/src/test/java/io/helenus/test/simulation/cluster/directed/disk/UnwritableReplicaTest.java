@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.cluster.directed.disk;
 
+import static io.helenus.engine.coordinator.ConsistencyLevel.ANY;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.machine.World.SECOND;
@@ -75,6 +76,21 @@ final class UnwritableReplicaTest {
         try (var _ = fill(replica)) {
             script.startAll();
             script.sleep(420 * SECOND);
+            assertThat(script.finds(replica, ONE, 0)).isFalse();
+        }
+        script.await("the hint arrives", 10, () -> script.finds(replica, ONE, 0));
+    }
+
+    @Test
+    void aWriteAtAnyWaitsForSpace(Script script) {
+        script.start(3);
+        script.topology.alter(1);
+        SimulatedNode replica = script.topology.replicas(0).getFirst();
+        script.stop(replica);
+        script.insert(script.topology.nonReplica(0), ANY, 1);
+        try (var _ = fill(replica)) {
+            script.startAll();
+            script.sleep(60 * SECOND);
             assertThat(script.finds(replica, ONE, 0)).isFalse();
         }
         script.await("the hint arrives", 10, () -> script.finds(replica, ONE, 0));
