@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.cluster.client;
 
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.query.result.ResultReader;
@@ -234,14 +235,20 @@ final class CqlConnection {
                     code,
                     "",
                     message,
-                    failedReplicas(skip(error, Short.BYTES + 2 * Integer.BYTES)));
+                    failedReplicas(skip(error, Short.BYTES + 2 * Integer.BYTES)),
+                    "");
         }
         if (code != ErrorCode.WRITE_TIMEOUT && code != ErrorCode.WRITE_FAILURE) {
             return new Response.Failure(code, "", message);
         }
-        skip(error, Short.BYTES + 2 * Integer.BYTES);
+        String acknowledgements =
+                "%s %d of %d"
+                        .formatted(
+                                ConsistencyLevel.of(error.getShort()),
+                                error.getInt(),
+                                error.getInt());
         List<String> replicas = code == ErrorCode.WRITE_FAILURE ? failedReplicas(error) : List.of();
-        return new Response.Failure(code, string(error), message, replicas);
+        return new Response.Failure(code, string(error), message, replicas, acknowledgements);
     }
 
     private static List<String> failedReplicas(ByteBuffer error) throws UnknownHostException {

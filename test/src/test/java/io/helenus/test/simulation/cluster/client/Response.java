@@ -16,10 +16,15 @@ public record Response(
     /// @param code null if the connection failed
     /// @param writeType empty unless it is a write timeout or failure
     /// @param replicas the addresses of those that have failed
+    /// @param acknowledgements of a write, as in `QUORUM 1 of 2`
     public record Failure(
-            @Nullable ErrorCode code, String writeType, String message, List<String> replicas) {
+            @Nullable ErrorCode code,
+            String writeType,
+            String message,
+            List<String> replicas,
+            String acknowledgements) {
         public Failure(@Nullable ErrorCode code, String writeType, String message) {
-            this(code, writeType, message, List.of());
+            this(code, writeType, message, List.of(), "");
         }
 
         @Override

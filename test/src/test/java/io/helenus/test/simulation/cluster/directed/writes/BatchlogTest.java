@@ -7,7 +7,9 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import io.helenus.test.simulation.cluster.directed.ScriptedFaults;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Logged batches whose batchlog replicas fail.
@@ -25,6 +28,29 @@ final class BatchlogTest {
             "BEGIN BATCH INSERT INTO kv (k, v) VALUES (?, 1); INSERT INTO kv (k, v) VALUES (?, 1); APPLY BATCH";
     private static final String SELECT = "SELECT v FROM kv WHERE k IN (?, ?)";
     private static final int MOMENTS = 60;
+
+    @ParameterizedTest
+    @CsvSource({"false, TWO 0 of 2", "true, ONE 0 of 1"})
+    void aTimeoutCountsTheAwaitedReplicas(
+            boolean isOneSlow, String acknowledgements, Script script) {
+        script.start(3);
+        SimulatedNode coordinator = script.node(0);
+        if (isOneSlow) {
+            var _ =
+                    script.faults.drop(frame ->
+                            frame.isRequest(Verb.WRITE) && frame.to().equals(script.node(2).host));
+            for (int i = 0; i < 50; i++) {
+                script.insert(coordinator, QUORUM, 1);
+                script.sleep(10 * MILLI);
+            }
+        }
+        try (var _ = script.faults.drop(Verb.BATCH_LOG)) {
+            Response.Failure failure = script.failure(coordinator, ONE, BATCH, 1, 2);
+            assertThat(failure.code()).isEqualTo(ErrorCode.WRITE_TIMEOUT);
+            assertThat(failure.writeType()).isEqualTo("BATCH_LOG");
+            assertThat(failure.acknowledgements()).isEqualTo(acknowledgements);
+        }
+    }
 
     /// All nodes reject writes for a while, as with full disks, from a later moment of each batch.
     @Test
