@@ -89,7 +89,10 @@ class Exchange(http.server.BaseHTTPRequestHandler):
         self.respond(200 if self.headers["Proxy-Authorization"] == login else 407, b"")
 
     def dispatch(self) -> None:
-        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        length = int(self.headers.get("Content-Length", 0))
+        body = self.rfile.read(length)
+        if len(body) < length:  # a node was killed during an upload, which is no wrong checksum
+            raise http.client.IncompleteRead(body)
         if self.headers["Host"] != HOST:
             return self.issue_session(dict(urllib.parse.parse_qsl(body.decode())))
         names = re.findall(r"SignedHeaders=([^,]*)", self.headers["Authorization"])[0].split(";")
