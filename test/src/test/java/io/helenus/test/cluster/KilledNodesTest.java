@@ -134,6 +134,8 @@ final class KilledNodesTest {
             sessions.execute(0, "CREATE TABLE late.c (k int PRIMARY KEY, n counter)");
             // Another test may just have restarted a node, which must count as up.
             Waiting.until("up", () -> failureOfWriteToAll(sessions));
+            // A logged batch does not wait for a batchlog replica that is avoided as slow.
+            Waiting.until("no longer avoided", () -> avoidedReplica(sessions));
             cluster.pause(1);
             cluster.pause(2);
             try {
@@ -155,6 +157,17 @@ final class KilledNodesTest {
         } catch (DriverException e) {
             return e.toString();
         }
+    }
+
+    private static @Nullable String avoidedReplica(NodeSessions sessions) {
+        String query =
+                "SELECT labels, value FROM system_views.metrics WHERE name = 'helenus_replica_avoided_ratio'";
+        for (var row : sessions.execute(0, query)) {
+            if (row.getDouble("value") > 0) {
+                return row.getString("labels") + " is avoided";
+            }
+        }
+        return null;
     }
 
     private static int changes(List<Register> registers) {

@@ -30,10 +30,6 @@ final class TimeoutTable {
             QUORUM | BEGIN COUNTER BATCH UPDATE late.c SET n = n + 1 WHERE k = 3; UPDATE late.c SET n = n + 1 WHERE k = 4; APPLY BATCH | COUNTER QUORUM 1 of 2
             """;
 
-    /// A coordinator does not wait for a batchlog replica that it finds slow, which depends on timing. The simulation's
-    /// `BatchlogTest` checks each of the two cases.
-    private static final String ONE_BATCHLOG_REPLICA = "BATCH_LOG ONE 0 of 1";
-
     private TimeoutTable() {}
 
     /// Asks for all of it at once.
@@ -55,17 +51,7 @@ final class TimeoutTable {
         for (Thread client : clients) {
             client.join();
         }
-        if (hasAvoidedReplica(sessions, node) && answers.containsValue(ONE_BATCHLOG_REPLICA)) {
-            expected.replaceAll(
-                    (_, text) -> text.startsWith("BATCH_LOG") ? ONE_BATCHLOG_REPLICA : text);
-        }
         assertThat(answers).containsExactlyEntriesOf(expected);
-    }
-
-    private static boolean hasAvoidedReplica(NodeSessions sessions, int node) {
-        String query =
-                "SELECT value FROM system_views.metrics WHERE name = 'helenus_replica_slowdowns_total'";
-        return sessions.execute(node, query).iterator().next().getDouble(0) > 0;
     }
 
     private static String answer(NodeSessions sessions, int node, SimpleStatement statement) {
