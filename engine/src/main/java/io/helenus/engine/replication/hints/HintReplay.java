@@ -231,6 +231,9 @@ final class HintReplay {
         }
         int refused = page.refused(done);
         host.firstLeft = done == 0 ? host.firstLeft : 0;
+        if (done > deferred) {
+            host.failures = 0; // a replica that is only slow needs no growing backoff
+        }
         delivered += done - refused - deferred;
         context.counts().delivered.add(done - refused - deferred);
         context.counts().refused.add(refused);

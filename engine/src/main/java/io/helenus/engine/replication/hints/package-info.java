@@ -32,8 +32,8 @@
 /// 4. After each page, `HintReplay` saves its position. It deletes a file once every hint in it has been acknowledged,
 ///    permanently refused or has expired. Operators can also delete hints.
 /// 5. A timeout or an overloaded target ends the replay. It resumes at the first unacknowledged hint, after a delay
-///    that doubles from 2 s to 64 s. After three attempts, the page's unacknowledged hints are copied to the end of the
-///    log, so that they hold up no others. No failure drops a hint, unless its tables were dropped.
+///    that doubles from 2 s to 64 s while no hint gets through. After three attempts, the page's unacknowledged hints are
+///    copied to the end of the log, so that they hold up no others. No failure drops a hint, unless its tables were dropped.
 ///
 /// A decommissioning node replays all its hints before it leaves. If a target is down or rejects them, another node
 /// stores them, whatever its own settings.

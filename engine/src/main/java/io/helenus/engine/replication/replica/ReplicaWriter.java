@@ -183,6 +183,10 @@ public final class ReplicaWriter {
                 return;
             }
             WriteCallback guarded = fence.guard(batch, isFenced, task);
+            if (isForced && origin == WriteOrigin.HINT && DeferredSync.appliesTo(batch)) {
+                begin(batch, false, new DeferredSync(storage, guarded));
+                return;
+            }
             // Repair and streaming write large batches, which no peer's writes compare with.
             LatencySample sample =
                     origin == WriteOrigin.CLIENT
