@@ -215,7 +215,8 @@ public final class WriteRound implements ResponseHandler {
             if (node.isSelf() || node.equals(omitted)) {
                 continue;
             }
-            ReplicaNode standIn = standIns.of(node);
+            // A replay deletes its durable copy, so it needs a local hint, which it fsyncs.
+            ReplicaNode standIn = origin == WriteOrigin.HINT ? null : standIns.of(node);
             if (timeoutNanos <= 0) {
                 missed(node, null);
             } else if (standIn != null) {
