@@ -82,6 +82,7 @@ public final class WriteRound implements ResponseHandler {
     private boolean isOver;
     private boolean isWritten;
     private boolean isHintLost;
+    private byte @Nullable [] syncedPayload;
     private WriteOrigin origin = WriteOrigin.CLIENT; // set before it begins
     private @Nullable ReplicaNode leader; // likewise
     private @Nullable ReplicaNode omitted; // likewise
@@ -476,10 +477,15 @@ public final class WriteRound implements ResponseHandler {
     }
 
     /// At `ANY` the hint may be the only copy, so its replica has to fsync the write before the hint is deleted.
-    private byte[] hintPayload() {
-        return level == ConsistencyLevel.ANY && origin == WriteOrigin.CLIENT
-                ? WritePayload.withFsync(payload)
-                : payload;
+    /// All hints of the write share one array, which the hint queue then counts once.
+    private synchronized byte[] hintPayload() {
+        if (level != ConsistencyLevel.ANY || origin != WriteOrigin.CLIENT) {
+            return payload;
+        }
+        if (syncedPayload == null) {
+            syncedPayload = WritePayload.withFsync(payload);
+        }
+        return syncedPayload;
     }
 
     /// The local replica gets a hint if it was only slow or short of space. A counter shard that the leader lacks must not

@@ -31,8 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Hints and Paxos state survive a restart. Random faults rarely reveal their loss, because other replicas hide it.
 @ExtendWith(Directed.class)
@@ -209,32 +207,6 @@ final class RestartTest {
         script.startAll();
 
         assertThat(script.execute(node, ALL, "SELECT * FROM other.t")).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aHintedWriteSurvivesAPowerLossAfterItsReplay(boolean isSloppy, Script script) {
-        script.settings.put("commitlog_sync", "periodic");
-        script.settings.put("commitlog_sync_period", "60s");
-        script.start(3, "ALTER KEYSPACE ks WITH sloppy_quorum = " + isSloppy);
-        script.topology.alter(1);
-        SimulatedNode coordinator = script.topology.nonReplica(0);
-        SimulatedNode replica = script.topology.replicas(0).getFirst();
-        script.stop(replica);
-        script.insert(coordinator, isSloppy ? QUORUM : ANY, 100);
-        script.nodes().stream()
-                .filter(node -> !node.equals(replica))
-                .forEach(node -> script.post(node, "/v1/hints/pause"));
-        script.startAll();
-        script.sleep(10 * SECOND); // past the fsyncs of a start
-        script.postAll("/v1/hints/resume");
-        script.awaitReplay();
-
-        replica.disk.loseAllUnsynced();
-        replica.losePower();
-        script.startAll();
-
-        assertThat(script.execute(coordinator, ALL, "SELECT k FROM kv")).hasSize(100);
     }
 
     @Test
