@@ -178,7 +178,7 @@ public final class Hints {
         return store(host, payload, madeMillis, expiresAtSeconds, written, refusal);
     }
 
-    /// Like [#keep] for the hint of a leaving node. It may be a write's only copy, so the [HintRules] do not apply.
+    /// Like [#keep] for a hint that another node hands over. It may be a write's only copy, so the [HintRules] do not apply.
     public boolean adopt(
             UUID host, byte[] payload, long madeMillis, long expiresAtSeconds, Written written) {
         return store(host, payload, madeMillis, expiresAtSeconds, written, null);

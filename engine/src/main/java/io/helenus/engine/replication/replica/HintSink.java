@@ -20,7 +20,7 @@ public interface HintSink {
     boolean keep(
             UUID host, byte[] payload, long begunMillis, int graceSeconds, @Nullable Kept kept);
 
-    /// Like [#keep] for a hint that a leaving node hands over, which no setting of this node may refuse.
+    /// Like [#keep] for a hint that another node hands over, which no setting of this node may refuse.
     default boolean adopt(
             UUID host, byte[] payload, long begunMillis, int graceSeconds, Kept kept) {
         return keep(host, payload, begunMillis, graceSeconds, kept);

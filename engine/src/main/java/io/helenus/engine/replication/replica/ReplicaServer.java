@@ -241,7 +241,7 @@ public final class ReplicaServer {
     }
 
     /// Stores a hint for a sloppy quorum or for a leaving node. The sender counts it as a replica's copy, so it is fsynced
-    /// first if a write would be.
+    /// first if a write would be, or if the sender is about to delete its own copy.
     private void keep(ReplicaRequest request) {
         StoreHintRequest write;
         try {
@@ -251,10 +251,12 @@ public final class ReplicaServer {
             return;
         }
         long begunNanos = nanoTime.getAsLong();
+        // A leaving node or a replay sets the fsync flag on the hints that it hands over.
+        boolean isHandover = WritePayload.isForced(write.payload());
 
         HintSink.Kept respond =
                 isKept -> {
-                    if (isKept && missed.syncsBeforeAcknowledging()) {
+                    if (isKept && (isHandover || missed.syncsBeforeAcknowledging())) {
                         Callbacks.whenComplete(
                                 missed.force(begunNanos),
                                 (isSynced, failure) ->
@@ -263,10 +265,9 @@ public final class ReplicaServer {
                         respondToHint(request, isKept);
                     }
                 };
-        // A leaving node sets the fsync flag on the hints that it hands over. A sloppy
-        // quorum's hint gets it here, because it counts as a replica's copy until it is deleted.
+        // A sloppy quorum's hint gets the flag here, because it counts as a replica's copy.
         boolean isBeingKept =
-                WritePayload.isForced(write.payload())
+                isHandover
                         ? missed.adopt(
                                 write.host(),
                                 write.payload(),

@@ -216,15 +216,15 @@ public final class WriteRound implements ResponseHandler {
             if (node.isSelf() || node.equals(omitted)) {
                 continue;
             }
-            // A replay deletes its durable copy, so it needs a local hint, which it fsyncs.
-            ReplicaNode standIn = origin == WriteOrigin.HINT ? null : standIns.of(node);
+            ReplicaNode standIn = standIns.of(node);
             if (timeoutNanos <= 0) {
                 missed(node, null);
             } else if (standIn != null) {
+                // A replay deletes its durable copy, so the substitute has to fsync the hint.
                 calls.keepAt(
                         standIn,
                         node,
-                        payload,
+                        origin == WriteOrigin.HINT ? syncedPayload() : payload,
                         begunMillis,
                         graceSeconds,
                         timeoutNanos,
@@ -477,11 +477,14 @@ public final class WriteRound implements ResponseHandler {
     }
 
     /// At `ANY` the hint may be the only copy, so its replica has to fsync the write before the hint is deleted.
+    private byte[] hintPayload() {
+        return level == ConsistencyLevel.ANY && origin == WriteOrigin.CLIENT
+                ? syncedPayload()
+                : payload;
+    }
+
     /// All hints of the write share one array, which the hint queue then counts once.
-    private synchronized byte[] hintPayload() {
-        if (level != ConsistencyLevel.ANY || origin != WriteOrigin.CLIENT) {
-            return payload;
-        }
+    private synchronized byte[] syncedPayload() {
         if (syncedPayload == null) {
             syncedPayload = WritePayload.withFsync(payload);
         }

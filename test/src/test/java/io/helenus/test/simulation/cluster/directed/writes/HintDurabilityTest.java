@@ -67,8 +67,11 @@ final class HintDurabilityTest {
         var _ = script.topology.beginDecommission(former);
         script.topology.awaitMovement();
         script.stop(script.node(down));
+        script.postAll("/v1/hints/disable"); // which must not hold up the existing ones
         script.postAll("/v1/hints/resume");
         script.sleep(30 * SECOND);
+        assertThat(script.get(holder, "/v1/hints").toString())
+                .doesNotContain(former.hostId().toString());
 
         restartAfterPowerLoss(script, substitute);
         script.awaitReplay();
