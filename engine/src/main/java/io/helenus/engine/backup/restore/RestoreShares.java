@@ -9,11 +9,16 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableRestore.Checkpoint;
 import io.helenus.engine.schema.TableRestore.Parallel;
 import io.helenus.engine.schema.TableRestore.Share;
+import io.helenus.gossip.ring.Placement;
+import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.model.ByteWriter;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Compares the shares of a parallel restore with the token ranges that the nodes have in one cluster state. Immutable.
@@ -85,10 +90,41 @@ final class RestoreShares {
             }
         }
         // Healing streams nothing for a keyspace with one replica, not even to a pending one.
-        RangeSet available = isReplicated ? present : RangeSet.EMPTY;
+        RangeSet available =
+                isReplicated ? present.intersect(presentLater(absent)) : RangeSet.EMPTY;
         return absent.stream()
                 .filter(node -> !owned(node.hostId()).minus(available).isEmpty())
                 .toList();
+    }
+
+    /// The ranges that still have another natural replica after the ring and replication changes in progress. These may have
+    /// streamed before the rows were restored, so an outgoing replica would take its rows with it.
+    private RangeSet presentLater(List<ClusterNode> absent) {
+        Set<UUID> hostIds = absent.stream().map(ClusterNode::hostId).collect(Collectors.toSet());
+        RangeSet present = RangeSet.ALL;
+        if (cluster.relocations().containsKey(keyspace.name())) {
+            present =
+                    presentIn(
+                            Placement.of(cluster.ring(), keyspace.replication().onRing()), hostIds);
+        }
+        ClusterNode moving = cluster.nextToMove();
+        if (moving != null && cluster.isStreamingFor(moving)) {
+            Placement after =
+                    Placement.of(cluster.ringAfter(moving), cluster.readBy(keyspace).onRing());
+            present = present.intersect(presentIn(after, hostIds));
+        }
+        return present;
+    }
+
+    private static RangeSet presentIn(Placement placement, Set<UUID> absent) {
+        List<TokenRange> present = new ArrayList<>();
+        for (int i = 0; i < placement.rangeCount(); i++) {
+            if (placement.naturalOfRange(i).members().stream()
+                    .anyMatch(member -> !absent.contains(member.hostId()))) {
+                present.add(placement.range(i));
+            }
+        }
+        return new RangeSet(present);
     }
 
     /// Whether the restore can complete, leaving the [#unfinished] nodes behind.
