@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /// Sends replayed hints to their replica. If that node is no longer a replica of the rows, they go to the current
-/// replicas; if this node is being decommissioned and the replica cannot take the hint, another node stores it. Any
+/// replicas; if this node is being decommissioned and cannot deliver the hint directly, another node stores it. Any
 /// thread; nothing blocks.
 public final class HintSender {
     private final StorageEngine storage;
@@ -82,21 +82,35 @@ public final class HintSender {
             forward(node, left, begunMillis, answer);
         } else if (node == null || !replicas.peers().exist() || !replay.isPlaceOf(node, left)) {
             // A node without peers has no messaging, not even to itself.
-            replay.write(
-                    left,
-                    begunMicros,
-                    outcome -> {
-                        if (outcome == ReplayWriter.Outcome.NOT_YET) {
-                            answer.notNow();
-                        } else {
-                            answer.taken();
-                        }
-                    });
+            sendToCurrentReplicas(left, begunMillis, answer);
         } else if (isLeaving && !node.isUp()) {
             forward(node, left, begunMillis, answer);
         } else {
             send(node, left, begunMillis, answer);
         }
+    }
+
+    private void sendToCurrentReplicas(ByteBuffer payload, long begunMillis, Hints.Answer answer) {
+        if (isLeaving) {
+            // A replay stores a new hint here for each replica that rejects it, so it may never
+            // end.
+            // Another node replays a hint for this one to all current replicas.
+            ReplicaNode self = replicas.all().getFirst();
+            if (!replicas.keepersFor(self).isEmpty()) {
+                forward(self, payload, begunMillis, answer);
+                return;
+            }
+        }
+        replay.write(
+                payload,
+                TimeUnit.MILLISECONDS.toMicros(begunMillis),
+                outcome -> {
+                    if (outcome == ReplayWriter.Outcome.NOT_YET) {
+                        answer.notNow();
+                    } else {
+                        answer.taken();
+                    }
+                });
     }
 
     private void send(ReplicaNode node, ByteBuffer payload, long begunMillis, Hints.Answer answer) {

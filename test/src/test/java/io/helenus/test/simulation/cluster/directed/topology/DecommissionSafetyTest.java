@@ -76,6 +76,34 @@ final class DecommissionSafetyTest {
         assertThat(script.execute(staying, ONE, "SELECT k FROM kv")).hasSize(ROWS);
     }
 
+    /// The leaving node is still a replica of the hinted rows. It can store new hints only if its disk has space.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNodeThatRejectsWritesHandsItsHintsOver(boolean isFull, Script script) {
+        script.start(4);
+        SimulatedNode leaving = script.node(3);
+        SimulatedNode target = script.node(0);
+        script.post(leaving, "/v1/hints/pause");
+        script.stop(target);
+        script.insert(leaving, QUORUM, ROWS);
+        script.startAll();
+        if (isFull) {
+            leaving.disk.setUsableBytes(200 << 20);
+        } else {
+            var _ = script.faults.rejectWrites(leaving);
+        }
+        script.sleep(5 * SECOND);
+
+        var command = script.topology.beginDecommission(leaving);
+        script.topology.awaitMovement();
+        assertThat(command.join().error()).isNull();
+        script.awaitReplay();
+
+        script.stop(script.node(1));
+        script.stop(script.node(2));
+        assertThat(script.execute(target, ONE, "SELECT k FROM kv")).hasSize(ROWS);
+    }
+
     @Test
     void theLastNodeOfADatacenterHandsItsWritesOver(Script script) {
         script.disableHints();
