@@ -9,6 +9,7 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.changefeed.ChangeMark;
 import io.helenus.engine.util.metrics.Counts;
 import io.helenus.engine.util.metrics.RequestCounts;
+import io.helenus.sstable.model.DroppedCells;
 import java.util.UUID;
 
 /// A stored table with its replica placement, as requests use it. Immutable; created when a statement is bound.
@@ -18,7 +19,10 @@ public final class ReplicatedTable {
     private final boolean hasStatic;
     private final TableOptions options;
     private final long incarnation;
+    private final DroppedCells droppedCells;
 
+    /// A table without dropped columns.
+    ///
     /// @param replicas of its keyspace
     /// @param hasStatic whether its partitions may have static columns
     public ReplicatedTable(
@@ -27,6 +31,17 @@ public final class ReplicatedTable {
             boolean hasStatic,
             TableOptions options,
             long incarnation) {
+        this(store, replicas, hasStatic, options, incarnation, DroppedCells.NONE);
+    }
+
+    public ReplicatedTable(
+            TableStore store,
+            KeyspaceReplicas replicas,
+            boolean hasStatic,
+            TableOptions options,
+            long incarnation,
+            DroppedCells droppedCells) {
+        this.droppedCells = droppedCells;
         this.incarnation = incarnation;
         this.store = store;
         this.replicas = replicas;
@@ -38,7 +53,12 @@ public final class ReplicatedTable {
     /// factor, which a cluster with fewer nodes can never meet.
     public ReplicatedTable onExistingReplicas() {
         return new ReplicatedTable(
-                store, replicas.onExistingReplicas(), hasStatic, options, incarnation);
+                store,
+                replicas.onExistingReplicas(),
+                hasStatic,
+                options,
+                incarnation,
+                droppedCells);
     }
 
     public TableStore store() {
@@ -52,6 +72,11 @@ public final class ReplicatedTable {
     /// The table's incarnation in the schema that the request is bound to.
     public long incarnation() {
         return incarnation;
+    }
+
+    /// By the schema that the request is bound to; the store may have a later one.
+    public DroppedCells droppedCells() {
+        return droppedCells;
     }
 
     public String name() {

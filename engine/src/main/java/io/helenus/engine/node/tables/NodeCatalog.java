@@ -78,6 +78,7 @@ public final class NodeCatalog implements Tables {
                 replicas.of(keyspace.name(), keyspace.replication()),
                 table.hasStatic(),
                 table.options(),
-                table.incarnation());
+                table.incarnation(),
+                table.droppedCells());
     }
 }

@@ -5,6 +5,7 @@ import io.helenus.engine.query.plan.StoredValues;
 import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.RowAccess;
+import io.helenus.engine.replication.read.UndroppedRows;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
@@ -106,7 +107,7 @@ public final class StoredValueReader implements StoredValues {
         byte[] row = Arrays.copyOf(position.array(), position.length());
         command.partition(table, null, List.of(PositionRange.row(row)), false)
                 .writeBytes(partition.array(), 0, partition.length());
-        try (RowAccess rows = reads.apply(command);
+        try (RowAccess rows = UndroppedRows.of(reads.apply(command), table.droppedCells());
                 RowCursor cursor = rows.range(0, 0)) {
             reader.open(cursor, false, slots, 1, true, nowSeconds);
             while (reader.next()) {

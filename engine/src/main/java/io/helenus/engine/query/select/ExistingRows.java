@@ -5,6 +5,7 @@ import io.helenus.engine.query.selector.Masks;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.replication.read.RowAccess;
+import io.helenus.engine.replication.read.UndroppedRows;
 import io.helenus.engine.replication.read.WatchedCursor;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -71,7 +72,8 @@ public final class ExistingRows {
     /// @param prefix of the partition
     /// @param ranges how many the command has
     /// @param rowsMax after so many live rows it stops
-    public void read(RowAccess access, byte[] prefix, int ranges, int rowsMax) {
+    public void read(RowAccess stored, byte[] prefix, int ranges, int rowsMax) {
+        RowAccess access = UndroppedRows.of(stored, table.droppedCells());
         partition = prefix;
         rows.clear();
         row.startPartition();

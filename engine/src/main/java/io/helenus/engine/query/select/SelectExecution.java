@@ -12,6 +12,7 @@ import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.engine.replication.read.StaleVectors;
+import io.helenus.engine.replication.read.UndroppedRows;
 import io.helenus.engine.replication.replica.protocol.IndexNotBuiltException;
 import io.helenus.engine.replication.siblings.SiblingLimit;
 import io.helenus.engine.schema.ColumnKind;
@@ -185,14 +186,15 @@ public final class SelectExecution {
 
     /// Ends what [#begin] has begun.
     ///
-    /// @param access to the rows of the command
+    /// @param stored the rows of the command
     /// @return false if more has to be looked at than may be here: nothing was written then
-    public boolean execute(RowAccess access, ByteWriter body) {
+    public boolean execute(RowAccess stored, ByteWriter body) {
         SelectPlan selectPlan = plan;
         Request asked = request;
         if (selectPlan == null || asked == null) {
             throw new IllegalStateException("Nothing has begun");
         }
+        RowAccess access = UndroppedRows.of(stored, selectPlan.table().droppedCells());
         rows.start(selectPlan, asked);
         try {
             if (selectPlan.simpleRow()) {

@@ -6,6 +6,7 @@
 /// | `ReadCommand`, `PositionRange` | describe a read completely before it starts |
 /// | `ReadExecutor` | the entry point: chooses between a local and a replicated read |
 /// | `RowAccess` | the rows of a command, as cursors |
+/// | `UndroppedRows` | the same without the cells that the statement's schema has dropped |
 /// | `AsyncRead` | a replicated read that no thread waits for |
 /// | `ReplicaReadMerger` | requests ranges in rounds, merges the responses and triggers read repair |
 /// | `ReadRound` | one request to the replicas of some ranges, with speculative retry |

@@ -5,6 +5,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.RowAccess;
+import io.helenus.engine.replication.read.UndroppedRows;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationReader.Operation;
@@ -147,7 +148,8 @@ final class RowImages {
                 ranges.add(PositionRange.row(position));
             }
         }
-        try (RowAccess rows = reads.apply(command(ranges))) {
+        try (RowAccess rows =
+                UndroppedRows.of(reads.apply(command(ranges)), table.droppedCells())) {
             int range = 0;
             for (Map.Entry<byte[], Row> row : stored.entrySet()) {
                 try (RowCursor cursor =
@@ -176,7 +178,7 @@ final class RowImages {
         ReadCommand command = command(ranges);
         command.expectRows(
                 Math.clamp(bytesMax / SMALL_ROW_BYTES, PAGE_ROWS_MIN, COVERED_ITEMS_MAX));
-        try (RowAccess rows = reads.apply(command)) {
+        try (RowAccess rows = UndroppedRows.of(reads.apply(command), table.droppedCells())) {
             for (int range = 0; range < ranges.size(); range++) {
                 try (RowCursor cursor = rows.range(0, range)) {
                     for (Kind kind = cursor.next(); kind != Kind.END; kind = cursor.next()) {
