@@ -213,9 +213,15 @@ public final class RestoreService implements TableRestorer {
                                 .filter(node -> !shares.isAwaited(node, live))
                                 .toList());
         if (retried == null && !needed.isEmpty()) {
+            // A joining node may itself be waiting for the one that is down.
+            ClusterNode awaited =
+                    needed.stream()
+                            .filter(node -> !live.contains(node.hostId()))
+                            .findFirst()
+                            .orElse(needed.getFirst());
             message =
                     "Waiting for node %s, which is down or joining: no other node can restore its token ranges"
-                            .formatted(needed.getFirst().endpoint());
+                            .formatted(awaited.endpoint());
         }
         long bytes = (long) (at.totalBytes() * shares.fraction(environment.self(), own));
         return state.with(

@@ -151,7 +151,7 @@ public final class CorruptionHealer implements Healer {
         }
     }
 
-    /// The table has lost its other replicas since a file was discarded.
+    /// The table has lost its other replicas since a file was discarded or a restore was missed.
     private boolean acceptLoss(TableStore table) {
         MissingRanges missing = table.missingRanges();
         if (missing == null) {
@@ -160,9 +160,15 @@ public final class CorruptionHealer implements Healer {
         try {
             table.verification().lapse();
             table.damaged().restoreRanges(missing.entries());
-            LOG.warn(
-                    "Table {} has no other replica: the rows of its discarded SSTables are lost",
-                    table);
+            if (missing.entries().stream().anyMatch(TableHealing::isOfFile)) {
+                LOG.warn(
+                        "Table {} has no other replica: the rows of its discarded SSTables are lost",
+                        table);
+            } else {
+                LOG.warn(
+                        "This node has missed a restore of table {} and is now its only replica. If the others were removed without streaming, repeat the restore",
+                        table);
+            }
             return true;
         } catch (IOException e) {
             LOG.warn("Cannot update {} of table {}; retrying", MissingRanges.FILE_NAME, table, e);

@@ -148,7 +148,7 @@ final class TableHealing implements AutoCloseable {
     }
 
     /// False for the entry of a missed restore, which has lost no tombstones.
-    private static boolean isOfFile(MissingRanges.Entry entry) {
+    static boolean isOfFile(MissingRanges.Entry entry) {
         return entry.generation() >= 0;
     }
 
