@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -78,7 +79,6 @@ public final class HintSender {
                 && !node.isSelf()
                 && !node.takesWrites()
                 && !replicas.keepersFor(node).isEmpty()) {
-            // Also if its range is moving: a replay would store the same hint here again.
             forward(node, left, begunMillis, answer);
         } else if (node == null || !replicas.peers().exist() || !replay.isPlaceOf(node, left)) {
             // A node without peers has no messaging, not even to itself.
@@ -90,27 +90,30 @@ public final class HintSender {
         }
     }
 
+    /// A leaving node would never finish if it stored a new hint for each replica that rejects the write. It hands the write over
+    /// as a hint for itself instead, which the other node replays to all current replicas.
     private void sendToCurrentReplicas(ByteBuffer payload, long begunMillis, Hints.Answer answer) {
-        if (isLeaving) {
-            // A replay stores a new hint here for each replica that rejects it, so it may never
-            // end.
-            // Another node replays a hint for this one to all current replicas.
-            ReplicaNode self = replicas.all().getFirst();
-            if (!replicas.keepersFor(self).isEmpty()) {
-                forward(self, payload, begunMillis, answer);
-                return;
-            }
-        }
-        replay.write(
-                payload,
-                TimeUnit.MILLISECONDS.toMicros(begunMillis),
+        boolean handsOver = isLeaving;
+        Consumer<ReplayWriter.Outcome> end =
                 outcome -> {
-                    if (outcome == ReplayWriter.Outcome.NOT_YET) {
-                        answer.notNow();
-                    } else {
+                    if (outcome != ReplayWriter.Outcome.NOT_YET) {
                         answer.taken();
+                    } else if (handsOver) {
+                        forward(
+                                replicas.all().getFirst(),
+                                WritePayload.withFsync(payload),
+                                begunMillis,
+                                answer);
+                    } else {
+                        answer.notNow();
                     }
-                });
+                };
+        long begunMicros = TimeUnit.MILLISECONDS.toMicros(begunMillis);
+        if (handsOver) {
+            replay.writeWithoutHints(payload, begunMicros, end);
+        } else {
+            replay.write(payload, begunMicros, end);
+        }
     }
 
     private void send(ReplicaNode node, ByteBuffer payload, long begunMillis, Hints.Answer answer) {

@@ -36,8 +36,7 @@
 ///    copied to the end of the log, so that they hold up no others. No failure drops a hint, unless its tables were dropped.
 ///
 /// A decommissioning node replays all its hints before it leaves. If a target is down or rejects them, another node
-/// stores them, whatever its own settings. It also stores those for a moving range or a former replica, as hints for the
-/// leaving node, which go to all current replicas.
+/// stores them, whatever its own settings. That replay stores no new hints on the leaving node.
 ///
 /// # Guarantees
 ///

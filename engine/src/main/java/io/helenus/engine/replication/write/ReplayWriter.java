@@ -114,6 +114,16 @@ public final class ReplayWriter {
     /// @param begunMicros when that should have been, in microseconds since 1970
     /// @param end told once, on any thread, perhaps within this call
     public void write(ByteBuffer payload, long begunMicros, Consumer<Outcome> end) {
+        write(payload, begunMicros, true, end);
+    }
+
+    /// The same for a leaving node, which must not store new hints. The outcome is `NOT_YET` if another replica misses the write.
+    public void writeWithoutHints(ByteBuffer payload, long begunMicros, Consumer<Outcome> end) {
+        write(payload, begunMicros, false, end);
+    }
+
+    private void write(
+            ByteBuffer payload, long begunMicros, boolean storesHints, Consumer<Outcome> end) {
         Parts parts = new Parts(WritePayload.isForced(payload), begunMicros);
         WritePayload.forEach(payload, parts);
         if (parts.hasUnopenedTable) {
@@ -132,8 +142,13 @@ public final class ReplayWriter {
             if (group.isHereOnly()) { // all others have left
                 calls.localWrites().admit(group.payload(), WriteOrigin.HINT, ending);
             } else {
-                group.round(calls, ConsistencyLevel.ANY, WriteType.UNLOGGED_BATCH, age, ending)
-                        .begin(WriteOrigin.HINT);
+                WriteRound round =
+                        group.round(
+                                calls, ConsistencyLevel.ANY, WriteType.UNLOGGED_BATCH, age, ending);
+                if (!storesHints) {
+                    round.disableHints();
+                }
+                round.begin(WriteOrigin.HINT);
             }
         }
     }

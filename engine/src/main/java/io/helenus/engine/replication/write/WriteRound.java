@@ -86,6 +86,7 @@ public final class WriteRound implements ResponseHandler {
     private WriteOrigin origin = WriteOrigin.CLIENT; // set before it begins
     private @Nullable ReplicaNode leader; // likewise
     private @Nullable ReplicaNode omitted; // likewise
+    private boolean storesHints = true; // likewise
 
     /// @param payload see [WritePayload]
     /// @param graceSeconds of its tables, the shortest
@@ -126,6 +127,12 @@ public final class WriteRound implements ResponseHandler {
     /// Gives the hints of a replayed write the age of the original. To be called before the round begins.
     void backdate(int ageSeconds) {
         begunMillis -= 1_000L * Math.max(0, ageSeconds);
+    }
+
+    /// Stores no hints on this node, so the round settles as enough only if no other replica has missed the write. To be called
+    /// before the round begins.
+    void disableHints() {
+        storesHints = false;
     }
 
     /// What is decided, and what is counted, has to be known to the replicas themselves.
@@ -455,7 +462,8 @@ public final class WriteRound implements ResponseHandler {
     private void missed(ReplicaNode node, @Nullable RuntimeException failure) {
         boolean mayCount = level == ConsistencyLevel.ANY;
         boolean isBeingKept =
-                needsHint(node, failure)
+                storesHints
+                        && needsHint(node, failure)
                         && calls.keep(
                                 node,
                                 hintPayload(),
@@ -467,6 +475,7 @@ public final class WriteRound implements ResponseHandler {
             if (failure != null) {
                 failures.put(node, failure);
             }
+            isHintLost |= !storesHints && !node.isSelf();
             if (mayCount && isBeingKept) {
                 return; // it is open until the write is on a disk here
             }

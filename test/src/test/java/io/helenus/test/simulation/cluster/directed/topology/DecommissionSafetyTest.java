@@ -76,32 +76,60 @@ final class DecommissionSafetyTest {
         assertThat(script.execute(staying, ONE, "SELECT k FROM kv")).hasSize(ROWS);
     }
 
-    /// The leaving node is still a replica of the hinted rows. It can store new hints only if its disk has space.
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aNodeThatRejectsWritesHandsItsHintsOver(boolean isFull, Script script) {
+    /// Node 3 gets hints for node 0, and is itself a replica of most of their rows. No node replays hints.
+    private static void startWithHints(Script script) {
         script.start(4);
-        SimulatedNode leaving = script.node(3);
-        SimulatedNode target = script.node(0);
-        script.post(leaving, "/v1/hints/pause");
-        script.stop(target);
-        script.insert(leaving, QUORUM, ROWS);
+        script.stop(script.node(0));
+        script.post(script.node(3), "/v1/hints/pause");
+        script.insert(script.node(3), QUORUM, ROWS);
         script.startAll();
-        if (isFull) {
-            leaving.disk.setUsableBytes(200 << 20);
-        } else {
-            var _ = script.faults.rejectWrites(leaving);
-        }
-        script.sleep(5 * SECOND);
+        script.postAll("/v1/hints/pause");
+    }
 
-        var command = script.topology.beginDecommission(leaving);
+    private static void decommissionHintHolder(Script script) {
+        script.sleep(5 * SECOND); // for the disk monitor
+        var command = script.topology.beginDecommission(script.node(3));
         script.topology.awaitMovement();
         assertThat(command.join().error()).isNull();
-        script.awaitReplay();
+    }
 
+    private static void assertHintsDelivered(Script script) {
         script.stop(script.node(1));
         script.stop(script.node(2));
-        assertThat(script.execute(target, ONE, "SELECT k FROM kv")).hasSize(ROWS);
+        assertThat(script.execute(script.node(0), ONE, "SELECT k FROM kv")).hasSize(ROWS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"healthy", "full", "rejecting"})
+    void aLeavingNodeDeliversItsHintsItself(String condition, Script script) {
+        startWithHints(script);
+        if (condition.equals("full")) {
+            script.node(3).disk.setUsableBytes(200 << 20);
+        } else if (condition.equals("rejecting")) {
+            var _ = script.faults.rejectWrites(script.node(3));
+        }
+
+        decommissionHintHolder(script);
+
+        assertHintsDelivered(script);
+    }
+
+    @Test
+    void aLeavingNodeHandsOverTheHintsThatALiveReplicaRejects(Script script) {
+        startWithHints(script);
+        var from = script.node(3).host;
+        var to = script.node(0).host;
+        try (var _ =
+                script.faults.fail(frame ->
+                        frame.verb() == Verb.WRITE
+                                && frame.from().equals(from)
+                                && frame.to().equals(to))) {
+            decommissionHintHolder(script);
+        }
+        script.postAll("/v1/hints/resume");
+        script.awaitReplay();
+
+        assertHintsDelivered(script);
     }
 
     @Test
