@@ -128,11 +128,8 @@ final class ListHistory {
         for (Call call : calls) {
             checkValues(call.access, call.reads); // their writers may have aborted since
             List<Append> appends = appendsOf(call, readIn);
-            Map<ListRow, Version> versions = new LinkedHashMap<>(call.reads);
-            if (call.outcome == Outcome.COMMITTED
-                    || call.appends.keySet().stream().anyMatch(readIn::containsKey)) {
-                versions.putAll(call.condition);
-            }
+            Map<ListRow, Version> versions = observedBy(call, readIn);
+            checkValues(call.access, versions);
             Access access = call.access;
             List<Read> reads = new ArrayList<>();
             versions.forEach((row, version) -> {
@@ -215,21 +212,40 @@ final class ListHistory {
         }
     }
 
-    /// The incarnations in which each value was read.
+    /// What a request has read, including its condition if that is known to have held.
+    private static Map<ListRow, Version> observedBy(Call call, Map<Integer, Set<Integer>> readIn) {
+        Map<ListRow, Version> versions = new LinkedHashMap<>(call.reads);
+        if (call.outcome == Outcome.COMMITTED
+                || call.appends.keySet().stream().anyMatch(readIn::containsKey)) {
+            versions.putAll(call.condition);
+        }
+        return versions;
+    }
+
+    /// The incarnations in which each value was observed.
     private Map<Integer, Set<Integer>> incarnationsByValue() {
         Map<Integer, Set<Integer>> readIn = new HashMap<>();
-        for (Call call : calls) {
-            call.reads.forEach((row, version) -> {
-                if (!row.table().isWipedDuring(call.access)) {
-                    int incarnation = row.table().firstIncarnation(call.access);
-                    version.values()
-                            .forEach(value ->
-                                    readIn.computeIfAbsent(value, _ -> new TreeSet<>())
-                                            .add(incarnation));
-                }
-            });
-        }
+        int known;
+        do { // each new value shows that its writer's condition has held
+            known = readIn.size();
+            for (Call call : calls) {
+                addObserved(call.access, call.reads, readIn);
+                addObserved(call.access, observedBy(call, readIn), readIn);
+            }
+        } while (readIn.size() > known);
         return readIn;
+    }
+
+    private static void addObserved(
+            Access access, Map<ListRow, Version> versions, Map<Integer, Set<Integer>> readIn) {
+        versions.forEach((row, version) -> {
+            if (!row.table().isWipedDuring(access)) {
+                int incarnation = row.table().firstIncarnation(access);
+                for (int value : version.values()) {
+                    readIn.computeIfAbsent(value, _ -> new TreeSet<>()).add(incarnation);
+                }
+            }
+        });
     }
 
     private static List<Append> appendsOf(Call call, Map<Integer, Set<Integer>> readIn) {
