@@ -50,7 +50,11 @@ public final class ChangeOrder {
         this.calls = calls;
         this.environment = environment;
         UUID host = environment.hostId();
-        origin = host.getMostSignificantBits() ^ Long.reverse(host.getLeastSignificantBits());
+        // One origin per process, because a restarted node may issue the same times again.
+        origin =
+                host.getMostSignificantBits()
+                        ^ Long.reverse(host.getLeastSignificantBits())
+                        ^ environment.wallMicros().getAsLong();
         clock = new ChangeClock(environment.wallMicros());
         HorizonRows rows = new HorizonRows(storage, calls.localWrites());
         ClockLimit limit = new ClockLimit(rows);

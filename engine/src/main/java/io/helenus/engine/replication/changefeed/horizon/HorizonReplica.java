@@ -130,7 +130,10 @@ final class HorizonReplica {
     CompletionStage<Long> hold(HoldEntry hold) {
         return whenLoaded(() -> {
             clock.observe(hold.floor());
-            return holds.take(hold).thenApply(_ -> clock.seen());
+            // A crash can leave the change stored but unacknowledged. Later ones must follow it.
+            CompletionStage<Void> covered = limit.write(clock.seen());
+            CompletionStage<Long> taken = holds.take(hold).thenApply(_ -> clock.seen());
+            return covered == null ? taken : covered.thenCompose(_ -> taken);
         });
     }
 

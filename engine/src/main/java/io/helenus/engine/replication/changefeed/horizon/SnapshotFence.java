@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// This node's state for the snapshots of feeds: which feeds have had one, and when it last stored a write of each
@@ -40,6 +41,9 @@ final class SnapshotFence {
 
     static final long NO_ORIGIN = 0;
 
+    /// Each restart of a coordinator adds an origin, which matters only until its writes have timed out.
+    private static final long ORIGIN_KEPT_NANOS = TimeUnit.DAYS.toNanos(1);
+
     private static final class Feed {
         final long fencedNanos;
         volatile boolean isStored;
@@ -54,7 +58,7 @@ final class SnapshotFence {
     private final MonotonicClock nanoTime;
     private final long origin;
     private final Map<UUID, Feed> feeds = new ConcurrentHashMap<>(); // by the id of the log
-    private final Map<Long, AtomicLong> lastWriteNanos = new ConcurrentHashMap<>(); // by origin
+    private final Map<Long, Long> lastWriteNanos = new ConcurrentHashMap<>(); // by origin
     private final AtomicLong oldestEpoch = new AtomicLong();
 
     SnapshotFence(HorizonRows rows, ChangeClock clock, MonotonicClock nanoTime, long origin) {
@@ -100,7 +104,7 @@ final class SnapshotFence {
     Response response(UUID log, long horizon) {
         long now = nanoTime.getAsLong();
         Map<Long, Long> ages = new HashMap<>();
-        lastWriteNanos.forEach((writer, nanos) -> ages.put(writer, now - nanos.get()));
+        lastWriteNanos.forEach((writer, nanos) -> ages.put(writer, now - nanos));
         Feed feed = feeds.get(log);
         return new Response(
                 clock.finishedUntil(horizon, true) == horizon ? origin : NO_ORIGIN,
@@ -119,8 +123,9 @@ final class SnapshotFence {
 
     /// To be called before the write is checked against the fence.
     void stored(long writer) {
-        lastWriteNanos
-                .computeIfAbsent(writer, _ -> new AtomicLong(nanoTime.getAsLong()))
-                .set(nanoTime.getAsLong());
+        long now = nanoTime.getAsLong();
+        if (lastWriteNanos.put(writer, now) == null) {
+            lastWriteNanos.values().removeIf(nanos -> now - nanos > ORIGIN_KEPT_NANOS);
+        }
     }
 }

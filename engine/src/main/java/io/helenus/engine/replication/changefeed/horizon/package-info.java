@@ -72,7 +72,8 @@
 /// holds of its sources. A write whose replicas change while it reads their clocks starts again.
 ///
 /// After a restart, the clock and the fence begin at the stored limit, which is at most a second ahead of every time that
-/// the node has acknowledged or closed.
+/// the node has acknowledged, held or closed. A coordinator may have issued later times, so each process has its own origin,
+/// which keeps change ids unique.
 ///
 /// # Wrong clocks
 ///

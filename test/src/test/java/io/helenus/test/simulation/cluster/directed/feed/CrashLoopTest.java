@@ -1,0 +1,80 @@
+package io.helenus.test.simulation.cluster.directed.feed;
+
+import static io.helenus.engine.coordinator.ConsistencyLevel.ANY;
+import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
+import static io.helenus.engine.coordinator.ConsistencyLevel.SERIAL;
+import static io.helenus.test.simulation.machine.World.MICRO;
+import static io.helenus.test.simulation.machine.World.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.directed.Directed;
+import io.helenus.test.simulation.cluster.directed.Script;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A node restarts repeatedly while the stored limit of its change clock is ahead of the wall clock.
+@Tag("ci")
+@ExtendWith(Directed.class)
+final class CrashLoopTest {
+    private static final String TABLE =
+            "CREATE TABLE fed (k int PRIMARY KEY, v int, l list<int>) WITH cdc = {'enabled': true}";
+
+    private static void restart(Script script, SimulatedNode node) {
+        node.kill();
+        node.start();
+        script.awaitMoment("the node serves", node::isServing);
+    }
+
+    private static List<Object> changes(Script script) {
+        return script.execute(QUORUM, "SELECT v FROM CHANGES OF fed").stream()
+                .map(List::getFirst)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"off", "full"})
+    void conditionalWritesStayInOrder(String mode, Script script) {
+        script.settings.put("commitlog_sync", "batch");
+        script.start(1, TABLE + " AND transactional_mode = '%s'".formatted(mode));
+        SimulatedNode node = script.node(0);
+        String append = "UPDATE fed SET v = ?, l = l + ? WHERE k = 0 IF v != -1";
+
+        for (int v = 0; v < 45; v += 3) {
+            script.execute(node, QUORUM, append, v, List.of(v));
+            restart(script, node);
+            var interrupted = script.send(node, QUORUM, append, v + 1, List.of(v + 1));
+            script.sleep((4_000 + 200 * v) * MICRO);
+            restart(script, node);
+            interrupted.join();
+            script.execute(node, QUORUM, append, v + 2, List.of(v + 2));
+            script.sleep(15 * SECOND); // until its holds are resolved
+        }
+
+        assertThat(changes(script))
+                .isEqualTo(script.value(node, SERIAL, "SELECT l FROM fed WHERE k = 0"));
+    }
+
+    /// A coordinator that is no replica does not raise its limit, and at `ANY` it reads no other clock.
+    @Test
+    void aCoordinatorNeverRepeatsAChangeId(Script script) {
+        script.start(3, TABLE);
+        script.topology.alter(1);
+        SimulatedNode coordinator = script.topology.nonReplica(0);
+        script.scenario.health.setClockError(coordinator, 9 * SECOND);
+        script.execute(coordinator, QUORUM, "SELECT v FROM CHANGES OF fed");
+        script.scenario.health.setClockError(coordinator, 0);
+
+        for (int v = 0; v < 2; v++) {
+            restart(script, coordinator);
+            script.awaitAllUp();
+            script.execute(coordinator, ANY, "UPDATE fed SET v = ? WHERE k = 0", v);
+        }
+
+        assertThat(changes(script)).containsExactlyInAnyOrder(0, 1);
+    }
+}
