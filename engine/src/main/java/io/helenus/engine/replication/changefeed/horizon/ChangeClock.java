@@ -53,6 +53,11 @@ final class ChangeClock implements IssuedTimes {
         return latest;
     }
 
+    /// The latest time that a tolerated clock can have issued.
+    long latestPlausible() {
+        return wallMicros.getAsLong() + REWOUND_LEAD_MICROS;
+    }
+
     /// Issues a time after all that were issued or seen.
     synchronized long issue() {
         long time = Math.max(latest + 1, wallMicros.getAsLong());

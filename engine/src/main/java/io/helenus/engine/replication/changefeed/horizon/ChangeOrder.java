@@ -60,7 +60,9 @@ public final class ChangeOrder {
         ClockLimit limit = new ClockLimit(rows);
         holds = new Holds(rows, environment, statistics);
         snapshots = new SnapshotFence(rows, clock, environment.nanoTime(), origin);
-        local = new HorizonReplica(clock, limit, holds, snapshots, environment);
+        local =
+                new HorizonReplica(
+                        clock, limit, new LoggedTimes(storage), holds, snapshots, environment);
         messages =
                 new HorizonMessages(
                         local,

@@ -59,7 +59,10 @@ final class Holds {
 
     /// Reads the holds from disk. Blocks.
     void load() {
-        rows.readHolds().forEach(entry -> remember(entry, 0));
+        List<HoldEntry> stored = rows.readHolds();
+        synchronized (this) { // so that the first sweep finds them all
+            stored.forEach(entry -> remember(entry, 0));
+        }
     }
 
     /// Takes a hold from its coordinator, or from a node whose ranges this one is streaming. Completes after an fsync.
@@ -74,7 +77,7 @@ final class Holds {
         held.putIfAbsent(entry.id(), new Held(entry, dueNanos));
         if (!isSweeping) {
             isSweeping = true;
-            environment.timer().after(SWEEP_NANOS, this::sweep);
+            environment.timer().after(Math.min(delayNanos, SWEEP_NANOS), this::sweep);
         }
     }
 

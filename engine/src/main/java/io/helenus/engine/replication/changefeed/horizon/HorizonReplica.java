@@ -19,6 +19,7 @@ final class HorizonReplica {
 
     private final ChangeClock clock;
     private final ClockLimit limit;
+    private final LoggedTimes logged;
     private final Holds holds;
     private final SnapshotFence snapshots;
     private final CoordinatorEnvironment environment;
@@ -28,11 +29,13 @@ final class HorizonReplica {
     HorizonReplica(
             ChangeClock clock,
             ClockLimit limit,
+            LoggedTimes logged,
             Holds holds,
             SnapshotFence snapshots,
             CoordinatorEnvironment environment) {
         this.clock = clock;
         this.limit = limit;
+        this.logged = logged;
         this.holds = holds;
         this.snapshots = snapshots;
         this.environment = environment;
@@ -64,6 +67,7 @@ final class HorizonReplica {
 
     private void load() {
         clock.close(limit.load());
+        clock.observe(logged.latest(clock.seen(), clock.latestPlausible()));
         holds.load();
         snapshots.load();
         clock.whenRewound(() -> limit.rewind(clock.seen()));
@@ -130,10 +134,7 @@ final class HorizonReplica {
     CompletionStage<Long> hold(HoldEntry hold) {
         return whenLoaded(() -> {
             clock.observe(hold.floor());
-            // A crash can leave the change stored but unacknowledged. Later ones must follow it.
-            CompletionStage<Void> covered = limit.write(clock.seen());
-            CompletionStage<Long> taken = holds.take(hold).thenApply(_ -> clock.seen());
-            return covered == null ? taken : covered.thenCompose(_ -> taken);
+            return holds.take(hold).thenApply(_ -> clock.seen());
         });
     }
 

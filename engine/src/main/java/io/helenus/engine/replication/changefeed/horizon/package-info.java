@@ -5,6 +5,7 @@
 /// |---|---|
 /// | `ChangeOrder` | the entry point |
 /// | `ChangeClock`, `ClockLimit` | the node's hybrid logical clock, fence and open writes; their stored upper bound |
+/// | `LoggedTimes` | finds the stored changes beyond that bound |
 /// | `StampedWrites` | gives plain writes and batches their times |
 /// | `ReplicaFence` | a replica's check of a write against its fence |
 /// | `ChangeHold`, `ChangeHolds`, `Holds`, `HoldEntry` | the hold of an LWT or transaction on its coordinator, on a replica, and as bytes |
@@ -72,8 +73,8 @@
 /// holds of its sources. A write whose replicas change while it reads their clocks starts again.
 ///
 /// After a restart, the clock and the fence begin at the stored limit, which is at most a second ahead of every time that
-/// the node has acknowledged, held or closed. A coordinator may have issued later times, so each process has its own origin,
-/// which keeps change ids unique.
+/// the node has acknowledged or closed. The clock also passes the changes that the node has stored. A coordinator may have
+/// issued later times, so each process has its own origin, which keeps change ids unique.
 ///
 /// # Wrong clocks
 ///

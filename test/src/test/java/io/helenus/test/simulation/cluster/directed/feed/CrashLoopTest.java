@@ -7,10 +7,12 @@ import static io.helenus.test.simulation.machine.World.MICRO;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CrashLoopTest {
     private static final String TABLE =
             "CREATE TABLE fed (k int PRIMARY KEY, v int, l list<int>) WITH cdc = {'enabled': true}";
+    private static final String APPEND = "UPDATE fed SET v = ?, l = l + ? WHERE k = 0 IF v != -1";
 
     private static void restart(Script script, SimulatedNode node) {
         node.kill();
@@ -33,6 +36,7 @@ final class CrashLoopTest {
     private static List<Object> changes(Script script) {
         return script.execute(QUORUM, "SELECT v FROM CHANGES OF fed").stream()
                 .map(List::getFirst)
+                .filter(Objects::nonNull)
                 .toList();
     }
 
@@ -42,21 +46,65 @@ final class CrashLoopTest {
         script.settings.put("commitlog_sync", "batch");
         script.start(1, TABLE + " AND transactional_mode = '%s'".formatted(mode));
         SimulatedNode node = script.node(0);
-        String append = "UPDATE fed SET v = ?, l = l + ? WHERE k = 0 IF v != -1";
 
         for (int v = 0; v < 45; v += 3) {
-            script.execute(node, QUORUM, append, v, List.of(v));
+            script.execute(node, QUORUM, APPEND, v, List.of(v));
             restart(script, node);
-            var interrupted = script.send(node, QUORUM, append, v + 1, List.of(v + 1));
+            var interrupted = script.send(node, QUORUM, APPEND, v + 1, List.of(v + 1));
             script.sleep((4_000 + 200 * v) * MICRO);
             restart(script, node);
             interrupted.join();
-            script.execute(node, QUORUM, append, v + 2, List.of(v + 2));
+            script.execute(node, QUORUM, APPEND, v + 2, List.of(v + 2));
             script.sleep(15 * SECOND); // until its holds are resolved
         }
 
         assertThat(changes(script))
                 .isEqualTo(script.value(node, SERIAL, "SELECT l FROM fed WHERE k = 0"));
+    }
+
+    /// The interrupted write gets its time from a fast clock, whose node does not take part in the next write.
+    @Test
+    void aWriteFollowsACommitThatNoReplicaHasAcknowledged(Script script) {
+        script.settings.put("commitlog_sync", "periodic");
+        script.disableHints();
+        script.start(3, TABLE);
+        SimulatedNode fast = script.node(0);
+        SimulatedNode coordinator = script.node(1);
+        SimulatedNode third = script.node(2);
+
+        for (int v = 0; v < 30; v += 3) {
+            script.execute(coordinator, QUORUM, APPEND, v, List.of(v));
+            script.sleep(SECOND);
+            script.scenario.health.setClockError(fast, 9 * SECOND);
+            script.writeOnlyTo(fast, "DELETE FROM fed WHERE k = 1");
+            script.scenario.health.setClockError(fast, 0);
+            boolean[] commits = {false};
+            try (var _ =
+                    script.faults.drop(frame -> {
+                        commits[0] |= frame.isRequest(Verb.WRITE, Verb.EARLY_COMMIT);
+                        return frame.isRequest(Verb.CHANGE_HOLD) && frame.to().equals(third.host);
+                    })) {
+                var interrupted = script.send(coordinator, QUORUM, APPEND, v + 1, List.of(v + 1));
+                script.awaitMoment("the commit", () -> commits[0]);
+                script.sleep(25L * v * MICRO);
+                script.nodes().forEach(SimulatedNode::kill);
+                interrupted.join();
+            }
+            coordinator.start();
+            third.start();
+            script.awaitMoment(
+                    "a quorum",
+                    () ->
+                            coordinator.isServing()
+                                    && third.isServing()
+                                    && script.sees(coordinator, third));
+            script.execute(coordinator, QUORUM, APPEND, v + 2, List.of(v + 2));
+            script.startAll();
+            script.sleep(15 * SECOND);
+
+            assertThat(changes(script))
+                    .isEqualTo(script.value(third, SERIAL, "SELECT l FROM fed WHERE k = 0"));
+        }
     }
 
     /// A coordinator that is no replica does not raise its limit, and at `ANY` it reads no other clock.

@@ -61,8 +61,8 @@ final class FeedRecoveryTest {
                                 HORIZON + "HorizonReplica.java",
                                 "clock.close(limit.load());",
                                 "limit.load();"),
-                        "clocksSurviveARestart",
-                        "to end with"),
+                        "aHorizonSurvivesARestart",
+                        "to contain exactly"),
                 Arguments.of(
                         KnownBug.of(
                                 "a restart forgets the holds",
@@ -122,6 +122,25 @@ final class FeedRecoveryTest {
         script.execute(script.node(1), QUORUM, INSERT, 0, -1);
         script.sleep(AHEAD);
         assertThat(values(script, script.node(1))).hasSize(KEYS + 1).endsWith(-1);
+    }
+
+    /// No stored change shows how far the consumer has read.
+    @Test
+    void aHorizonSurvivesARestart(Script script) {
+        script.start(3, TABLE);
+        script.node(0).host.setClockError(AHEAD);
+        Object position =
+                script.value(
+                        script.node(0),
+                        QUORUM,
+                        "SELECT position() FROM CHANGES OF fed WITH HEARTBEAT");
+        script.node(0).host.setClockError(0);
+        script.nodes().forEach(SimulatedNode::kill);
+        script.startAll();
+        script.execute(script.node(1), QUORUM, INSERT, 0, -1);
+        script.sleep(AHEAD);
+        assertThat(script.execute(QUORUM, "SELECT v FROM CHANGES OF fed SINCE ?", position))
+                .containsExactly(List.of(-1));
     }
 
     /// With one replica, so that no other one has the clock.
