@@ -127,6 +127,9 @@ final class EncryptedMetadataFiles implements MetadataFiles {
         /// The end before the last write, to which the owner returns if that write or its fsync fails.
         private FrameWriter.End before = FrameWriter.End.OF_EMPTY_FILE;
 
+        /// The end one write earlier. A log returns there if a record's seal does not fit, when a rewrite would not fit either.
+        private FrameWriter.End earlier = FrameWriter.End.OF_EMPTY_FILE;
+
         private boolean hasFailed; // the last write
 
         OpenFile(String name) throws IOException {
@@ -146,6 +149,7 @@ final class EncryptedMetadataFiles implements MetadataFiles {
             writer = codec.appender(found);
             found.bytes = new byte[0]; // only appended to from now on
             before = FrameWriter.End.OF_EMPTY_FILE;
+            earlier = before;
             hasFailed = false;
             return found;
         }
@@ -162,6 +166,7 @@ final class EncryptedMetadataFiles implements MetadataFiles {
                 rewrite(content);
                 return;
             }
+            earlier = before;
             before = appender.end();
             hasFailed = true;
             appender.write(bytes);
@@ -176,14 +181,21 @@ final class EncryptedMetadataFiles implements MetadataFiles {
                 file.truncate(0);
                 stored = attach();
             } else if (appender != null && (to == before.size() || (hasFailed && to >= size))) {
-                file.truncate(before.position());
-                stored.end = before.position();
-                appender.rewind(before);
-                size = before.size();
-                hasFailed = false;
+                rewind(appender, before);
+            } else if (appender != null && to == earlier.size()) {
+                rewind(appender, earlier);
             } else if (to < size) {
                 rewrite(content(to));
             }
+        }
+
+        private void rewind(FrameWriter appender, FrameWriter.End end) throws IOException {
+            file.truncate(end.position());
+            stored.end = end.position();
+            appender.rewind(end);
+            size = end.size();
+            before = end;
+            hasFailed = false;
         }
 
         private byte[] content(long length) throws IOException {

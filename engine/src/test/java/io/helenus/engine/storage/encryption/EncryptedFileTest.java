@@ -285,6 +285,31 @@ class EncryptedFileTest {
         }
     }
 
+    /// A rewrite would change the stored bytes, and would fail on a full disk.
+    @Test
+    void aRecordAndItsSealAreTruncatedInPlace() throws IOException {
+        MetadataFiles metadata =
+                new EncryptedMetadataFiles(
+                        disk.metadata(DIRECTORY), new FileCodec(keys.keyring(1), random));
+        byte[] content = bytes(100);
+        try (MetadataFile file = metadata.open("file")) {
+            for (int end = 10; end <= content.length; end += 10) {
+                file.write(ByteBuffer.wrap(content, end - 10, 10), end - 10);
+                file.force();
+                byte[] stored = disk.bytes(FILE);
+                file.write(ByteBuffer.wrap(bytes(5_000)), end);
+                file.force();
+                file.write(ByteBuffer.wrap(bytes(8)), end + 5_000);
+
+                file.truncate(end);
+                file.force();
+
+                assertThat(disk.bytes(FILE)).isEqualTo(stored);
+            }
+        }
+        assertThat(metadata.read("file")).isEqualTo(content);
+    }
+
     /// Pins version 1. If this test must change, the version must, too.
     @Test
     void theGoldenFileIsReadAndWritten() throws IOException {
