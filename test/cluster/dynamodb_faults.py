@@ -250,6 +250,10 @@ def eventually(what: str, condition: Callable[[], object]) -> None:
     wait_until(what, is_met)
 
 
+def index_status(client: Client) -> str:
+    return client.table("DescribeTable")["Table"]["GlobalSecondaryIndexes"][0]["IndexStatus"]
+
+
 def check_indexes(client: Client, items: list[Json]) -> None:
     for node in client.nodes:
         for index in "global", "local":
@@ -314,6 +318,9 @@ def main(work: Path, cleanup: ExitStack) -> None:
     helenus("backup", "restore", "--from", location, "--name", "ledger", "--host", fresh[0].address)
     client = Client([*fresh])
     assert client.scan(ConsistentRead=True) == items
+    for node in fresh:  # a restore rebuilds indexes, and a global one refuses reads until then
+        wait_until(f"the global index is active on {node.address}",
+                   lambda: index_status(Client([node])) == "ACTIVE")
     check_indexes(client, items)
     restored = Consumer(client)
     assert restored.arn != consumer.arn, "a restored table has a new stream"
