@@ -140,7 +140,7 @@ final class CoordinatorComponents {
                 batchlog,
                 batchIds);
         replicatedWrites = new ReplicatedWrites(calls);
-        changeOrder = new ChangeOrder(storage, calls, environment);
+        changeOrder = new ChangeOrder(storage, calls, environment, coordinator::write);
         loggedBatches = new LoggedBatchWriter(calls, batchlog, replicas, batchIds, random);
         replicatedCounters =
                 new ReplicatedCounterWrites(

@@ -543,6 +543,11 @@ public final class ReadView implements AutoCloseable {
         view = view().restrictedTo(some);
     }
 
+    /// Lets later reads return what is left of the ranges that await healing, instead of failing.
+    public void ignoreMissingRanges() {
+        missing = null;
+    }
+
     /// Closes all cursors and unpins. Idempotent until the view is used again.
     @Override
     public void close() {

@@ -2,6 +2,7 @@ package io.helenus.engine.storage.changefeed;
 
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 
 /// The row keys of a change log: the stream's token, a partition key with that token, and the change's id as the
@@ -41,6 +42,20 @@ public final class ChangeStreams {
     public static ByteWriter writeKey(ByteWriter out, long stream, ChangeId id) {
         RowKeys.writePartition(out, stream, partitionKey(stream), 0, Murmur3Token.KEY_BYTES);
         return writePosition(out, id.time(), id.origin(), id.index());
+    }
+
+    /// The row key that a change with this id has in a stream.
+    public static byte[] key(long stream, ChangeId id) {
+        return writeKey(new ByteWriter(KEY_BYTES), stream, id).toArray();
+    }
+
+    /// Advances a cursor over a log to its next change; false at the end.
+    public static boolean nextRow(RowCursor rows) {
+        RowCursor.Kind kind = rows.next();
+        while (kind != RowCursor.Kind.ROW && kind != RowCursor.Kind.END) {
+            kind = rows.next();
+        }
+        return kind == RowCursor.Kind.ROW;
     }
 
     static ByteWriter writePosition(ByteWriter out, long time, long origin, int index) {

@@ -3,6 +3,7 @@ package io.helenus.engine.replication.changefeed.horizon;
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.clock.IssuedTimes;
 import io.helenus.engine.util.clock.WallClock;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// This node's hybrid logical clock for change times, its fence, and the writes that it has stamped and not finished.
@@ -42,7 +43,7 @@ final class ChangeClock implements IssuedTimes {
     private volatile long fence;
     private @Nullable Ticket first;
     private @Nullable Ticket last;
-    private Runnable rewound = () -> {};
+    private LongConsumer rewound = _ -> {};
 
     ChangeClock(WallClock wallMicros) {
         this.wallMicros = wallMicros;
@@ -53,9 +54,9 @@ final class ChangeClock implements IssuedTimes {
         return latest;
     }
 
-    /// The latest time that a tolerated clock can have issued.
+    /// The latest time that [#observe] accepts.
     long latestPlausible() {
-        return wallMicros.getAsLong() + REWOUND_LEAD_MICROS;
+        return Math.max(latest, wallMicros.getAsLong()) + LEAD_MICROS_MAX;
     }
 
     /// Issues a time after all that were issued or seen.
@@ -138,7 +139,8 @@ final class ChangeClock implements IssuedTimes {
         return time <= fence;
     }
 
-    synchronized void whenRewound(Runnable listener) {
+    /// @param listener gets the latest time before the rewind
+    synchronized void whenRewound(LongConsumer listener) {
         rewound = listener;
     }
 
@@ -150,12 +152,14 @@ final class ChangeClock implements IssuedTimes {
 
     @Override
     public void rewindTo(long clusterMicros) {
-        Runnable listener;
+        LongConsumer listener;
+        long abandoned;
         synchronized (this) {
+            abandoned = latest;
             latest = Math.min(latest, clusterMicros + REWOUND_LEAD_MICROS);
             fence = Math.min(fence, latest);
             listener = rewound;
         }
-        listener.run();
+        listener.accept(abandoned);
     }
 }

@@ -46,7 +46,10 @@ public final class ChangeOrder {
     private final Map<Feed, HorizonFinder> finders = new ConcurrentHashMap<>(); // in any order
 
     public ChangeOrder(
-            StorageEngine storage, ReplicaClient calls, CoordinatorEnvironment environment) {
+            StorageEngine storage,
+            ReplicaClient calls,
+            CoordinatorEnvironment environment,
+            StampedWrites.Writer writer) {
         this.calls = calls;
         this.environment = environment;
         UUID host = environment.hostId();
@@ -58,6 +61,7 @@ public final class ChangeOrder {
         clock = new ChangeClock(environment.wallMicros());
         HorizonRows rows = new HorizonRows(storage, calls.localWrites());
         ClockLimit limit = new ClockLimit(rows);
+        clock.whenRewound(new RewindEvents(storage, clock, limit, writer, environment)::record);
         holds = new Holds(rows, environment, statistics);
         snapshots = new SnapshotFence(rows, clock, environment.nanoTime(), origin);
         local =

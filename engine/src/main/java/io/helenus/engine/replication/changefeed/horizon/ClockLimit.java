@@ -47,10 +47,11 @@ final class ClockLimit {
     }
 
     /// The next write replaces a limit that a wrong clock has left.
-    synchronized void rewind(long time) {
-        stored = new HorizonRows.Limit(Math.min(stored.time(), time), stored.timestamp());
+    synchronized void rewind(ChangeClock clock) {
         written.forget();
         synced.forget();
+        // Read last, so that it includes every time that relied on the old limit.
+        stored = new HorizonRows.Limit(Math.min(stored.time(), clock.seen()), stored.timestamp());
     }
 
     private final class Bound {

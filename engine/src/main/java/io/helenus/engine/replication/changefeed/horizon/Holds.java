@@ -45,6 +45,7 @@ final class Holds {
     private final Map<UUID, Held> held = new LinkedHashMap<>();
     private final Set<Subject> resolving = new HashSet<>();
     private boolean isSweeping;
+    private boolean hasBacklog;
 
     Holds(HorizonRows rows, CoordinatorEnvironment environment, HorizonStatistics statistics) {
         this.rows = rows;
@@ -126,9 +127,19 @@ final class Holds {
                 () -> resolver.resolve(entry.subject()), environment.queued());
     }
 
+    private void sweep() {
+        synchronized (this) {
+            isSweeping = !held.isEmpty();
+            if (isSweeping) {
+                environment.timer().after(SWEEP_NANOS, this::sweep);
+            }
+        }
+        resolveDue();
+    }
+
     /// One resolution settles all overdue holds of a subject. Several at once would preempt each other's Paxos rounds, and
     /// those of the clients, whose failures leave further holds.
-    private void sweep() {
+    private void resolveDue() {
         Map<Subject, List<Held>> due = new LinkedHashMap<>();
         synchronized (this) {
             long now = environment.nanoTime().getAsLong();
@@ -143,10 +154,7 @@ final class Holds {
                     due.computeIfAbsent(subject, _ -> new ArrayList<>()).add(each);
                 }
             }
-            isSweeping = !held.isEmpty();
-            if (isSweeping) {
-                environment.timer().after(SWEEP_NANOS, this::sweep);
-            }
+            hasBacklog = resolving.size() == RESOLVING_MAX;
         }
         due.forEach(this::resolveAll);
     }
@@ -161,12 +169,21 @@ final class Holds {
                             statistics.countResolvedHold();
                             release(each.entry.id());
                         }
+                        continueBacklog();
                     } else if (logged.permits("hold")) {
                         LOG.warn(
                                 "A change feed is held back by an unfinished LWT or transaction; retrying. Cause: {}",
                                 Callbacks.cause(failure).getMessage());
                     }
                 });
+    }
+
+    /// Refills half of the resolutions at a time, because each refill walks all holds.
+    private synchronized void continueBacklog() {
+        if (hasBacklog && resolving.size() <= RESOLVING_MAX / 2) {
+            hasBacklog = false;
+            environment.timer().after(0, this::resolveDue);
+        }
     }
 
     /// A failed hold waits for a sweep, so that it does not starve those behind it.

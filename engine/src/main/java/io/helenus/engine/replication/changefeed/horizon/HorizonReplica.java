@@ -70,7 +70,6 @@ final class HorizonReplica {
         clock.observe(logged.latest(clock.seen(), clock.latestPlausible()));
         holds.load();
         snapshots.load();
-        clock.whenRewound(() -> limit.rewind(clock.seen()));
         environment.clock().track(clock);
         isLoaded = true;
     }
@@ -134,7 +133,9 @@ final class HorizonReplica {
     CompletionStage<Long> hold(HoldEntry hold) {
         return whenLoaded(() -> {
             clock.observe(hold.floor());
-            return holds.take(hold).thenApply(_ -> clock.seen());
+            // The held change must stay plausible if the wall clock steps back across a crash.
+            CompletionStage<Void> covered = limit.sync(hold.floor());
+            return holds.take(hold).thenCombine(covered, (_, _) -> clock.seen());
         });
     }
 

@@ -6,6 +6,7 @@
 /// | `ChangeOrder` | the entry point |
 /// | `ChangeClock`, `ClockLimit` | the node's hybrid logical clock, fence and open writes; their stored upper bound |
 /// | `LoggedTimes` | finds the stored changes beyond that bound |
+/// | `RewindEvents` | tells consumers that the clock was rewound |
 /// | `StampedWrites` | gives plain writes and batches their times |
 /// | `ReplicaFence` | a replica's check of a write against its fence |
 /// | `ChangeHold`, `ChangeHolds`, `Holds`, `HoldEntry` | the hold of an LWT or transaction on its coordinator, on a replica, and as bytes |
@@ -73,14 +74,15 @@
 /// holds of its sources. A write whose replicas change while it reads their clocks starts again.
 ///
 /// After a restart, the clock and the fence begin at the stored limit, which is at most a second ahead of every time that
-/// the node has acknowledged or closed. The clock also passes the changes that the node has stored. A coordinator may have
+/// the node has acknowledged, held or closed. The clock also passes the changes that the node has stored. A coordinator may have
 /// issued later times, so each process has its own origin, which keeps change ids unique.
 ///
 /// # Wrong clocks
 ///
 /// A node rejects a time that is more than a minute ahead of both its wall clock and its change clock. So a wrong clock that
 /// [io.helenus.engine.cluster.clock.ClockGuard] has not detected yet fails that node's own writes, and does not spread. The guard
-/// then rewinds that node's change clock.
+/// then rewinds that node's change clock. It does the same on every node that restarts after all clocks were set back by over a
+/// minute. New changes can then precede stored changes and positions, so each rewind adds a `load` event after the abandoned times.
 ///
 /// # Messages
 ///

@@ -114,7 +114,7 @@ final class LocalChanges implements ChangeCursor {
         int endLength = end == null ? 0 : end.length;
         RowCursor rows =
                 view.cursor(start, 0, start.length, end, 0, endLength, false, ReadMode.FILL);
-        while (nextRow(rows)) {
+        while (ChangeStreams.nextRow(rows)) {
             long token = RowKeys.token(rows.keyArray(), rows.keyOffset());
             ChangeId id = ChangeStreams.id(rows.keyArray(), rows.keyOffset());
             boolean isTooOld = id.compareTo(from) < 0;
@@ -124,26 +124,13 @@ final class LocalChanges implements ChangeCursor {
             if (!isTooOld && token == span.last()) {
                 return;
             }
-            byte[] next = isTooOld ? key(token, from) : tokenKey(token + 1);
+            byte[] next = isTooOld ? ChangeStreams.key(token, from) : tokenKey(token + 1);
             rows.skipTo(next, 0, next.length);
         }
     }
 
-    private static boolean nextRow(RowCursor rows) {
-        RowCursor.Kind kind = rows.next();
-        while (kind != RowCursor.Kind.ROW && kind != RowCursor.Kind.END) {
-            kind = rows.next();
-        }
-        return kind == RowCursor.Kind.ROW;
-    }
-
     private static byte[] tokenKey(long token) {
         return new ByteWriter(Long.BYTES).writeLong(token ^ Long.MIN_VALUE).toArray();
-    }
-
-    private static byte[] key(long stream, ChangeId id) {
-        return ChangeStreams.writeKey(new ByteWriter(ChangeStreams.KEY_BYTES), stream, id)
-                .toArray();
     }
 
     @Override
@@ -168,7 +155,7 @@ final class LocalChanges implements ChangeCursor {
         @Override
         public @Nullable LoggedChange next() {
             RowCursor rows = cursor == null ? open() : cursor;
-            if (!nextRow(rows)) {
+            if (!ChangeStreams.nextRow(rows)) {
                 return null;
             }
             ChangeId id = ChangeStreams.id(rows.keyArray(), rows.keyOffset());
@@ -179,8 +166,8 @@ final class LocalChanges implements ChangeCursor {
 
         private RowCursor open() {
             restrictToInterval(view);
-            byte[] start = key(token, from);
-            byte[] end = key(token, ChangeId.first(until + 1));
+            byte[] start = ChangeStreams.key(token, from);
+            byte[] end = ChangeStreams.key(token, ChangeId.first(until + 1));
             cursor = view.cursor(start, 0, start.length, end, 0, end.length, false, ReadMode.FILL);
             return cursor;
         }

@@ -1,0 +1,93 @@
+package io.helenus.test.simulation.cluster.directed.feed;
+
+import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
+import static io.helenus.test.simulation.machine.World.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.directed.Directed;
+import io.helenus.test.simulation.cluster.directed.Script;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// All nodes restart with their clocks set back, so that a consumer's position is in the future.
+@Tag("ci")
+@ExtendWith(Directed.class)
+final class FeedRewindTest {
+    private static final String INSERT = "INSERT INTO fed (k, v) VALUES (0, ?)";
+
+    /// @return the consumer's position
+    private static Object readAndSetBack(Script script, int seconds) {
+        script.disableHints();
+        script.start(4, "CREATE TABLE fed (k int PRIMARY KEY, v int) WITH cdc = {'enabled': true}");
+        script.sleep(seconds * SECOND);
+        script.execute(QUORUM, INSERT, 1);
+        Object position =
+                script.value(script.node(0), QUORUM, "SELECT position() FROM CHANGES OF fed");
+        script.nodes().forEach(SimulatedNode::kill);
+        script.nodes().forEach(node -> node.host.setClockError(-seconds * SECOND));
+        script.startAll();
+        return position;
+    }
+
+    /// A node checks its change clock only after the first use of a feed.
+    private static void useFeed(Script script) {
+        script.attempt(script.node(0), QUORUM, "SELECT v FROM CHANGES OF fed");
+        script.sleep(3 * SECOND);
+    }
+
+    private static List<Object> operationsSince(Script script, Object position) {
+        String query = "SELECT operation() FROM CHANGES OF fed SINCE ?";
+        return script.execute(QUORUM, query, position).stream().map(List::getFirst).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50, insert", "80, load", "110, load", "400, load"})
+    void aConsumerGetsTheNextWriteOrALoadEvent(int seconds, String expected, Script script) {
+        Object position = readAndSetBack(script, seconds);
+        useFeed(script);
+        script.execute(QUORUM, INSERT, 2);
+        script.sleep((seconds + 90) * SECOND);
+        script.stop(script.node(3));
+
+        assertThat(operationsSince(script, position)).containsExactly(expected);
+    }
+
+    @Test
+    void anUnwrittenEventSurvivesARestart(Script script) {
+        Object position = readAndSetBack(script, 200);
+        try (var _ = script.faults.drop(Verb.WRITE)) {
+            useFeed(script);
+            useFeed(script);
+            script.nodes().forEach(SimulatedNode::losePower);
+        }
+        script.startAll();
+        useFeed(script);
+        script.sleep(300 * SECOND);
+
+        assertThat(operationsSince(script, position)).containsOnly("load");
+    }
+
+    @Test
+    void aDelayedEventFollowsTheHorizon(Script script) {
+        readAndSetBack(script, 100);
+        Object position;
+        try (var _ = script.faults.drop(Verb.WRITE)) {
+            useFeed(script);
+            script.sleep(200 * SECOND);
+            position =
+                    script.value(
+                            script.node(0),
+                            QUORUM,
+                            "SELECT position() FROM CHANGES OF fed SINCE now() WITH HEARTBEAT");
+        }
+        script.sleep(120 * SECOND);
+
+        assertThat(operationsSince(script, position)).containsOnly("load");
+    }
+}
